@@ -30,7 +30,9 @@ public final class SqlOutbox implements Outbox {
   @Override
   public List<OutboxEntry> list(Filter filter, long after, int limit) {
     return database.read(view ->
-        entries(view, filter, after, limit).stream().map(entry -> shown(view, entry)).toList());
+        OutboxPages.list(view, filter, after, limit).stream()
+            .map(entry -> shown(view, entry))
+            .toList());
   }
 
   @Override
@@ -96,12 +98,6 @@ public final class SqlOutbox implements Outbox {
     }
     QuarantineTable.remove(tx, delivered.stream().map(OutboxEntry::eventId).toList());
     return new Kept(leftOut, OutboxTable.accept(tx, delivered, now), delivered, refused);
-  }
-
-  private static List<OutboxEntry> entries(Snapshot view, Filter filter, long after, int limit) {
-    return filter.flow().isPresent()
-        ? OutboxTable.listOfFlow(view, filter.flow().get(), filter.which(), after, limit)
-        : OutboxTable.list(view, filter.which(), after, limit);
   }
 
   private static OutboxEntry shown(Snapshot view, OutboxEntry entry) {
