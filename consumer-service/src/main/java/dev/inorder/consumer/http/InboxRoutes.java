@@ -1,6 +1,7 @@
 package dev.inorder.consumer.http;
 
 import dev.inorder.consumer.Inbox;
+import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.Provenance;
 import dev.inorder.consumer.ReceiveOutcome;
 import dev.inorder.consumer.UnknownSource;
@@ -152,7 +153,8 @@ public final class InboxRoutes {
     var query = request.query();
     var paging = Paging.of("inbox", query);
     var found = inbox.list(filter(query), paging.afterPosition(), paging.toRead());
-    return paging.answer(found, ConsumerJson::entry, entry -> Long.toString(entry.position()));
+    return paging.answer(
+        found, ConsumerJson::entry, entry -> Long.toString(entry.position()), InboxEntry::body);
   }
 
   private static Inbox.Filter filter(Map<String, String> query) {

@@ -17,7 +17,8 @@ final class ConsumerMigration {
           Table.byNumber("stall", "position"),
           Table.byNumber("act", "position"),
           Table.byNumber("audit", "position"),
-          Table.archive());
+          Table.archive(),
+          Table.byNumber("typed_archive", "position"));
 
   static final Migration OF_FILES =
       new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES, ConsumerMigration::bring);

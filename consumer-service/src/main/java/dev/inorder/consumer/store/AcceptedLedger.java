@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * once, since the way to a server takes longer than what is done there.
  */
 final class AcceptedLedger {
-  private final Map<EventId, InboxEntry> events = new HashMap<>();
+  private final Map<EventId, LazyEntry> events = new HashMap<>();
   private final Map<Step, EventId> holders;
   private final List<InboxEntry> archived;
   private final List<FlowId> flows;
@@ -31,11 +31,11 @@ final class AcceptedLedger {
 
   private AcceptedLedger(
       List<FlowId> flows,
-      List<InboxEntry> events,
+      List<LazyEntry> events,
       Map<Step, EventId> holders,
       List<InboxEntry> archived) {
     this.flows = flows;
-    events.forEach(entry -> this.events.put(entry.eventId(), entry));
+    events.forEach(entry -> this.events.put(entry.header().eventId(), entry));
     this.holders = holders;
     this.archived = archived;
   }
@@ -49,9 +49,9 @@ final class AcceptedLedger {
   }
 
   /** What is accepted under the id of an event. */
-  Optional<InboxEntry> recorded(Event event) {
+  Optional<InboxEntry> recorded(Snapshot view, Event event) {
     return archived(event, entry -> entry.eventId().equals(event.eventId()))
-        .or(() -> Optional.ofNullable(events.get(event.eventId())));
+        .or(() -> Optional.ofNullable(events.get(event.eventId())).map(entry -> entry.load(view)));
   }
 
   /** Which event has the place of one in its flow. */
@@ -82,7 +82,7 @@ final class AcceptedLedger {
             InboxState.PENDING,
             Optional.empty(),
             Optional.of(now));
-    events.put(event.eventId(), entry);
+    events.put(event.eventId(), new LazyEntry(entry));
     holders.put(Step.of(event), event.eventId());
     added.add(entry);
     addedOfFlow.merge(event.flowId(), 1L, Long::sum);

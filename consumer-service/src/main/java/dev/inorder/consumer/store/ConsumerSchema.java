@@ -21,10 +21,14 @@ public final class ConsumerSchema {
               "sqlite/006-history.sql",
               "sqlite/007-audit.sql",
               "sqlite/008-archive.sql",
-              "sqlite/009-ledgers.sql"));
+              "sqlite/009-ledgers.sql",
+              "sqlite/011-typed-archive.sql"));
 
   public static final Schema POSTGRES =
-      new Schema(APPLICATION_ID, ConsumerSchema.class, List.of("postgres/001-consumer.sql"));
+      new Schema(
+          APPLICATION_ID,
+          ConsumerSchema.class,
+          List.of("postgres/001-consumer.sql", "postgres/003-typed-archive.sql"));
 
   private ConsumerSchema() {}
 }

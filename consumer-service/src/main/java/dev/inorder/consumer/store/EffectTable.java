@@ -20,10 +20,17 @@ final class EffectTable {
       SELECT position, event_id, flow_id, seq, kind, held, at FROM effect
       WHERE position > ? ORDER BY position LIMIT ?\
       """;
+
+  /**
+   * Within a flow positions rise with seq, so the page is a range of the index by seq. {@code + 0}
+   * keeps the planner from scanning the primary key instead.
+   */
   private static final String LIST_OF_FLOW =
       """
       SELECT position, event_id, flow_id, seq, kind, held, at FROM effect
-      WHERE flow_id = ? AND position > ? ORDER BY position LIMIT ?\
+      WHERE flow_id = ?1 AND position + 0 > ?2
+      AND seq > coalesce((SELECT CASE WHEN flow_id = ?1 THEN seq END FROM effect WHERE position = ?2), 0)
+      ORDER BY seq LIMIT ?3\
       """;
 
   private static final String FIND_EVENT = "SELECT event_id FROM effect WHERE position = ?";

@@ -56,7 +56,7 @@ public final class InboxArchive {
   private static final String FIND_ALIKE =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM archived WHERE flow_id IN (?)
+      FROM builtin_archived WHERE flow_id IN (?)
       AND (event_id IN (?)
         OR seq IN (SELECT CAST(value AS bigint) FROM json_each(?)))\
       """;

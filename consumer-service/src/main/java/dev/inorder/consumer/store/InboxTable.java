@@ -27,15 +27,25 @@ final class InboxTable {
 
   private static final String FIND_ALL =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM inbox WHERE event_id IN (?)\
+      SELECT position, event_id, flow_id, seq,
+        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
+        traceparent, state, reason, received_at
+      FROM inbox WHERE event_id IN (?1)
+      UNION ALL
+      SELECT position, event_id, flow_id, seq,
+        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
+        traceparent, state, reason, received_at
+      FROM typed_archived WHERE event_id IN (?1) AND (SELECT max(position) FROM typed_archive) > 0\
       """;
 
   /** Looked up one by one, since a join of all might read the whole table. */
   private static final String FIND_HOLDERS =
       """
-      SELECT flow_id, seq, (
-        SELECT event_id FROM inbox WHERE inbox.flow_id = step.flow_id AND inbox.seq = step.seq
+      SELECT flow_id, seq, coalesce(
+        (SELECT event_id FROM inbox WHERE flow_id = step.flow_id AND seq = step.seq),
+        CASE WHEN (SELECT max(position) FROM typed_archive) > 0 THEN
+          (SELECT event_id FROM typed_archive WHERE flow_id = step.flow_id AND seq = step.seq)
+        END
       )
       FROM (
         SELECT json_extract(value, '$[0]') AS flow_id,
@@ -116,35 +126,6 @@ final class InboxTable {
       WHERE state = 'blocked' AND flow_id > ? ORDER BY flow_id LIMIT ?\
       """;
 
-  private static final String LIST =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM inbox WHERE position > ? ORDER BY position LIMIT ?\
-      """;
-  private static final String LIST_IN_STATE =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM inbox WHERE state = ? AND position > ? ORDER BY position LIMIT ?\
-      """;
-  private static final String LIST_OF_FLOW =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM inbox WHERE flow_id = ?1 AND position > ?2
-      UNION ALL
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM archived WHERE flow_id = ?1 AND position > ?2
-      ORDER BY position LIMIT ?3\
-      """;
-  private static final String LIST_OF_FLOW_IN_STATE =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM inbox WHERE flow_id = ?1 AND state = ?2 AND position > ?3
-      UNION ALL
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM archived WHERE flow_id = ?1 AND state = ?2 AND position > ?3
-      ORDER BY position LIMIT ?4\
-      """;
-
   private static final String ANY = "SELECT 1 FROM inbox LIMIT 1";
 
   private InboxTable() {}
@@ -157,8 +138,9 @@ final class InboxTable {
     return view.find(FIND, InboxTable::entry, event.value());
   }
 
-  static List<InboxEntry> findAll(Snapshot view, List<EventId> events) {
-    return view.list(FIND_ALL, InboxTable::entry, events.stream().map(EventId::value).toList());
+  /** Includes archived typed events, whose ids stay taken. */
+  static List<LazyEntry> findAll(Snapshot view, List<EventId> events) {
+    return view.list(FIND_ALL, LazyEntry::read, events.stream().map(EventId::value).toList());
   }
 
   /** Which events have the places of others in their flows. */
@@ -240,25 +222,6 @@ final class InboxTable {
   static List<FlowId> blockedFlows(Snapshot view, Optional<FlowId> after, int limit) {
     var behind = after.map(FlowId::value).orElse("");
     return view.list(BLOCKED_FLOWS, row -> new FlowId(row.text(1)), behind, limit);
-  }
-
-  static List<InboxEntry> list(Snapshot view, Optional<InboxState> state, long after, int limit) {
-    return state.isPresent()
-        ? view.list(LIST_IN_STATE, InboxTable::entry, state.get().word(), after, limit)
-        : view.list(LIST, InboxTable::entry, after, limit);
-  }
-
-  static List<InboxEntry> listOfFlow(
-      Snapshot view, FlowId flow, Optional<InboxState> state, long after, int limit) {
-    return state.isPresent()
-        ? view.list(
-            LIST_OF_FLOW_IN_STATE,
-            InboxTable::entry,
-            flow.value(),
-            state.get().word(),
-            after,
-            limit)
-        : view.list(LIST_OF_FLOW, InboxTable::entry, flow.value(), after, limit);
   }
 
   static InboxEntry entry(Row row) {

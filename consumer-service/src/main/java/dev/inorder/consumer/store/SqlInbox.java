@@ -14,7 +14,6 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.Database;
-import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,7 +52,8 @@ public final class SqlInbox implements Inbox {
       long waiting = database.isShared() ? this.waiting.count(tx) : InboxTable.waiting(tx);
       for (var event : events) {
         var room = room(tx, ledger, event.flowId(), waiting);
-        var outcome = Receiving.decide(event, ledger.recorded(event), ledger.holder(event), room);
+        var outcome =
+            Receiving.decide(event, ledger.recorded(tx, event), ledger.holder(event), room);
         if (outcome instanceof Accepted(var accepted)) {
           ledger.add(accepted, Optional.ofNullable(traces.get(accepted.eventId())), now);
           waiting++;
@@ -76,7 +76,7 @@ public final class SqlInbox implements Inbox {
 
   @Override
   public List<InboxEntry> list(Filter filter, long after, int limit) {
-    return database.read(view -> entries(view, filter, after, limit));
+    return database.read(view -> InboxPages.list(view, filter, after, limit));
   }
 
   @Override
@@ -87,12 +87,6 @@ public final class SqlInbox implements Inbox {
   /** Flows whose next step came before a time, and was not tried. */
   public List<FlowId> leftToApply(Instant before, int limit) {
     return database.read(view -> InboxTable.leftToApply(view, before, limit));
-  }
-
-  private static List<InboxEntry> entries(Snapshot view, Filter filter, long after, int limit) {
-    return filter.flow().isPresent()
-        ? InboxTable.listOfFlow(view, filter.flow().get(), filter.state(), after, limit)
-        : InboxTable.list(view, filter.state(), after, limit);
   }
 
   private int rowForMark() {

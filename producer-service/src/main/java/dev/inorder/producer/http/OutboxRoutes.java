@@ -89,7 +89,8 @@ public final class OutboxRoutes {
     var query = request.query();
     var paging = Paging.of("outbox", query);
     var found = outbox.list(filter(query), paging.afterPosition(), paging.toRead());
-    return paging.answer(found, ProducerJson::entry, entry -> Long.toString(entry.position()));
+    return paging.answer(
+        found, ProducerJson::entry, entry -> Long.toString(entry.position()), OutboxEntry::body);
   }
 
   private static Outbox.Filter filter(Map<String, String> query) {

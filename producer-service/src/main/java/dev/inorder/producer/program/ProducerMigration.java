@@ -20,7 +20,8 @@ final class ProducerMigration {
           Table.byText("diverged", "flow_id"),
           Table.byNumber("epoch", "number"),
           Table.byNumber("audit", "position"),
-          Table.archive());
+          Table.archive(),
+          Table.byNumber("typed_archive", "position"));
 
   static final Migration OF_FILES =
       new Migration(ProducerSchema.SQLITE, ProducerSchema.POSTGRES, ProducerMigration::bring);

@@ -1,5 +1,6 @@
 package dev.inorder.producer.store;
 
+import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import java.util.Optional;
@@ -13,7 +14,7 @@ final class ConsumerPositionTable {
   private static final String MOVE = "UPDATE consumer_position SET position = ?";
 
   private static final String BEGIN_ANEW =
-      "UPDATE consumer_position SET all_told = 0, refill_after = ''";
+      "UPDATE consumer_position SET all_told = 0, refill_after = '', refill_seq = NULL";
   private static final String IS_RETELLING = "SELECT 1 FROM consumer_position WHERE all_told = 0";
   private static final String END_RETELLING = "UPDATE consumer_position SET all_told = 1";
 
@@ -21,7 +22,13 @@ final class ConsumerPositionTable {
       """
       SELECT refill_after FROM consumer_position WHERE all_told = 1 AND refill_after IS NOT NULL\
       """;
-  private static final String REFILLED = "UPDATE consumer_position SET refill_after = ?";
+  private static final String REFILLED =
+      "UPDATE consumer_position SET refill_after = ?, refill_seq = ?";
+  private static final String PARTLY_REFILLED =
+      """
+      SELECT flow_id, applied, refill_seq - 1, seq
+      FROM consumer_position JOIN flow ON flow_id = refill_after WHERE refill_seq IS NOT NULL\
+      """;
 
   private ConsumerPositionTable() {}
 
@@ -54,6 +61,19 @@ final class ConsumerPositionTable {
 
   /** Notes how far it is refilled; nothing where it is to the end. */
   static void refilled(Transaction tx, Optional<String> after) {
-    tx.changeOne(REFILLED, after);
+    tx.changeOne(REFILLED, after, Optional.empty());
+  }
+
+  static void pauseRefill(Transaction tx, FlowId flow, long nextSeq) {
+    tx.changeOne(REFILLED, flow.value(), nextSeq);
+  }
+
+  /** The rest of the flow in which the refill was paused. */
+  static Optional<FlowTable.Unfinished> partlyRefilled(Snapshot view) {
+    return view.find(
+        PARTLY_REFILLED,
+        row ->
+            new FlowTable.Unfinished(
+                new FlowId(row.text(1)), Math.max(row.integer(2), row.integer(3)), row.integer(4)));
   }
 }

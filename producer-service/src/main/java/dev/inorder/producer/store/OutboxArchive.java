@@ -67,17 +67,30 @@ public final class OutboxArchive {
       """
       INSERT INTO outbox (position, event_id, flow_id, seq, body, accepted, committed_at, accepted_at)
       SELECT position, event_id, flow_id, seq, body, accepted, committed_at, accepted_at
-      FROM archived WHERE flow_id = ?1
-      AND NOT EXISTS (SELECT 1 FROM archived JOIN outbox USING (event_id) WHERE archived.flow_id = ?1)\
+      FROM builtin_archived WHERE flow_id = ?1 AND NOT EXISTS (
+        SELECT 1 FROM builtin_archived AS step WHERE flow_id = ?1 AND coalesce(
+          (SELECT position FROM outbox WHERE event_id = step.event_id),
+          (SELECT position FROM typed_archive WHERE event_id = step.event_id)
+        ) IS NOT NULL
+      )\
       """;
 
   private static final String FIND_BODIES =
       """
-      SELECT body FROM archived WHERE flow_id IN (?)
+      SELECT body FROM builtin_archived WHERE flow_id IN (?)
       AND event_id IN (?)\
       """;
 
   private static final String REMOVE = "DELETE FROM archive WHERE flow_id = ?";
+
+  private static final String BRING_BACK_TYPED =
+      """
+      INSERT INTO outbox (position, event_id, flow_id, seq, body, accepted, committed_at, accepted_at)
+      SELECT position, event_id, flow_id, seq, body, 1, committed_at, accepted_at
+      FROM typed_archive WHERE flow_id = ? AND seq BETWEEN ? AND ?\
+      """;
+  private static final String REMOVE_TYPED =
+      "DELETE FROM typed_archive WHERE flow_id = ? AND seq BETWEEN ? AND ?";
 
   private OutboxArchive() {}
 
@@ -100,10 +113,12 @@ public final class OutboxArchive {
         events.stream().map(EventId::value).toList());
   }
 
-  /** Puts the events of a flow back to where they were in the outbox, if they are here. */
-  static void bringBack(Transaction tx, FlowId flow) {
+  /** Moves a range of a typed flow, or all of a built-in flow, back to its outbox positions. */
+  static void bringBack(Transaction tx, FlowId flow, long fromSeq, long toSeq) {
     if (tx.change(BRING_BACK, flow.value()) > 0) {
       tx.change(REMOVE, flow.value());
+    } else if (tx.change(BRING_BACK_TYPED, flow.value(), fromSeq, toSeq) > 0) {
+      tx.change(REMOVE_TYPED, flow.value(), fromSeq, toSeq);
     }
   }
 }

@@ -1,104 +1,131 @@
 package dev.inorder.producer.store;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.PageKey;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.producer.Outbox.Filter;
 import dev.inorder.producer.Outbox.Which;
 import dev.inorder.producer.OutboxEntry;
+import java.util.Comparator;
 import java.util.List;
 
-/** The queries behind {@code GET /outbox}. */
+/**
+ * The queries behind {@code GET /outbox}. Within a flow positions rise with seq, so a cursor is
+ * translated to a seq and each query reads one index range. {@code position + 0} keeps the planner
+ * from scanning the primary key instead.
+ */
 final class OutboxPages {
+  private static final String ALL =
+      """
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE position > ? ORDER BY position LIMIT ?\
+      """;
+  private static final String ACCEPTED =
+      """
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE accepted = 1 AND position > ? ORDER BY position LIMIT ?\
+      """;
   private static final String TO_SEND =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE accepted = 0 AND position > ? ORDER BY position LIMIT ?\
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE accepted = 0 AND position > ? ORDER BY position LIMIT ?\
       """;
-  private static final String LIST =
+  private static final String QUARANTINED =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE position > ? ORDER BY position LIMIT ?\
-      """;
-  private static final String LIST_ACCEPTED =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE accepted = 1 AND position > ? ORDER BY position LIMIT ?\
-      """;
-  private static final String LIST_OF_FLOW =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE flow_id = ?1 AND position > ?2
-      UNION ALL
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM archived WHERE flow_id = ?1 AND position > ?2
-      ORDER BY seq LIMIT ?3\
-      """;
-  private static final String LIST_ACCEPTED_OF_FLOW =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE accepted = 1 AND flow_id = ?1 AND position > ?2
-      UNION ALL
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM archived WHERE flow_id = ?1 AND position > ?2
-      ORDER BY seq LIMIT ?3\
-      """;
-  private static final String LIST_TO_SEND_OF_FLOW =
-      """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE accepted = 0 AND flow_id = ? AND position > ? ORDER BY seq LIMIT ?\
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE event_id IN (SELECT event_id FROM quarantine WHERE holds = 1)
+      AND position > ? ORDER BY position LIMIT ?\
       """;
 
-  private static final String LIST_QUARANTINED =
+  private static final String CURSOR =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE event_id IN (SELECT event_id FROM quarantine WHERE holds = 1)
-      AND position > ? ORDER BY position LIMIT ?\
+      SELECT flow_id, seq FROM outbox WHERE position = ?1
+      UNION ALL SELECT flow_id, seq FROM typed_archive WHERE position = ?1\
       """;
-  private static final String LIST_QUARANTINED_OF_FLOW =
+  private static final String ALL_OF_FLOW =
+      """
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT ?4\
+      """;
+  private static final String TO_SEND_OF_FLOW =
+      """
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE accepted = 0 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT ?4\
+      """;
+  private static final String ACCEPTED_OF_FLOW =
+      """
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE accepted = 1 AND flow_id = ?1 AND seq <= 16 AND position + 0 > ?3
+      UNION ALL SELECT * FROM (
+        SELECT position, event_id, octet_length(body) FROM outbox
+        WHERE accepted = 1 AND flow_id = ?1 AND seq + 0 >= ?2 + 1 AND seq + 0 > 16
+        AND position + 0 > ?3 ORDER BY seq + 0 LIMIT ?4
+      ) AS later\
+      """;
+  private static final String QUARANTINED_OF_FLOW =
+      """
+      SELECT position, event_id, octet_length(body) FROM outbox
+      WHERE event_id IN (SELECT event_id FROM quarantine WHERE holds = 1 AND flow_id = ?1)
+      AND position + 0 > ?3 ORDER BY seq LIMIT ?4\
+      """;
+  private static final String ARCHIVED_OF_FLOW =
+      """
+      SELECT position, event_id, octet_length(body) FROM builtin_archived
+      WHERE flow_id = ?1 AND position + 0 > ?3
+      UNION ALL SELECT * FROM (
+        SELECT position, event_id, octet_length(body) FROM typed_archive
+        WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT ?4
+      ) AS typed\
+      """;
+
+  private static final String ENTRIES =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
         committed_at, accepted_at
-      FROM outbox WHERE event_id IN (SELECT event_id FROM quarantine WHERE holds = 1 AND flow_id = ?)
-      AND position > ? ORDER BY position LIMIT ?\
+      FROM outbox WHERE event_id IN (?1)
+      UNION ALL SELECT * FROM typed_archived WHERE event_id IN (?1)
+      UNION ALL SELECT * FROM builtin_archived WHERE flow_id = ?2 AND event_id IN (?1)\
       """;
 
   private OutboxPages() {}
 
   static List<OutboxEntry> list(Snapshot view, Filter filter, long after, int limit) {
-    return filter.flow().isPresent()
-        ? listOfFlow(view, filter.flow().get(), filter.which(), after, limit)
-        : list(view, filter.which(), after, limit);
+    var keys =
+        filter.flow().isPresent()
+            ? keysOfFlow(view, filter, after, limit)
+            : view.list(query(filter.which()), PageKey::read, after, limit);
+    var flow = filter.flow().map(FlowId::value).orElse("");
+    return view.list(ENTRIES, OutboxTable::entry, PageKey.firstIds(keys, limit), flow).stream()
+        // Another flow may have reused the id of an archived built-in event.
+        .filter(entry -> filter.flow().map(entry.flowId()::equals).orElse(true))
+        .sorted(Comparator.comparingLong(OutboxEntry::position))
+        .toList();
   }
 
-  private static List<OutboxEntry> list(Snapshot view, Which which, long after, int limit) {
-    var sql =
-        switch (which) {
-          case ALL -> LIST;
-          case ACCEPTED -> LIST_ACCEPTED;
-          case TO_SEND -> TO_SEND;
-          case QUARANTINED -> LIST_QUARANTINED;
-        };
-    return view.list(sql, OutboxTable::entry, after, limit);
+  private static List<PageKey> keysOfFlow(Snapshot view, Filter filter, long after, int limit) {
+    var flow = filter.flow().orElseThrow().value();
+    long seq =
+        view.find(CURSOR, row -> row.text(1).equals(flow) ? row.integer(2) : 0, after).orElse(0L);
+    return queriesOfFlow(filter.which()).stream()
+        .flatMap(sql -> view.list(sql, PageKey::read, flow, seq, after, limit).stream())
+        .toList();
   }
 
-  private static List<OutboxEntry> listOfFlow(
-      Snapshot view, FlowId flow, Which which, long after, int limit) {
-    var sql =
-        switch (which) {
-          case ALL -> LIST_OF_FLOW;
-          case ACCEPTED -> LIST_ACCEPTED_OF_FLOW;
-          case TO_SEND -> LIST_TO_SEND_OF_FLOW;
-          case QUARANTINED -> LIST_QUARANTINED_OF_FLOW;
-        };
-    return view.list(sql, OutboxTable::entry, flow.value(), after, limit);
+  private static String query(Which which) {
+    return switch (which) {
+      case ALL -> ALL;
+      case ACCEPTED -> ACCEPTED;
+      case TO_SEND -> TO_SEND;
+      case QUARANTINED -> QUARANTINED;
+    };
+  }
+
+  private static List<String> queriesOfFlow(Which which) {
+    return switch (which) {
+      case ALL -> List.of(ALL_OF_FLOW, ARCHIVED_OF_FLOW);
+      case ACCEPTED -> List.of(ACCEPTED_OF_FLOW, ARCHIVED_OF_FLOW);
+      case TO_SEND -> List.of(TO_SEND_OF_FLOW);
+      case QUARANTINED -> List.of(QUARANTINED_OF_FLOW);
+    };
   }
 }

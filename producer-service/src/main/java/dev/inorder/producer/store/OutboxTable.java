@@ -25,11 +25,16 @@ final class OutboxTable {
   /** The archive first: since then another flow may have used the id. */
   private static final String FIND_BODY =
       """
-      SELECT body FROM archived WHERE flow_id = ?2 AND event_id = ?1
+      SELECT body FROM builtin_archived WHERE flow_id = ?2 AND event_id = ?1
+      UNION ALL SELECT body FROM typed_archive WHERE event_id = ?1
       UNION ALL SELECT body FROM outbox WHERE event_id = ?1\
       """;
 
-  private static final String FIND_BODIES = "SELECT body FROM outbox WHERE event_id IN (?)";
+  private static final String FIND_BODIES =
+      """
+      SELECT body FROM outbox WHERE event_id IN (?1)
+      UNION ALL SELECT body FROM typed_archive WHERE event_id IN (?1)\
+      """;
 
   private static final String APPEND =
       """
@@ -140,7 +145,7 @@ final class OutboxTable {
 
   /** Has the accepted events of a part of a flow sent again; how many those are. */
   static int sendAgain(Transaction tx, FlowId flow, long fromSeq, long toSeq) {
-    OutboxArchive.bringBack(tx, flow);
+    OutboxArchive.bringBack(tx, flow, fromSeq, toSeq);
     return tx.change(SEND_AGAIN, flow.value(), fromSeq, toSeq);
   }
 

@@ -21,10 +21,14 @@ public final class ProducerSchema {
               "sqlite/006-refill.sql",
               "sqlite/007-history.sql",
               "sqlite/008-audit.sql",
-              "sqlite/009-archive.sql"));
+              "sqlite/009-archive.sql",
+              "sqlite/012-typed-archive.sql"));
 
   public static final Schema POSTGRES =
-      new Schema(APPLICATION_ID, ProducerSchema.class, List.of("postgres/001-producer.sql"));
+      new Schema(
+          APPLICATION_ID,
+          ProducerSchema.class,
+          List.of("postgres/001-producer.sql", "postgres/004-typed-archive.sql"));
 
   private ProducerSchema() {}
 }

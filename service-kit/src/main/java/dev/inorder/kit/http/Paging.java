@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.inorder.kit.database.ByteBudget;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +60,25 @@ public record Paging(String list, int limit, Optional<String> after) {
 
   /** The page that shows what was read. */
   public <T> Answer answer(List<T> read, Function<T, JsonNode> json, Function<T, String> key) {
-    var shown = read.subList(0, Math.min(limit, read.size()));
+    return answer(read, json, key, _ -> "");
+  }
+
+  /**
+   * The same for items that were read within a {@link ByteBudget}. The item that exceeded it starts
+   * the next page.
+   *
+   * @param text the part of an item that counts towards the budget
+   */
+  public <T> Answer answer(
+      List<T> read, Function<T, JsonNode> json, Function<T, String> key, Function<T, String> text) {
+    var budget = new ByteBudget();
+    read.stream().map(text).forEach(budget::spend);
+    int fitting = budget.isExceeded() ? Math.max(1, read.size() - 1) : read.size();
+    var shown = read.subList(0, Math.min(limit, fitting));
     var page = JsonNodeFactory.instance.objectNode();
     var items = page.putArray("items");
     shown.forEach(item -> items.add(json.apply(item)));
-    boolean hasNext = read.size() > limit;
+    boolean hasNext = read.size() > shown.size();
     page.put("next_cursor", hasNext ? cursor(key.apply(shown.getLast())) : null);
     return Answer.json(200, page);
   }

@@ -17,8 +17,8 @@ public final class FrozenSchema implements FrozenDatabase {
       SELECT count(*) > 0 FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = ?\
       """;
 
-  /** The driver would read a whole result into memory. */
-  private static final int ROWS_AT_ONCE = 1_000;
+  /** The driver would read a whole result into memory, and a row can have 1 MiB. */
+  private static final int ROWS_AT_ONCE = 32;
 
   private final String url;
   private final int service;

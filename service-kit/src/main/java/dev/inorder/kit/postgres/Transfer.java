@@ -2,6 +2,7 @@ package dev.inorder.kit.postgres;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseUnusable;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.function.Consumer;
  * are put together, out of the names of tables and columns alone.
  */
 public final class Transfer {
+  private static final int KEYS_PER_PAGE = 1_000;
+
   private static final String COLUMNS =
       """
       SELECT column_name FROM information_schema.columns
@@ -23,6 +26,7 @@ public final class Transfer {
       """;
   private static final String HAS_COLUMN = "SELECT 1 FROM pragma_table_info(?) WHERE name = ?";
   private static final String PAGE = "SELECT json_group_array(json_object(%s)) FROM (%s)";
+  private static final String SIZES = "SELECT %s FROM (%s)";
   private static final String WRITE =
       """
       INSERT INTO %1$s (%2$s)
@@ -58,7 +62,7 @@ public final class Transfer {
    *
    * @param from its name, or that of a view of the same rows, in the file
    * @param last the last key that is there already, or one before the first
-   * @param page the rows behind a key, a thousand or so, in the order of the keys
+   * @param page the rows behind a key, up to a number of keys, in the order of the keys
    */
   public record Table(String from, String into, String last, String page) {
 
@@ -68,7 +72,7 @@ public final class Transfer {
           name,
           name,
           "SELECT coalesce(max(%s), -1) FROM %s".formatted(key, name),
-          "SELECT * FROM %1$s WHERE %2$s > CAST(? AS INTEGER) ORDER BY %2$s LIMIT 1000"
+          "SELECT * FROM %1$s WHERE %2$s > CAST(? AS INTEGER) ORDER BY %2$s LIMIT ?"
               .formatted(name, key));
     }
 
@@ -78,18 +82,18 @@ public final class Transfer {
           name,
           name,
           "SELECT coalesce(max(%s), '') FROM %s".formatted(key, name),
-          "SELECT * FROM %1$s WHERE %2$s > ? ORDER BY %2$s LIMIT 1000".formatted(name, key));
+          "SELECT * FROM %1$s WHERE %2$s > ? ORDER BY %2$s LIMIT ?".formatted(name, key));
     }
 
     /** The archive, of which the file has a row for each flow. */
     public static Table archive() {
       return new Table(
-          "archived",
+          "builtin_archived",
           "archive",
           "SELECT coalesce(max(flow_id), '') FROM archive",
           """
-          SELECT * FROM archived WHERE flow_id IN (
-            SELECT flow_id FROM archive WHERE flow_id > ? ORDER BY flow_id LIMIT 300
+          SELECT * FROM builtin_archived WHERE flow_id IN (
+            SELECT flow_id FROM archive WHERE flow_id > ? ORDER BY flow_id LIMIT ?
           )\
           """);
     }
@@ -106,9 +110,8 @@ public final class Transfer {
       var _ = to.write(tx -> tx.change("TRUNCATE %s CASCADE".formatted(table.into)));
     }
     var columns = columns(table.from, table.into);
-    var read = PAGE.formatted(named(columns), table.page);
     var write = WRITE.formatted(table.into, String.join(", ", columns));
-    for (var page = page(table, read); !page.equals("[]"); page = page(table, read)) {
+    for (var page = page(table, columns); !page.equals("[]"); page = page(table, columns)) {
       var rows = page;
       var _ = to.write(tx -> tx.change(write, rows));
     }
@@ -150,9 +153,17 @@ public final class Transfer {
     var _ = to.write(tx -> tx.find(sql, _ -> true));
   }
 
-  private String page(Table table, String read) {
+  /** The next rows as a JSON array, within a byte budget. */
+  private String page(Table table, List<String> columns) {
+    var bytes = columns.stream().map("coalesce(octet_length(%s), 0)"::formatted);
+    var measure = SIZES.formatted(bytes.collect(joining(" + ")), table.page);
+    var read = PAGE.formatted(named(columns), table.page);
     var last = to.read(view -> view.find(table.last, row -> row.text(1))).orElseThrow();
-    return from.read(view -> view.find(read, row -> row.text(1), last)).orElseThrow();
+    return from.read(view -> {
+      var sizes = view.list(measure, row -> row.integer(1), last, KEYS_PER_PAGE);
+      int keys = Math.min(KEYS_PER_PAGE, new ByteBudget().take(sizes, Long::longValue).size());
+      return view.find(read, row -> row.text(1), last, keys).orElseThrow();
+    });
   }
 
   private void requireAll(Table table) {

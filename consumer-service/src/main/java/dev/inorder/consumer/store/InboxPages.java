@@ -1,0 +1,85 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.consumer.Inbox.Filter;
+import dev.inorder.consumer.InboxEntry;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.InboxState;
+import dev.inorder.kit.database.PageKey;
+import dev.inorder.kit.database.Snapshot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The queries behind {@code GET /inbox}. A flow's events can arrive in any order, so its page is
+ * merged from its first 16 events and one range of a paging index for each state. The expressions
+ * with {@code + 0} are those of the indexes.
+ */
+final class InboxPages {
+  private static final String ALL =
+      """
+      SELECT position, event_id, octet_length(body) FROM inbox
+      WHERE position > ? ORDER BY position LIMIT ?\
+      """;
+  private static final String IN_STATE =
+      """
+      SELECT position, event_id, octet_length(body) FROM inbox
+      WHERE state = ? AND position > ? ORDER BY position LIMIT ?\
+      """;
+  private static final String OF_FLOW =
+      """
+      SELECT position, event_id, octet_length(body) FROM inbox
+      WHERE flow_id = ?1 AND seq <= 16 AND state = ?2 AND position + 0 > ?3
+      UNION ALL SELECT * FROM (
+        SELECT position, event_id, octet_length(body) FROM inbox
+        WHERE flow_id = ?1 AND seq + 0 > 16 AND state = ?2 AND position + 0 > ?3
+        ORDER BY position + 0 LIMIT ?4
+      ) AS later\
+      """;
+  private static final String ARCHIVED_OF_FLOW =
+      """
+      SELECT position, event_id, octet_length(body) FROM archived
+      WHERE flow_id = ?1 AND seq <= 16 AND position + 0 > ?2
+      UNION ALL SELECT * FROM (
+        SELECT position, event_id, octet_length(body) FROM typed_archive
+        WHERE flow_id = ?1 AND seq + 0 > 16 AND position + 0 > ?2 ORDER BY position + 0 LIMIT ?3
+      ) AS later\
+      """;
+  private static final String ENTRIES =
+      """
+      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
+      FROM inbox WHERE event_id IN (?1)
+      UNION ALL SELECT * FROM typed_archived WHERE event_id IN (?1)
+      UNION ALL SELECT * FROM builtin_archived WHERE flow_id = ?2 AND event_id IN (?1)\
+      """;
+
+  private InboxPages() {}
+
+  static List<InboxEntry> list(Snapshot view, Filter filter, long after, int limit) {
+    var ids = PageKey.firstIds(keys(view, filter, after, limit), limit);
+    var flow = filter.flow().map(FlowId::value).orElse("");
+    return view.list(ENTRIES, InboxTable::entry, ids, flow).stream()
+        // Another flow may have reused the id of an archived built-in event.
+        .filter(entry -> filter.flow().map(entry.flowId()::equals).orElse(true))
+        .sorted(Comparator.comparingLong(InboxEntry::position))
+        .toList();
+  }
+
+  private static List<PageKey> keys(Snapshot view, Filter filter, long after, int limit) {
+    if (filter.flow().isEmpty()) {
+      return filter.state().isPresent()
+          ? view.list(IN_STATE, PageKey::read, filter.state().get().word(), after, limit)
+          : view.list(ALL, PageKey::read, after, limit);
+    }
+    var flow = filter.flow().get().value();
+    var states = filter.state().map(List::of).orElseGet(() -> List.of(InboxState.values()));
+    List<PageKey> keys = new ArrayList<>();
+    for (var state : states) {
+      keys.addAll(view.list(OF_FLOW, PageKey::read, flow, state.word(), after, limit));
+    }
+    if (states.contains(InboxState.APPLIED)) {
+      keys.addAll(view.list(ARCHIVED_OF_FLOW, PageKey::read, flow, after, limit));
+    }
+    return keys;
+  }
+}

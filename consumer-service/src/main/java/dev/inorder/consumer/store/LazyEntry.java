@@ -1,0 +1,30 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.consumer.InboxEntry;
+import dev.inorder.kit.database.Row;
+import dev.inorder.kit.database.Snapshot;
+
+/**
+ * An inbox entry from a query that leaves out bodies over 4 KiB, so that its result stays small.
+ *
+ * @param header the entry, with an empty body if that was left out
+ */
+record LazyEntry(InboxEntry header) {
+  private static final String LOAD =
+      """
+      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
+      FROM inbox WHERE position = ?1
+      UNION ALL SELECT * FROM typed_archived WHERE position = ?1\
+      """;
+
+  static LazyEntry read(Row row) {
+    return new LazyEntry(InboxTable.entry(row));
+  }
+
+  /** The entry with its body. */
+  InboxEntry load(Snapshot view) {
+    return header.body().isEmpty()
+        ? view.find(LOAD, InboxTable::entry, header.position()).orElseThrow()
+        : header;
+  }
+}

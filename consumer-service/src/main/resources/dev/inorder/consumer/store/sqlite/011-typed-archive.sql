@@ -1,0 +1,39 @@
+-- Old, applied events of typed flows, one row each. The body is copied unchanged and the id stays taken.
+CREATE TABLE typed_archive (
+  position     INTEGER PRIMARY KEY,
+  event_id     TEXT NOT NULL,
+  flow_id      TEXT NOT NULL,
+  seq          INTEGER NOT NULL,
+  received_at  INTEGER,
+  body         TEXT NOT NULL,
+  CONSTRAINT typed_archive_event_is_once UNIQUE (event_id),
+  CONSTRAINT typed_archive_step_is_once UNIQUE (flow_id, seq)
+) STRICT;
+
+-- The table archive keeps the built-in flows. The view archived shows both.
+CREATE VIEW builtin_archived AS
+SELECT
+  value ->> 0 AS position,
+  value ->> 2 AS event_id,
+  flow_id,
+  value ->> 3 AS seq,
+  json_object('event_id', value ->> 2, 'flow_id', flow_id, 'kind', value ->> 4, 'payload', json(value -> 5),
+    'schema', value ->> 6, 'seq', value ->> 3) AS body,
+  NULL AS traceparent,
+  'applied' AS state,
+  NULL AS reason,
+  value ->> 1 AS received_at
+FROM archive, json_each(archive.steps);
+
+CREATE VIEW typed_archived AS
+SELECT position, event_id, flow_id, seq, body, NULL AS traceparent,
+  'applied' AS state, NULL AS reason, received_at
+FROM typed_archive;
+
+DROP VIEW archived;
+CREATE VIEW archived AS SELECT * FROM builtin_archived UNION ALL SELECT * FROM typed_archived;
+
+-- For paging through a long flow. The first 16 events of each flow are left out, so short flows write no entries.
+-- "+ 0" ties index and paging query to each other: the planner can pair neither with anything else.
+CREATE INDEX inbox_page ON inbox (flow_id, state, (position + 0)) WHERE seq + 0 > 16;
+CREATE INDEX typed_archive_page ON typed_archive (flow_id, (position + 0)) WHERE seq + 0 > 16;

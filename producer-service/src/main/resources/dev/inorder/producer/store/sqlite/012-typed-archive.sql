@@ -1,0 +1,42 @@
+-- Old, applied events of typed flows, one row each. The body is copied unchanged and the id stays taken.
+CREATE TABLE typed_archive (
+  position     INTEGER PRIMARY KEY,
+  event_id     TEXT NOT NULL,
+  flow_id      TEXT NOT NULL,
+  seq          INTEGER NOT NULL,
+  committed_at INTEGER,
+  accepted_at  INTEGER,
+  body         TEXT NOT NULL,
+  CONSTRAINT typed_archive_event_is_once UNIQUE (event_id),
+  CONSTRAINT typed_archive_step_is_once UNIQUE (flow_id, seq)
+) STRICT;
+
+-- The table archive keeps the built-in flows. The view archived shows both.
+CREATE VIEW builtin_archived AS
+SELECT
+  value ->> 0 AS position,
+  value ->> 3 AS event_id,
+  flow_id,
+  value ->> 4 AS seq,
+  json_object('event_id', value ->> 3, 'flow_id', flow_id, 'kind', value ->> 5, 'payload', json(value -> 6),
+    'schema', value ->> 7, 'seq', value ->> 4) AS body,
+  NULL AS traceparent,
+  1 AS accepted,
+  value ->> 1 AS committed_at,
+  (value ->> 1) + (value ->> 2) AS accepted_at
+FROM archive, json_each(archive.steps);
+
+CREATE VIEW typed_archived AS
+SELECT position, event_id, flow_id, seq, body, NULL AS traceparent,
+  1 AS accepted, committed_at, accepted_at
+FROM typed_archive;
+
+DROP VIEW archived;
+CREATE VIEW archived AS SELECT * FROM builtin_archived UNION ALL SELECT * FROM typed_archived;
+
+-- For paging through a long flow. The first 16 events of each flow are left out, so short flows write no entries.
+-- "+ 0" ties index and paging query to each other: the planner can pair neither with anything else.
+CREATE INDEX outbox_accepted_page ON outbox (flow_id, (seq + 0)) WHERE accepted = 1 AND seq + 0 > 16;
+
+-- The next seq to refill of the flow refill_after; null if that flow is done.
+ALTER TABLE consumer_position ADD COLUMN refill_seq INTEGER;
