@@ -7,6 +7,9 @@ public sealed interface DatabaseEvent {
   /** There was none, and a new one was made. */
   record Created(String name, String identity) implements DatabaseEvent {}
 
+  /** A schema migration starts; the database is not served until it ends. */
+  record Migrating(String name, int from, int to) implements DatabaseEvent {}
+
   /** An existing one was found sound. */
   record Opened(String name, String identity) implements DatabaseEvent {}
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -15,6 +16,8 @@ import java.util.List;
  *     a database from {@code user_version} n - 1 to n
  */
 public record Schema(int applicationId, Class<?> owner, List<String> scripts) {
+  /** How long to wait for a migration, which may rewrite millions of rows. */
+  public static final Duration MIGRATION_TIMEOUT = Duration.ofHours(24);
 
   public int version() {
     return scripts.size();

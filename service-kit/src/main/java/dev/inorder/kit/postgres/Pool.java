@@ -92,7 +92,14 @@ final class Pool implements AutoCloseable {
    * @throws CommitUnknown if the connection ended in the commit
    */
   <T> T run(String begin, Function<? super Statements, T> work, Consumer<Duration> commits) {
-    var connection = take();
+    return run(take(), begin, work, commits);
+  }
+
+  private <T> T run(
+      Connection connection,
+      String begin,
+      Function<? super Statements, T> work,
+      Consumer<Duration> commits) {
     try {
       var statements = new Statements(connection, Dialect.POSTGRES);
       statements.run(begin);
@@ -108,6 +115,19 @@ final class Pool implements AutoCloseable {
     } finally {
       giveBack(connection);
     }
+  }
+
+  /** Like {@link #run}, with another socket timeout for this transaction only. */
+  <T> T runWithTimeout(Duration timeout, String begin, Function<? super Statements, T> work) {
+    var connection = take();
+    try {
+      // The pool restores the usual timeout when the connection is returned.
+      connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
+    } catch (SQLException e) {
+      giveBack(connection);
+      throw new SqlFailure("set the socket timeout", e);
+    }
+    return run(connection, begin, work, _ -> {});
   }
 
   /** How many wait for a connection. */

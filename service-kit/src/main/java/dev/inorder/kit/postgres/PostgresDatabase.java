@@ -95,8 +95,9 @@ public final class PostgresDatabase implements Database {
     try {
       var pool = Pool.open(url);
       try {
-        var setup = new Setup(schema, name);
-        var ready = pool.run(SET_UP, tx -> step.apply(setup, tx), _ -> {});
+        var setup = new Setup(schema, name, events);
+        var ready =
+            pool.runWithTimeout(Schema.MIGRATION_TIMEOUT, SET_UP, tx -> step.apply(setup, tx));
         events.accept(ready.how());
         return new PostgresDatabase(url, pool, ready.identity(), events);
       } catch (RuntimeException e) {

@@ -8,9 +8,20 @@ import dev.inorder.kit.database.Statements;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** Makes the tables of a service, or brings them up to date. */
 final class Setup {
+  /**
+   * Lifts the limits that suit short requests, including those set for the role or the server: a
+   * migration reads whole tables, and other instances wait for it. Not every version has them all.
+   */
+  private static final String LIFT_LIMITS =
+      """
+      SELECT set_config(name, boot_val, true) FROM pg_settings
+      WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout', 'enable_seqscan')\
+      """;
+
   /** Of several processes that start at once one does it, and the others find it done. */
   private static final String LOCK = "SELECT pg_advisory_xact_lock(?)";
 
@@ -61,15 +72,17 @@ final class Setup {
 
   private final Schema schema;
   private final String name;
+  private final Consumer<DatabaseEvent> events;
 
   /**
    * Prepares to do so.
    *
    * @param name what the database is called in what is told of it
    */
-  Setup(Schema schema, String name) {
+  Setup(Schema schema, String name, Consumer<DatabaseEvent> events) {
     this.schema = schema;
     this.name = name;
+    this.events = events;
   }
 
   /**
@@ -112,7 +125,7 @@ final class Setup {
   }
 
   private Ready run(Statements tx, Optional<String> filledFrom, Instant now) {
-    tx.change("SET LOCAL lock_timeout = 0");
+    tx.list(LIFT_LIMITS, _ -> true);
     tx.find(LOCK, _ -> true, schema.applicationId());
     if (tx.find(HAS_NO_SCHEMA, _ -> true).isPresent()) {
       makeSchema(tx);
@@ -173,6 +186,9 @@ final class Setup {
       throw new DatabaseUnusable(
           "it was written by a newer version: its schema is %d, and this one knows %d"
               .formatted(found.version, schema.version()));
+    }
+    if (found.version > 0 && found.version < schema.version()) {
+      events.accept(new DatabaseEvent.Migrating(name, found.version, schema.version()));
     }
     for (int version = found.version + 1; version <= schema.version(); version++) {
       tx.runScript(schema.script(version));

@@ -4,6 +4,7 @@ import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Schema;
+import dev.inorder.kit.database.SqlFailure;
 import dev.inorder.kit.database.Statements;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.time.InstantSource;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,11 +35,13 @@ final class DatabaseFile {
   private final Schema schema;
   private final DatabaseLock lock;
   private final Connections connections;
+  private final Consumer<DatabaseEvent> events;
 
-  DatabaseFile(Path file, Schema schema, DatabaseLock lock) {
+  DatabaseFile(Path file, Schema schema, DatabaseLock lock, Consumer<DatabaseEvent> events) {
     this.file = file;
     this.schema = schema;
     this.lock = lock;
+    this.events = events;
     this.connections = new Connections(file);
   }
 
@@ -127,6 +131,7 @@ final class DatabaseFile {
               .formatted(file, found, schema.version()));
     }
     if (found < schema.version()) {
+      events.accept(new DatabaseEvent.Migrating(file.toString(), found, schema.version()));
       inTransaction(
           statements,
           () -> {
@@ -150,11 +155,20 @@ final class DatabaseFile {
     try {
       identity = work.get();
     } catch (RuntimeException e) {
-      statements.run("ROLLBACK");
+      rollBack(statements, e);
       throw e;
     }
     statements.run("COMMIT");
     return identity;
+  }
+
+  private static void rollBack(Statements statements, RuntimeException cause) {
+    try {
+      statements.run("ROLLBACK");
+    } catch (SqlFailure e) {
+      // SQLite has already rolled back, as on a full disk; that must not hide the cause.
+      cause.addSuppressed(e);
+    }
   }
 
   private void requireApplicationId(int found) {

@@ -62,7 +62,7 @@ public final class SqliteDatabase implements Database {
     var file = locate(path);
     var lock = DatabaseLock.of(file);
     try {
-      var ready = new DatabaseFile(file, schema, lock).open(clock);
+      var ready = new DatabaseFile(file, schema, lock, events).open(clock);
       events.accept(ready.how());
       var connections = new Connections(file);
       var reading = Stream.generate(connections::reading).limit(READERS).toList();

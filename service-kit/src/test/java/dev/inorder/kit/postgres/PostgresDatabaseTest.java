@@ -12,6 +12,7 @@ import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.database.SqlFailure;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.scratch.PostgresServer;
+import java.net.SocketTimeoutException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -239,6 +240,26 @@ class PostgresDatabaseTest {
       assertThat(database.fault()).isEmpty();
       database.write(tx -> tx.change(ADD, "c", 1));
       assertThat(count(database)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void slowMigrationAndWaitingInstanceOutlastTheRequestTimeouts() {
+    // The migration lock is per service, so other tests do not wait for this one.
+    int service = SERVICE + 100;
+    var slow = schema(service, "001-note.sql", "002-slow.sql");
+    var place = PostgresServer.newPlace();
+    open(place, schema(service, "001-note.sql")).close();
+    var url = place + "&socketTimeout=3&options=-c%20statement_timeout=5s";
+
+    var starting = CompletableFuture.supplyAsync(() -> open(url, slow), Thread::startVirtualThread);
+    try (var one = open(url, slow);
+        var other = starting.join()) {
+      assertThat(count(other)).isEqualTo(1);
+      assertThat(events)
+          .containsOnlyOnce(new DatabaseEvent.Migrating(PostgresDatabase.name(url), 1, 2));
+      assertThatThrownBy(() -> one.read(view -> view.find("SELECT pg_sleep(60)", _ -> true)))
+          .hasRootCauseInstanceOf(SocketTimeoutException.class);
     }
   }
 

@@ -199,6 +199,18 @@ class DatabaseTest {
   }
 
   @Test
+  void migrationOnAFullDiskReportsTheCauseAndChangesNothing() {
+    try (var database = open(FIRST)) {
+      database.write(tx -> tx.change(INSERT, "a", 1));
+    }
+    var tooLarge = new Schema(77, DatabaseTest.class, List.of("001-note.sql", "002-full.sql"));
+    assertThatThrownBy(() -> open(tooLarge)).hasMessageContaining("disk is full");
+    try (var database = open(FIRST)) {
+      assertThat(names(database)).containsExactly("a");
+    }
+  }
+
+  @Test
   void aDatabaseThatWasServedAndIsMissingIsNotMadeAgain() throws IOException {
     open(FIRST).close();
     Files.delete(file());
