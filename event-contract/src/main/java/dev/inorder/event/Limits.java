@@ -31,5 +31,11 @@ public final class Limits {
   /** Events in a batch. */
   public static final int BATCH_EVENTS = 1_000;
 
+  /** A claim takes no further event once its bodies add up to this many bytes. */
+  public static final int CLAIM_BYTES = 1024 * 1024;
+
+  /** Events of one flow in one claim. */
+  public static final int CLAIM_EVENTS_PER_FLOW = 100;
+
   private Limits() {}
 }

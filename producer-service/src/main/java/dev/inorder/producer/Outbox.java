@@ -20,11 +20,14 @@ public interface Outbox {
   /** Entries in the order of the commits, behind a position. */
   List<OutboxEntry> list(Filter filter, long after, int limit);
 
-  /** What is still to send, in the order of the commits, behind a position. */
+  /** Unsent events after a position, in commit order. Large bodies are omitted. */
   List<OutboxEntry> toSend(long after, int limit);
 
-  /** What is still to send of one flow, in its order. */
+  /** Unsent events of one flow, in seq order. Large bodies are omitted. */
   List<OutboxEntry> toSend(FlowId flow, int limit);
+
+  /** The position up to which all unsent events after {@code after} belong to these flows. */
+  long skip(long after, Set<FlowId> flows);
 
   /** How many events are still to send. */
   long countToSend();
@@ -73,7 +76,8 @@ public interface Outbox {
    * @param leftOut those that do not fit what was committed: an unknown id, the digest of another
    *     body, or the refusal of what is accepted
    * @param accepted how many events they made accepted
-   * @param delivered the events that the consumer has, as they stood before
+   * @param delivered the events that the consumer has, as they stood before; large bodies are
+   *     omitted
    * @param refused those that it refuses for good
    */
   record Kept(

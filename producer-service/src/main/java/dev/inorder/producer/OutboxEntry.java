@@ -11,7 +11,7 @@ import java.util.Optional;
  * A committed event in the outbox.
  *
  * @param position its place in the order of the commits
- * @param body its canonical form
+ * @param body its canonical form; empty if a bulk read omitted it because of its size
  * @param trace where its advance stands in a trace, if that is known
  * @param quarantined why and since when it is refused for good; read only where it is shown
  */
@@ -46,6 +46,11 @@ public record OutboxEntry(
   /** Whether the consumer has said its last word of it: it has the event, or refuses it. */
   public boolean isSettled() {
     return accepted || quarantined.isPresent();
+  }
+
+  /** False if the body was omitted: {@link Outbox#find} returns the complete entry. */
+  public boolean hasBody() {
+    return !body.isEmpty();
   }
 
   public Digest digest() {

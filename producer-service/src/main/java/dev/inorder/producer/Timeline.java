@@ -13,10 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The last {@value #KEPT} things that happened, in memory. It costs next to nothing while nobody
- * looks: what happened together is kept as it came, and read only for those who ask.
- */
+/** The last {@value #KEPT} things that happened, in memory. It retains no event bodies. */
 public final class Timeline implements AutoCloseable {
   private static final int KEPT = 1_000;
 
@@ -27,7 +24,7 @@ public final class Timeline implements AutoCloseable {
 
   private final Signal changes = new Signal();
   private final ReentrantLock lock = new ReentrantLock();
-  private final Deque<Group<?>> groups = new ArrayDeque<>();
+  private final Deque<Group> groups = new ArrayDeque<>();
   private long end;
   private volatile boolean closed;
 
@@ -46,33 +43,30 @@ public final class Timeline implements AutoCloseable {
   public record Page(List<Item> items, String next) {}
 
   /** Things that happened together; {@code begin} is how many there were before. */
-  private record Group<T>(
-      long begin, Instant at, List<T> happened, Function<T, Happening> reading) {
+  private record Group(long begin, Instant at, List<Happening> happened) {
     long end() {
       return begin + happened.size();
     }
 
     Stream<Item> behind(long position) {
-      return happened.stream()
-          .skip(Math.max(0, position - begin))
-          .map(each -> new Item(at, reading.apply(each)));
+      return happened.stream().skip(Math.max(0, position - begin)).map(each -> new Item(at, each));
     }
   }
 
   /**
    * Adds things that have just happened together.
    *
-   * @param happened not changed any more
-   * @param reading says what one of them means, for those who look
+   * @param reading says what one of them means
    */
   public <T> void add(List<T> happened, Function<T, Happening> reading) {
     if (happened.isEmpty()) {
       return;
     }
     var now = clock.instant();
+    var entries = happened.stream().map(reading).toList();
     lock.lock();
     try {
-      groups.add(new Group<>(end, now, happened, reading));
+      groups.add(new Group(end, now, entries));
       end += happened.size();
       while (groups.element().end() <= end - KEPT) {
         groups.remove();
@@ -108,7 +102,7 @@ public final class Timeline implements AutoCloseable {
   }
 
   private Page readNow(Optional<String> after, int limit) {
-    List<Group<?>> kept;
+    List<Group> kept;
     long last;
     lock.lock();
     try {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,6 +72,12 @@ public final class MemoryOutbox implements Outbox {
   @Override
   public synchronized List<OutboxEntry> toSend(FlowId flow, int limit) {
     return toSend(entry -> entry.flowId().equals(flow), limit);
+  }
+
+  @Override
+  public synchronized long skip(long after, Set<FlowId> flows) {
+    var next = toSend(entry -> entry.position() > after && !flows.contains(entry.flowId()), 1);
+    return next.isEmpty() ? entries.size() : next.getFirst().position() - 1;
   }
 
   @Override

@@ -1,5 +1,9 @@
 package dev.inorder.relay;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.inorder.event.Limits;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,5 +18,19 @@ public record Claim(String id, Duration lease, List<ClaimedEvent> events, boolea
   /** The part of the lease in which to deliver; the rest is for the report. */
   public Duration timeToDeliver() {
     return lease.multipliedBy(4).dividedBy(5);
+  }
+
+  /** Whether a limit ended the claim, so that more events are probably waiting. */
+  boolean isFull(int requested) {
+    return events.size() == requested
+        || events.stream().mapToLong(ClaimedEvent::bytes).sum() >= Limits.CLAIM_BYTES
+        || hasFullFlow();
+  }
+
+  private boolean hasFullFlow() {
+    return events.size() >= Limits.CLAIM_EVENTS_PER_FLOW
+        && events.stream()
+            .collect(groupingBy(ClaimedEvent::flowId, counting()))
+            .containsValue((long) Limits.CLAIM_EVENTS_PER_FLOW);
   }
 }

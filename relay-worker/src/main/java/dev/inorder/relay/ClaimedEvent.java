@@ -1,5 +1,7 @@
 package dev.inorder.relay;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -20,6 +22,11 @@ public record ClaimedEvent(
     String body,
     Optional<TraceParent> trace,
     Origin origin) {
+
+  /** The size of the body in UTF-8. */
+  public int bytes() {
+    return body.getBytes(UTF_8).length;
+  }
 
   /** The same event, told to be from there. */
   public ClaimedEvent from(Origin other) {

@@ -74,7 +74,7 @@ public final class Relay {
   private Duration deliver(Claim claim) {
     var longest = claim.timeToDeliver();
     int claimed = claim.events().size();
-    var gathering = claimed == pace.most() ? Duration.ZERO : gathering(claimed);
+    var gathering = claim.isFull(pace.most()) ? Duration.ZERO : gathering(claimed);
     var delivery = courier.deliver(claim.events(), longest);
     pace.learn(delivery, longest);
     sides.tell(new RelayEvent.Settled(delivery.receipts(), longest.minus(delivery.left())));

@@ -4,6 +4,7 @@ import static java.util.Collections.max;
 import static java.util.Collections.min;
 import static java.util.Comparator.naturalOrder;
 
+import dev.inorder.event.Limits;
 import dev.inorder.event.Mark;
 import dev.inorder.event.RelayWord;
 import dev.inorder.relay.RelayEvent.Side;
@@ -100,7 +101,7 @@ public final class RoadReader {
 
   private Duration deliver() {
     var alike = alike();
-    var events = together(alike.stream().limit(pace.most()).toList());
+    var events = together(firstBatch(alike));
     var delivery = courier.deliver(events, LONGEST_DELIVERY);
     pace.learn(delivery, LONGEST_DELIVERY);
     sides.tell(
@@ -137,6 +138,17 @@ public final class RoadReader {
             event.origin().source().equals(first.origin().source())
                 && epoch(event).equals(epoch(first)))
         .toList();
+  }
+
+  /** As many events as a claim would hold, by count and by bytes. */
+  private List<ClaimedEvent> firstBatch(List<ClaimedEvent> events) {
+    int limit = Math.min(events.size(), pace.most());
+    int count = 0;
+    long bytes = 0;
+    while (count < limit && bytes < Limits.CLAIM_BYTES) {
+      bytes += events.get(count++).bytes();
+    }
+    return events.subList(0, count);
   }
 
   /** They came by several claims, and go on as one. */

@@ -23,6 +23,21 @@ public final class Events {
     return IntStream.rangeClosed(1, n).mapToObj(flow -> step("F" + flow + "-", 1)).toList();
   }
 
+  /** The first events of {@code n} flows, with opaque bodies of 256 KiB in two-byte characters. */
+  public static List<ClaimedEvent> large(int n) {
+    var body = "é".repeat(128 * 1024);
+    return ofFlows(n).stream()
+        .map(small ->
+            new ClaimedEvent(
+                small.eventId(),
+                small.flowId(),
+                small.digest(),
+                body,
+                small.trace(),
+                small.origin()))
+        .toList();
+  }
+
   /** A step of a flow; its id is that of the flow and its number. */
   public static ClaimedEvent step(String flow, long seq) {
     var event =

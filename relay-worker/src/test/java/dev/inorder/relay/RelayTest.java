@@ -84,6 +84,22 @@ class RelayTest {
   }
 
   @Test
+  void noLingerAfterAClaimThatReachedTheByteBudget() {
+    waiting.clear();
+    waiting.addAll(Events.large(3));
+    assertThat(relay.step()).isPositive();
+    waiting.addAll(Events.large(4));
+    assertThat(relay.step()).isZero();
+  }
+
+  @Test
+  void noLingerAfterAClaimThatReachedTheLimitPerFlow() {
+    waiting.clear();
+    waiting.addAll(Events.claimed(100));
+    assertThat(relay.step()).isZero();
+  }
+
+  @Test
   void howLongMoreGathersHasALimit() {
     waiting.clear();
     waiting.addAll(Events.ofFlows(100));

@@ -254,6 +254,16 @@ class RoadReaderTest {
   }
 
   @Test
+  void largeEventsAreDeliveredInBatchesWithinTheByteBudget() {
+    arrived.addAll(Events.large(6));
+    reader.step();
+    reader.step();
+    assertThat(story)
+        .containsExactly(
+            "take 6", "deliver 4", "report 4", "hold", "deliver 2", "report 2", "finish");
+  }
+
+  @Test
   void eventsOfAnotherOutboxGoByThemselves() {
     arrived.addAll(Events.claimed(1));
     arrived.add(Events.step("B", 1).from(origin(1)));

@@ -1,6 +1,9 @@
 package dev.inorder.producer.dispatch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Limits;
 import dev.inorder.producer.OutboxEntry;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ final class Batch {
   private final Turns turns;
   private final Instant until;
   private final int most;
+  private long bytes;
 
   /**
    * An empty one.
@@ -49,9 +53,10 @@ final class Batch {
     return entries.isEmpty();
   }
 
-  /** How many more it may take before it holds so many. */
+  /** How many more events fit in a part of the claim, which has the same part of its bytes. */
   int roomUpTo(int howMany) {
-    return Math.min(howMany, most) - entries.size();
+    boolean isOutOfBytes = bytes * most >= (long) Limits.CLAIM_BYTES * howMany;
+    return isOutOfBytes ? 0 : howMany - entries.size();
   }
 
   boolean isFull() {
@@ -74,6 +79,7 @@ final class Batch {
     shares.merge(flow, 1, Integer::sum);
     turns.lease(claim, entry.eventId(), flow, until);
     entries.add(entry);
+    bytes += entry.body().getBytes(UTF_8).length;
     positions.add(entry.position());
   }
 }

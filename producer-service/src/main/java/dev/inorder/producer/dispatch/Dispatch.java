@@ -1,6 +1,7 @@
 package dev.inorder.producer.dispatch;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Limits;
 import dev.inorder.producer.Delivery;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,7 @@ import java.util.Set;
  */
 public interface Dispatch extends AutoCloseable {
   /** Events of one flow in one claim. */
-  int SHARE = 100;
+  int SHARE = Limits.CLAIM_EVENTS_PER_FLOW;
 
   /** A relay may die of anything once; what it was carrying is suspected from the second time. */
   int SUSPICIOUS = 2;
@@ -46,9 +47,9 @@ public interface Dispatch extends AutoCloseable {
   void committed();
 
   /**
-   * Claims at most {@code most} events. Where there is nothing to claim it waits up to {@code
-   * patience} until there may be, and then answers empty: whoever asked may be gone by then, and
-   * must not hold a lease that nobody uses.
+   * Claims at most {@code most} events, within {@link Limits#CLAIM_BYTES}. Where there is nothing
+   * to claim it waits up to {@code patience} until there may be, and then answers empty: whoever
+   * asked may be gone by then, and must not hold a lease that nobody uses.
    */
   Claim claim(int most, Duration patience) throws InterruptedException;
 

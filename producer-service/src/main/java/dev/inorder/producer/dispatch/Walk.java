@@ -3,8 +3,10 @@ package dev.inorder.producer.dispatch;
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.Outbox;
 import dev.inorder.producer.OutboxEntry;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +26,9 @@ final class Walk {
 
   /** Reads for one claim that has found something: others wait for theirs. */
   private static final int MOST_READS = 10;
+
+  /** Flows up to this length, like the built-in one, cannot hold others up. */
+  private static final int SHORT_FLOW_EVENTS = 3;
 
   private final Outbox outbox;
   private final Turns turns;
@@ -91,11 +96,20 @@ final class Walk {
   private void take(Batch batch, FlowId flow, int upTo) {
     int share = Math.min(Dispatch.SHARE, batch.roomUpTo(upTo));
     var entries = outbox.toSend(flow, share);
-    turns.free(flow);
-    entries.forEach(batch::take);
     if (entries.isEmpty()) {
+      turns.free(flow);
       turns.succeed(flow);
-    } else if (entries.size() == share) {
+      return;
+    }
+    // Read before the flow leaves its queue, so that a failed read does not lose it.
+    var first = withBody(entries.getFirst());
+    turns.free(flow);
+    batch.take(first);
+    int taken = 1;
+    while (taken < entries.size() && batch.roomUpTo(upTo) > 0) {
+      batch.take(withBody(entries.get(taken++)));
+    }
+    if (taken == share || taken < entries.size()) {
       turns.passOver(flow);
     }
   }
@@ -105,27 +119,48 @@ final class Walk {
       // Mostly nothing has to be passed over, and no more is needed than there is room for.
       int limit = reads == 0 ? batch.roomUpTo(batch.most()) : READ_AHEAD;
       var ahead = outbox.toSend(position, limit);
-      takeForward(batch, ahead);
-      if (ahead.size() < limit) {
+      var passed = takeForward(batch, ahead);
+      if (ahead.size() < limit || batch.isFull()) {
         return;
       }
+      // A long flow's backlog is skipped inside the database, and only once.
+      position = outbox.skip(position, passed);
     }
   }
 
-  private void takeForward(Batch batch, List<OutboxEntry> ahead) {
+  /** Returns the flows that were passed over. */
+  private Set<FlowId> takeForward(Batch batch, List<OutboxEntry> ahead) {
+    Set<FlowId> passed = new HashSet<>();
     for (var entry : ahead) {
       if (batch.isFull()) {
-        return;
+        break;
+      }
+      if (!offer(batch, entry)) {
+        passed.add(entry.flowId());
       }
       position = entry.position();
-      if (batch.holds(entry)) {
-        continue;
-      }
-      if (batch.mayTake(entry)) {
-        batch.take(entry);
-      } else {
-        turns.passOver(entry.flowId());
-      }
     }
+    return passed;
+  }
+
+  /** Takes an event or passes over its flow; returns whether the batch has the event. */
+  private boolean offer(Batch batch, OutboxEntry entry) {
+    if (batch.holds(entry)) {
+      return true;
+    }
+    if (!batch.mayTake(entry)) {
+      turns.passOver(entry.flowId());
+      return false;
+    }
+    batch.take(withBody(entry));
+    if (batch.isFull() && entry.seq() > SHORT_FLOW_EVENTS) {
+      // It might fill every claim going forward, so it takes turns with the others from now on.
+      turns.passOver(entry.flowId());
+    }
+    return true;
+  }
+
+  private OutboxEntry withBody(OutboxEntry entry) {
+    return entry.hasBody() ? entry : outbox.find(entry.eventId()).orElseThrow();
   }
 }

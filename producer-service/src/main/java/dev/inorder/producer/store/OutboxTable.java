@@ -3,6 +3,7 @@ package dev.inorder.producer.store;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.event.Digest;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The table {@code outbox}. */
 final class OutboxTable {
@@ -70,22 +72,38 @@ final class OutboxTable {
       """;
   private static final String FIND_ALL =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
+      SELECT position, event_id, flow_id, seq,
+        CASE WHEN octet_length(body) <= ? THEN body ELSE '' END,
+        traceparent, accepted, committed_at, accepted_at
       FROM outbox WHERE event_id IN (?)\
       """;
+
+  /** Omits the columns after a large body too: SQLite would read the body to reach them. */
   private static final String TO_SEND =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE accepted = 0 AND position > ? ORDER BY position LIMIT ?\
+      SELECT position, event_id, flow_id, seq,
+        CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
+        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0, NULL, NULL
+      FROM outbox WHERE accepted = 0 AND position > ?2 ORDER BY position LIMIT ?3\
       """;
+
   private static final String TO_SEND_OF_FLOW =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
-        committed_at, accepted_at
-      FROM outbox WHERE accepted = 0 AND flow_id = ? ORDER BY seq LIMIT ?\
+      SELECT position, event_id, flow_id, seq,
+        CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
+        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0, NULL, NULL
+      FROM outbox WHERE accepted = 0 AND flow_id = ?2 ORDER BY seq LIMIT ?3\
       """;
+  private static final String SKIP =
+      """
+      SELECT coalesce(
+        (SELECT position - 1 FROM outbox
+          WHERE accepted = 0 AND position > ? AND NOT (flow_id IN (?)) ORDER BY position LIMIT 1),
+        (SELECT max(position) FROM outbox))\
+      """;
+
+  /** Bulk reads omit longer bodies, so 1,000 rows hold at most 4 MiB of them. */
+  static final int INLINE_BYTES = 4 * 1024;
 
   private OutboxTable() {}
 
@@ -106,10 +124,10 @@ final class OutboxTable {
     return view.find(FIND, OutboxTable::entry, event.value());
   }
 
-  /** Those of the events that there are, by their ids. */
+  /** Those of the events that there are, by their ids. Large bodies are omitted. */
   static Map<EventId, OutboxEntry> findAll(Snapshot view, List<EventId> events) {
     var ids = events.stream().map(EventId::value).toList();
-    return view.list(FIND_ALL, OutboxTable::entry, ids).stream()
+    return view.list(FIND_ALL, OutboxTable::entry, INLINE_BYTES, ids).stream()
         .collect(toMap(OutboxEntry::eventId, identity()));
   }
 
@@ -168,11 +186,21 @@ final class OutboxTable {
   }
 
   static List<OutboxEntry> toSend(Snapshot view, long after, int limit) {
-    return view.list(TO_SEND, OutboxTable::entry, after, limit);
+    return view.list(TO_SEND, OutboxTable::entry, INLINE_BYTES, after, limit);
   }
 
   static List<OutboxEntry> toSend(Snapshot view, FlowId flow, int limit) {
-    return view.list(TO_SEND_OF_FLOW, OutboxTable::entry, flow.value(), limit);
+    return view.list(TO_SEND_OF_FLOW, OutboxTable::entry, INLINE_BYTES, flow.value(), limit);
+  }
+
+  static long skip(Snapshot view, long after, Set<FlowId> flows) {
+    var ids = flows.stream().map(FlowId::value).toList();
+    return view.find(SKIP, row -> row.integer(1), after, ids).orElseThrow();
+  }
+
+  /** The entry's digest. An omitted body is read for it and not retained. */
+  static Digest digest(Snapshot view, OutboxEntry entry) {
+    return (entry.hasBody() ? entry : find(view, entry.eventId()).orElseThrow()).digest();
   }
 
   private static long schema(String body) {

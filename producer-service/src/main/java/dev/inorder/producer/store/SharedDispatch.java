@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * The dispatch of an outbox that several processes have, each for the relays that come to it. Whose
@@ -43,6 +44,9 @@ public final class SharedDispatch implements Dispatch {
   private final Duration lease;
   private final Signal happened = new Signal();
   private final AtomicLong claims = new AtomicLong();
+  private final FlowHeads ordinary = new FlowHeads(Queue.ORDINARY);
+  private final FlowHeads failing = new FlowHeads(Queue.FAILING);
+  private final FlowHeads alone = new FlowHeads(Queue.ALONE);
   private volatile Instant noted = Instant.MIN;
   private volatile boolean closed;
 
@@ -87,6 +91,7 @@ public final class SharedDispatch implements Dispatch {
     var delivered = kept.delivered().stream().map(OutboxEntry::flowId).collect(toSet());
     var _ =
         database.write(tx -> {
+          LeaseColumns.followIndexes(tx);
           if (report.claim().isPresent()) {
             claim.ifPresent(ended -> release(tx, ended, ends, delivered, now));
           } else {
@@ -106,6 +111,7 @@ public final class SharedDispatch implements Dispatch {
     var now = clock.instant();
     var _ =
         database.write(tx -> {
+          LeaseColumns.followIndexes(tx);
           LeaseColumns.recall(tx, flows, now);
           return flows;
         });
@@ -115,12 +121,14 @@ public final class SharedDispatch implements Dispatch {
   @Override
   public Delivery delivery(FlowId flow) {
     var now = clock.instant();
-    return database.read(view ->
-        new Delivery(
-            LeaseColumns.attempts(view, flow),
-            LeaseColumns.isOnTheRoad(view, flow, now),
-            RelayTable.askedAt(view).filter(this::isSilent),
-            RelayTable.failure(view)));
+    return database.read(view -> {
+      LeaseColumns.followIndexes(view);
+      return new Delivery(
+          LeaseColumns.attempts(view, flow),
+          LeaseColumns.isOnTheRoad(view, flow, now),
+          RelayTable.askedAt(view).filter(this::isSilent),
+          RelayTable.failure(view));
+    });
   }
 
   @Override
@@ -163,26 +171,23 @@ public final class SharedDispatch implements Dispatch {
   /** What is claimed apart gets every other claim at most. */
   private List<OutboxEntry> take(LeaseId id, int most) {
     var now = clock.instant();
-    if (database.read(view -> LeaseColumns.isRoadFull(view, now))) {
-      return List.of();
-    }
-    long turn = claims.getAndIncrement();
     var order =
-        switch (Math.floorMod(turn, 4)) {
-          case 0 -> List.of(Queue.FAILING, Queue.ALONE, Queue.ORDINARY);
-          case 2 -> List.of(Queue.ALONE, Queue.FAILING, Queue.ORDINARY);
-          default -> List.of(Queue.ORDINARY, Queue.FAILING, Queue.ALONE);
+        switch (Math.floorMod(claims.getAndIncrement(), 4)) {
+          case 0 -> List.of(failing, alone, ordinary);
+          case 2 -> List.of(alone, failing, ordinary);
+          default -> List.of(ordinary, failing, alone);
         };
-    return order.stream()
-        .map(queue -> take(id, queue, most))
-        .filter(entries -> !entries.isEmpty())
-        .findFirst()
-        .orElseGet(List::of);
-  }
-
-  private List<OutboxEntry> take(LeaseId id, Queue queue, int most) {
-    var now = clock.instant();
-    return database.write(tx -> LeaseColumns.take(tx, queue, now, id, most));
+    return database.write(tx -> {
+      LeaseColumns.beginClaim(tx);
+      if (LeaseColumns.isRoadFull(tx, now)) {
+        return List.of();
+      }
+      return order.stream()
+          .map(queue -> queue.take(tx, now, id, most))
+          .filter(entries -> !entries.isEmpty())
+          .findFirst()
+          .orElseGet(List::of);
+    });
   }
 
   /**
@@ -200,24 +205,33 @@ public final class SharedDispatch implements Dispatch {
 
   private boolean isAnyReady() {
     var now = clock.instant();
-    return database.read(
-        view -> !LeaseColumns.isRoadFull(view, now) && LeaseColumns.isAnyReady(view, now));
+    return database.read(view -> {
+      LeaseColumns.followIndexes(view);
+      return !LeaseColumns.isRoadFull(view, now)
+          && Stream.of(ordinary, failing, alone).anyMatch(queue -> queue.isAnyReady(view, now));
+    });
   }
 
   /** Ends the lease of what is left of a claim. */
   private void release(
       Transaction tx, LeaseId id, Map<EventId, End> ends, Set<FlowId> delivered, Instant now) {
-    Map<FlowId, End> left = new HashMap<>();
-    LeaseColumns.left(tx, id)
-        .forEach(
-            (event, flow) -> left.merge(flow, ends.getOrDefault(event, End.RETURNED), End::and));
+    var left = LeaseColumns.left(tx, id);
     if (left.isEmpty()) {
       return;
     }
+    Map<FlowId, End> worst = new HashMap<>();
+    left.forEach(
+        (event, flow) -> worst.merge(flow, ends.getOrDefault(event, End.RETURNED), End::and));
     LeaseColumns.forget(tx, delivered);
-    LeaseColumns.send(tx, id, with(End.SENT, left), now.plus(ON_THE_ROAD));
-    LeaseColumns.defer(tx, Optional.of(id), with(End.DEFERRED, left), now);
-    LeaseColumns.giveBack(tx, id, left.keySet(), now);
+    for (var end : Set.copyOf(worst.values())) {
+      var events =
+          left.keySet().stream().filter(event -> worst.get(left.get(event)) == end).toList();
+      switch (end) {
+        case SENT -> LeaseColumns.send(tx, events, now.plus(ON_THE_ROAD));
+        case DEFERRED -> LeaseColumns.defer(tx, events, now);
+        case DELIVERED, RETURNED -> LeaseColumns.giveBack(tx, events, now);
+      }
+    }
   }
 
   /** Takes what the consumer said of events for which nobody names a claim. */
@@ -227,11 +241,7 @@ public final class SharedDispatch implements Dispatch {
     var notTaken = ends.keySet().stream().filter(event -> ends.get(event) == End.DEFERRED).toList();
     if (!notTaken.isEmpty()) {
       var flows = LeaseColumns.flows(tx, notTaken);
-      LeaseColumns.defer(tx, Optional.empty(), flows, now);
+      LeaseColumns.defer(tx, LeaseColumns.handedOut(tx, flows), now);
     }
-  }
-
-  private static List<FlowId> with(End end, Map<FlowId, End> flows) {
-    return flows.keySet().stream().filter(flow -> flows.get(flow) == end).toList();
   }
 }

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The outbox in producer.db. */
 public final class SqlOutbox implements Outbox {
@@ -43,6 +44,11 @@ public final class SqlOutbox implements Outbox {
   @Override
   public List<OutboxEntry> toSend(FlowId flow, int limit) {
     return database.read(view -> OutboxTable.toSend(view, flow, limit));
+  }
+
+  @Override
+  public long skip(long after, Set<FlowId> flows) {
+    return database.read(view -> OutboxTable.skip(view, after, flows));
   }
 
   @Override
@@ -85,7 +91,8 @@ public final class SqlOutbox implements Outbox {
     for (var receipt : receipts) {
       var entry = committed.get(receipt.eventId());
       switch (receipt) {
-        case Receipt.Delivered(_, var digest) when entry != null && digest.equals(entry.digest()) ->
+        case Receipt.Delivered(_, var digest)
+            when entry != null && digest.equals(OutboxTable.digest(tx, entry)) ->
             delivered.add(entry);
         case Receipt.Quarantine(var event, var reason)
             when entry != null && !entry.accepted() && !delivered.contains(entry) -> {

@@ -39,6 +39,12 @@ public record Topic(String servers, String name, Map<String, String> client) {
   /** Whose relay was killed goes on with another after so long, as with a claim. */
   private static final int SESSION_MS = 10_000;
 
+  /** The client's default is 50 MiB from each broker. */
+  private static final int FETCH_BYTES = 4 * 1024 * 1024;
+
+  /** Bounds a poll of compressed records, which the fetch size does not: 8 MiB of events. */
+  static final int POLL_RECORDS = 32;
+
   Map<String, Object> toWrite() {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, LONGEST_WAIT_MS);
@@ -56,6 +62,8 @@ public record Topic(String servers, String name, Map<String, String> client) {
   Map<String, Object> toRead() {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ConsumerConfig.GROUP_ID_CONFIG, name);
+    settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
+    settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_RECORDS);
     settings.put(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, SESSION_MS);
     settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, LONGEST_WAIT_MS);
     settings.putAll(client);

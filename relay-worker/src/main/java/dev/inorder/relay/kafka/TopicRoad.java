@@ -1,5 +1,6 @@
 package dev.inorder.relay.kafka;
 
+import dev.inorder.event.Limits;
 import dev.inorder.relay.ClaimedEvent;
 import dev.inorder.relay.RelayEvent;
 import dev.inorder.relay.Road;
@@ -25,6 +26,9 @@ public final class TopicRoad implements Road, AutoCloseable {
   /** For a farewell, so that the others need not wait until this one is missed. */
   private static final Duration LONGEST_END = Duration.ofSeconds(1);
 
+  /** Polls are small, so a take repeats them until it has this many events, or a claim's bytes. */
+  private static final int TAKE_EVENTS = 480;
+
   private final Topic topic;
   private final Client<Consumer<String, String>> client;
   private final java.util.function.Consumer<RelayEvent> events;
@@ -45,6 +49,22 @@ public final class TopicRoad implements Road, AutoCloseable {
 
   @Override
   public List<ClaimedEvent> take(Duration patience) {
+    var polled = await(patience);
+    var taken = new ArrayList<>(polled);
+    long bytes = bytes(polled);
+    while (!polled.isEmpty() && taken.size() < TAKE_EVENTS && bytes < Limits.CLAIM_BYTES) {
+      polled = ask(consumer -> read(consumer.poll(Duration.ZERO)));
+      taken.addAll(polled);
+      bytes += bytes(polled);
+    }
+    return taken;
+  }
+
+  private static long bytes(List<ClaimedEvent> events) {
+    return events.stream().mapToLong(ClaimedEvent::bytes).sum();
+  }
+
+  private List<ClaimedEvent> await(Duration patience) {
     return ask(consumer -> {
       consumer.resume(consumer.paused());
       var found = consumer.poll(stopping ? Duration.ZERO : patience);

@@ -105,6 +105,18 @@ class TopicTest {
   }
 
   @Test
+  void smallPollsAreCombinedIntoOneBatch() {
+    assign();
+    consumer.setMaxPollRecords(Topic.POLL_RECORDS);
+    var written = Events.claimed(500);
+    for (int i = 0; i < written.size(); i++) {
+      add(i, EventRecord.of(written.get(i), "T"));
+    }
+    assertThat(road.take(Duration.ZERO)).isEqualTo(written.subList(0, 480));
+    assertThat(road.take(Duration.ZERO)).isEqualTo(written.subList(480, 500));
+  }
+
+  @Test
   void whatNoRelayHasSentIsPassedOver() {
     assign();
     var event = Events.step("A", 1);
