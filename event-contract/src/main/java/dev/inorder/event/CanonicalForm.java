@@ -8,22 +8,26 @@ import java.util.HexFormat;
  */
 final class CanonicalForm {
   private static final HexFormat HEX = HexFormat.of();
+  private static final String BEFORE_PAYLOAD = ",\"payload\":";
+  private static final String AFTER_PAYLOAD = ",\"schema\":";
 
-  private final StringBuilder out = new StringBuilder(192);
+  private final StringBuilder out = new StringBuilder(32);
 
   private CanonicalForm() {}
 
-  static String of(
-      EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Payload payload) {
-    var form = new CanonicalForm();
-    form.out.append("{\"event_id\":\"").append(eventId.value());
-    form.out.append("\",\"flow_id\":\"").append(flowId.value());
-    form.out.append("\",\"kind\":\"").append(kind.value());
-    form.out.append("\",\"payload\":");
-    form.write(payload);
-    form.out.append(",\"schema\":").append(schema);
-    form.out.append(",\"seq\":").append(seq).append('}');
-    return form.out.toString();
+  static String of(EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Data data) {
+    var out = new StringBuilder(192 + data.text().length());
+    quote(out.append("{\"event_id\":"), eventId.value());
+    quote(out.append(",\"flow_id\":"), flowId.value());
+    out.append(",\"kind\":\"").append(kind.value()).append('"');
+    out.append(BEFORE_PAYLOAD).append(data.text()).append(AFTER_PAYLOAD).append(schema);
+    return out.append(",\"seq\":").append(seq).append('}').toString();
+  }
+
+  /** Cuts the payload out of an event. The ids before it contain no unescaped quote. */
+  static String payloadOf(String body) {
+    return body.substring(
+        body.indexOf(BEFORE_PAYLOAD) + BEFORE_PAYLOAD.length(), body.lastIndexOf(AFTER_PAYLOAD));
   }
 
   /** That of a payload by itself. */
@@ -37,7 +41,7 @@ final class CanonicalForm {
     char separator = '{';
     for (var member : payload.members().entrySet()) {
       out.append(separator);
-      quote(member.getKey());
+      quote(out, member.getKey());
       out.append(':');
       write(member.getValue());
       separator = ',';
@@ -47,14 +51,14 @@ final class CanonicalForm {
 
   private void write(Scalar scalar) {
     switch (scalar) {
-      case Scalar.Text(var text) -> quote(text);
+      case Scalar.Text(var text) -> quote(out, text);
       case Scalar.Whole(var value) -> out.append(value);
       case Scalar.Flag(var value) -> out.append(value);
       case Scalar.Nothing() -> out.append("null");
     }
   }
 
-  private void quote(String text) {
+  static void quote(StringBuilder out, String text) {
     out.append('"');
     int written = 0;
     for (int i = 0; i < text.length(); i++) {

@@ -1,96 +1,160 @@
 package dev.inorder.event;
 
-import java.util.HashMap;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
- * Events as CloudEvents 1.0 in structured mode (protocol.md, CloudEvents). An event that goes there
- * and back is the same event: each attribute is one of its fields, and there are no others.
+ * Maps events to and from CloudEvents 1.0 (protocol.md, CloudEvents). Six attributes are the
+ * event's fields; all others are accepted and ignored.
  */
 public final class CloudEvent {
   public static final String MEDIA_TYPE = "application/cloudevents+json";
 
   private static final String VERSION = "1.0";
-  private static final String JSON = "application/json";
   private static final String FLOWS = "/flows/";
-  private static final int SEQUENCE_DIGITS = 16;
-  private static final Set<String> ATTRIBUTES =
-      Set.of(
-          "specversion", "id", "source", "type", "datacontenttype", "sequence", "schema", "data");
+  private static final String DATA = "data";
+  private static final String BASE64 = "data_base64";
+  private static final String CONTENT_TYPE = "datacontenttype";
+  private static final Pattern JSON =
+      Pattern.compile("(?i)(application|text)/([\\w.-]+\\+)?json *(; *(charset=\"?utf-?8\"?)?)? *");
+  private static final List<String> HEADERS =
+      List.of("specversion", "id", "source", "type", "sequence", "schema");
 
   private CloudEvent() {}
 
   /** The event as the text of a CloudEvent. */
   public static String write(Event event) {
-    return """
-    {"specversion":"%s","id":"%s","source":"%s%s","type":"%s","datacontenttype":"%s",\
-    "sequence":"%016d","schema":%d,"data":%s}\
-    """
+    var id = new StringBuilder();
+    CanonicalForm.quote(id, event.eventId().value());
+    return
+"""
+{"specversion":"%s","id":%s,"source":"%s%s","type":"%s","datacontenttype":"application/json",\
+"sequence":"%016d","schema":%d,"data":%s}\
+"""
         .formatted(
             VERSION,
-            event.eventId(),
+            id,
             FLOWS,
-            event.flowId(),
+            event.flowId().encoded(),
             event.kind(),
-            JSON,
             event.seq(),
             event.schema(),
-            CanonicalForm.of(event.payload()));
+            event.data().text());
   }
 
-  /** Reads the text of one CloudEvent as strictly as that of an event. */
+  /** Reads a CloudEvent in structured mode. */
   public static EventReader.Reading read(byte[] utf8) {
     return switch (StrictJson.read(utf8)) {
-      case StrictJson.Reading.Read(var value) -> read(Fields.of(withoutUnset(value), ATTRIBUTES));
+      case StrictJson.Reading.Read(Json.Members object) -> read(structured(object));
+      case StrictJson.Reading.Read(var other) -> read(Fields.ofAnswer(other));
       case StrictJson.Reading.NotJson(var fault) ->
           new EventReader.Reading.NotAnEvent(List.of(fault));
     };
   }
 
   private static EventReader.Reading read(Fields fields) {
-    require(fields, "specversion", VERSION);
-    if (fields.has("datacontenttype")) {
-      require(fields, "datacontenttype", JSON);
+    fields.spelled(
+        "specversion", "must be " + VERSION, text -> Optional.of(text).filter(VERSION::equals));
+    if (fields.has(CONTENT_TYPE)) {
+      fields.spelled(
+          CONTENT_TYPE,
+          "must be application/json in UTF-8",
+          text -> Optional.of(text).filter(JSON.asMatchPredicate()));
     }
+    var event = new EventFields(fields, "type");
     return EventReader.read(
         fields,
         new EventReader.Parts(
-            fields.eventId("id"),
-            fields.spelled("source", "must be /flows/ and a flow_id", CloudEvent::flow),
-            fields.spelled("sequence", "must be the seq in 16 digits", CloudEvent::seq),
+            event.eventId("id"),
+            fields
+                .spelled("source", "must be /flows/ and a flow_id", CloudEvent::flow)
+                .filter(flow -> event.checkId("source", flow.value())),
+            withNumber(fields, "sequence").seq("sequence"),
             fields.kind("type"),
-            fields.schema("schema"),
-            fields.payload("data")));
+            fields.has("schema") ? withNumber(fields, "schema").schema("schema") : Optional.of(1),
+            event.data(DATA)));
   }
 
-  private static void require(Fields fields, String name, String value) {
-    fields.spelled(name, "must be " + value, text -> Optional.of(text).filter(value::equals));
+  /**
+   * Reads a CloudEvent in the binary mode of HTTP.
+   *
+   * @param header looks up a header, whose value has one character per byte
+   */
+  public static EventReader.Reading readBinary(
+      Function<String, Optional<String>> header, byte[] body) {
+    var members = new ParsedMembers();
+    for (var name : HEADERS) {
+      header.apply("ce-" + name).ifPresent(value -> members.put(name, attribute(value)));
+    }
+    header.apply("Content-Type").ifPresent(type -> members.put(CONTENT_TYPE, new Json.Text(type)));
+    var fields = Fields.ofAnswer(new Json.Members(members, Set.of(), members.size()));
+    setData(fields, body);
+    return read(fields);
+  }
+
+  /** Malformed UTF-8 becomes null, which no attribute accepts. */
+  private static Json attribute(String header) {
+    boolean isQuoted = header.length() > 1 && header.startsWith("\"") && header.endsWith("\"");
+    var text =
+        isQuoted ? header.substring(1, header.length() - 1).replaceAll("\\\\(.)", "$1") : header;
+    return PercentEncoding.decode(text.getBytes(ISO_8859_1))
+        .<Json>map(Json.Text::new)
+        .orElseGet(Json.Nothing::new);
+  }
+
+  private static Fields structured(Json.Members object) {
+    // An attribute that is null counts as one that is not there: CloudEvents, JSON format, 2.2.
+    object.members().values().removeIf(Json.Nothing.class::isInstance);
+    var fields = Fields.of(object, object.members().keySet());
+    if (fields.has(BASE64) && fields.has(DATA)) {
+      fields.fault(BASE64, "must not be given together with data");
+    } else if (fields.has(BASE64)) {
+      fields
+          .spelled(BASE64, "must be Base64", CloudEvent::base64)
+          .ifPresent(data -> setData(fields, data));
+    }
+    return fields;
+  }
+
+  private static void setData(Fields fields, byte[] json) {
+    switch (StrictJson.read(json)) {
+      case StrictJson.Reading.NotJson(var fault) -> fields.fault(fault.within("/" + DATA));
+      case StrictJson.Reading.Read(var value) -> {
+        var text = new String(json, UTF_8);
+        var members = (ParsedMembers) fields.members();
+        members.put(DATA, value);
+        members.setSource(DATA, new ParsedMembers.Source(text, 0, text.length(), 0));
+      }
+    }
+  }
+
+  /** SDKs send an integer attribute as a number or as a string. */
+  private static Fields withNumber(Fields fields, String name) {
+    if (fields.members().get(name) instanceof Json.Text(var text) && text.matches("[0-9]{1,32}")) {
+      fields.members().put(name, new Json.Numeral(text.replaceFirst("^0+(?=.)", "")));
+    }
+    return fields;
   }
 
   private static Optional<FlowId> flow(String source) {
-    return source.startsWith(FLOWS)
-        ? FlowId.parse(source.substring(FLOWS.length()))
+    return source.startsWith(FLOWS) && !PayloadRule.hasLoneSurrogate(source)
+        ? PercentEncoding.decode(source.substring(FLOWS.length()).getBytes(UTF_8))
+            .flatMap(FlowId::parse)
         : Optional.empty();
   }
 
-  private static Optional<Long> seq(String sequence) {
-    boolean isPlain =
-        sequence.length() == SEQUENCE_DIGITS
-            && sequence.chars().allMatch(c -> '0' <= c && c <= '9');
-    return isPlain ? Optional.of(Long.valueOf(sequence)).filter(Event::isSeq) : Optional.empty();
-  }
-
-  /** An attribute that is null counts as one that is not there: CloudEvents, JSON format, 2.2. */
-  private static Json withoutUnset(Json value) {
-    if (!(value instanceof Json.Members(var members, var repeated, int size))) {
-      return value;
+  private static Optional<byte[]> base64(String text) {
+    try {
+      return Optional.of(Base64.getDecoder().decode(text));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
     }
-    Map<String, Json> set = new HashMap<>(members);
-    set.values().removeIf(Predicate.isEqual(new Json.Nothing()));
-    return new Json.Members(set, repeated, size);
   }
 }

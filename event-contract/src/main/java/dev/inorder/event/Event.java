@@ -1,6 +1,6 @@
 package dev.inorder.event;
 
-import java.util.Optional;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +12,18 @@ public final class Event {
   static final String SEQ_RULE = "must be an integer from 1 to 9007199254740991";
   static final String SCHEMA_RULE = "must be an integer from 1 to 65535";
   static final String SIZE_RULE = "must be at most 8192 bytes in canonical form";
+  static final String TYPED_SIZE_RULE = "must be at most 262144 bytes (256 KiB) in canonical form";
 
   private final EventId eventId;
   private final FlowId flowId;
   private final long seq;
   private final Kind kind;
   private final int schema;
-  private final Payload payload;
   private final String body;
+  private final int bytes;
+
+  /** Only for the built-in flow: a typed payload is in memory once, inside the body. */
+  private final @Nullable Payload payload;
 
   /**
    * Puts an event together.
@@ -30,25 +34,29 @@ public final class Event {
    *     bounds
    */
   public Event(EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Payload payload) {
+    this(eventId, flowId, seq, kind, schema, Data.of(payload));
+  }
+
+  /**
+   * Creates an event with any JSON object as its payload.
+   *
+   * @throws IllegalArgumentException if a field is out of bounds, which are narrower for a built-in
+   *     kind
+   */
+  public Event(EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Data data) {
     this(
         eventId,
         flowId,
         seq,
         kind,
         schema,
-        payload,
-        CanonicalForm.of(eventId, flowId, seq, kind, schema, payload));
-    Identifier.require(isSmall(), "the event", SIZE_RULE);
+        data,
+        CanonicalForm.of(eventId, flowId, seq, kind, schema, data));
+    Identifier.require(isSmall(), "the event", sizeRule());
   }
 
   private Event(
-      EventId eventId,
-      FlowId flowId,
-      long seq,
-      Kind kind,
-      int schema,
-      Payload payload,
-      String body) {
+      EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Data data, String body) {
     Identifier.require(isSeq(seq), "seq", SEQ_RULE);
     Identifier.require(isSchema(schema), "schema", SCHEMA_RULE);
     this.eventId = eventId;
@@ -56,16 +64,35 @@ public final class Event {
     this.seq = seq;
     this.kind = kind;
     this.schema = schema;
-    this.payload = payload;
+    this.payload = kind.type().isEmpty() ? requireBuiltIn(eventId, flowId, data) : null;
     this.body = body;
+    this.bytes = CanonicalForm.bytes(body);
   }
 
-  /** The same, or nothing where the canonical form is too long. */
-  static Optional<Event> ifSmall(
-      EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Payload payload) {
-    var body = CanonicalForm.of(eventId, flowId, seq, kind, schema, payload);
-    var event = new Event(eventId, flowId, seq, kind, schema, payload, body);
-    return event.isSmall() ? Optional.of(event) : Optional.empty();
+  private static Payload requireBuiltIn(EventId eventId, FlowId flowId, Data data) {
+    Identifier.require(
+        Identifier.isBuiltInIdentifier(eventId.value()), "event_id", Identifier.BUILT_IN_RULE);
+    Identifier.require(
+        Identifier.isBuiltInIdentifier(flowId.value()), "flow_id", Identifier.BUILT_IN_RULE);
+    return data.flat()
+        .orElseThrow(() -> new IllegalArgumentException("a built-in kind needs a flat payload"));
+  }
+
+  /** Like the constructor, but reports an event that is too large as a fault. */
+  public static EventReader.Reading of(
+      EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Data data) {
+    var body = CanonicalForm.of(eventId, flowId, seq, kind, schema, data);
+    var event = new Event(eventId, flowId, seq, kind, schema, data, body);
+    return event.isSmall()
+        ? new EventReader.Reading.Read(event)
+        : new EventReader.Reading.NotAnEvent(List.of(new Fault("", event.sizeRule())));
+  }
+
+  /** The same event at another seq, whose digits may take it over the size limit. */
+  public EventReader.Reading at(long other) {
+    return other == seq
+        ? new EventReader.Reading.Read(this)
+        : of(eventId, flowId, other, kind, schema, data());
   }
 
   public EventId eventId() {
@@ -88,8 +115,29 @@ public final class Event {
     return schema;
   }
 
+  /**
+   * The payload as named scalars.
+   *
+   * @throws IllegalStateException for a typed event whose payload is not flat; use {@link #data}
+   */
   public Payload payload() {
-    return payload;
+    return payload != null
+        ? payload
+        : data()
+            .flat()
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "the payload of " + eventId + " is not flat; use data()"));
+  }
+
+  /** The payload as JSON. */
+  public Data data() {
+    return new Data(CanonicalForm.payloadOf(body), payload);
+  }
+
+  /** The size of the canonical form in UTF-8. */
+  public int bytes() {
+    return bytes;
   }
 
   /** The canonical form: two events are the same event when these strings are equal. */
@@ -117,7 +165,11 @@ public final class Event {
   }
 
   private boolean isSmall() {
-    return CanonicalForm.bytes(body) <= Limits.EVENT_BYTES;
+    return bytes <= (payload == null ? Limits.TYPED_EVENT_BYTES : Limits.EVENT_BYTES);
+  }
+
+  private String sizeRule() {
+    return payload == null ? TYPED_SIZE_RULE : SIZE_RULE;
   }
 
   static boolean isSeq(long seq) {

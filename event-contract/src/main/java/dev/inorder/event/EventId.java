@@ -32,6 +32,11 @@ public record EventId(String value) {
     return new EventId(id.toString());
   }
 
+  /** The id percent-encoded for a path segment or a query value. */
+  public String encoded() {
+    return PercentEncoding.encode(value);
+  }
+
   @Override
   public String toString() {
     return value;

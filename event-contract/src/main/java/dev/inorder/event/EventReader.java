@@ -35,15 +35,16 @@ public final class EventReader {
   /** Reads one event out of a larger text. */
   public static Reading read(Json value) {
     var fields = Fields.of(value, FIELDS);
+    var event = new EventFields(fields, "kind");
     return read(
         fields,
         new Parts(
-            fields.eventId("event_id"),
-            fields.flowId("flow_id"),
+            event.eventId("event_id"),
+            event.flowId("flow_id"),
             fields.seq("seq"),
             fields.kind("kind"),
             fields.schema("schema"),
-            fields.payload("payload")));
+            event.data("payload")));
   }
 
   /** The six fields, each empty where it is at fault. */
@@ -53,22 +54,20 @@ public final class EventReader {
       Optional<Long> seq,
       Optional<Kind> kind,
       Optional<Integer> schema,
-      Optional<Payload> payload) {}
+      Optional<Data> payload) {}
 
   /** Puts together what was read, unless {@code fields} has a fault. */
   static Reading read(Fields fields, Parts parts) {
     if (!fields.faults().isEmpty()) {
       return new Reading.NotAnEvent(fields.faults());
     }
-    return Event.ifSmall(
-            parts.eventId().orElseThrow(),
-            parts.flowId().orElseThrow(),
-            parts.seq().orElseThrow(),
-            parts.kind().orElseThrow(),
-            parts.schema().orElseThrow(),
-            parts.payload().orElseThrow())
-        .<Reading>map(Reading.Read::new)
-        .orElseGet(() -> new Reading.NotAnEvent(List.of(new Fault("", Event.SIZE_RULE))));
+    return Event.of(
+        parts.eventId().orElseThrow(),
+        parts.flowId().orElseThrow(),
+        parts.seq().orElseThrow(),
+        parts.kind().orElseThrow(),
+        parts.schema().orElseThrow(),
+        parts.payload().orElseThrow());
   }
 
   /** The event of a canonical form that this system wrote itself. */

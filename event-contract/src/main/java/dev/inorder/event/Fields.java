@@ -175,7 +175,11 @@ public final class Fields {
     faults.add(new Fault(Fault.pointer("", name), detail));
   }
 
-  private Optional<Payload> payloadOf(String name, Json value) {
+  Map<String, Json> members() {
+    return members;
+  }
+
+  Optional<Payload> payloadOf(String name, Json value) {
     if (!(value instanceof Json.Members(var given, var repeated, var size))) {
       return refused(name, "must be an object");
     }

@@ -25,6 +25,9 @@ public final class FlowShape {
           Set.of("reserved", "confirmed"),
           Map.of(1, "amount", 2, "units"));
 
+  /** A free stream: every event is legal, and the state stays {@code open}. */
+  public static final FlowShape STREAM = of("open", List.of());
+
   private static final long LARGEST_AMOUNT = 1_000_000;
 
   private final Standing start;
@@ -41,7 +44,17 @@ public final class FlowShape {
   }
 
   /** One legal step. */
-  private record Step(String from, Kind kind, String to) {}
+  public record Step(String from, Kind kind, String to) {}
+
+  /** A state machine without an amount. Without steps it is a free stream. */
+  public static FlowShape of(String initial, List<Step> steps) {
+    return new FlowShape(initial, List.copyOf(steps), Set.of(), Map.of());
+  }
+
+  /** Whether no event can follow in a state. */
+  public boolean isFinal(String state) {
+    return !steps.isEmpty() && stepsFrom(state).isEmpty();
+  }
 
   /** What a payload says under its schema. */
   public sealed interface Meaning {
@@ -70,7 +83,7 @@ public final class FlowShape {
 
   /** The states that no step leads on from. */
   public List<String> endStates() {
-    return states().stream().filter(state -> stepsFrom(state).isEmpty()).toList();
+    return states().stream().filter(this::isFinal).toList();
   }
 
   /** The schemas whose payloads this shape understands, in their order. */
@@ -80,7 +93,7 @@ public final class FlowShape {
 
   /** Whether a step of this kind exists anywhere in the shape. */
   public boolean knows(Kind kind) {
-    return steps.stream().anyMatch(step -> step.kind().equals(kind));
+    return steps.isEmpty() || steps.stream().anyMatch(step -> step.kind().equals(kind));
   }
 
   /** The kinds of the steps that lead on from a state; none where the flow is finished. */
@@ -90,6 +103,9 @@ public final class FlowShape {
 
   /** Where a legal step leads; empty where the step is not legal or the amount would change. */
   public Optional<Standing> step(Standing from, Kind kind, long amount) {
+    if (steps.isEmpty()) {
+      return Optional.of(from);
+    }
     if (!from.equals(start) && from.amount() != amount) {
       return Optional.empty();
     }

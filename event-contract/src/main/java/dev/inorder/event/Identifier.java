@@ -1,15 +1,39 @@
 package dev.inorder.event;
 
+import java.util.regex.Pattern;
+
 /** The one rule for the spelling of identifiers, and the one for kinds (protocol.md, Events). */
 final class Identifier {
   static final String RULE =
-      "must be 1 to 128 characters of A-Z a-z 0-9 . _ : -, the first a letter or digit";
+      "must be 1 to 255 characters without control characters, and not . or ..";
+  static final String BUILT_IN_RULE =
+      "must be 1 to 128 characters of A-Z a-z 0-9 . _ : -, the first a letter or digit,"
+          + " unless the kind names a flow type, like order.placed";
   static final String KIND_RULE =
-      "must be 1 to 64 characters of a-z 0-9 _, the first a letter in lower case";
+      "must be a flow type, a dot and an event name, like order.placed (at most 128 characters of"
+          + " A-Z a-z 0-9 _ . -), or a built-in kind (1 to 64 characters of a-z 0-9 _)";
+
+  private static final Pattern TYPED_KIND =
+      Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]*\\.[A-Za-z0-9_.-]+");
 
   private Identifier() {}
 
   static boolean isIdentifier(String value) {
+    if (value.isEmpty()
+        || value.equals(".")
+        || value.equals("..")
+        || value.codePointCount(0, value.length()) > Limits.TYPED_IDENTIFIER_CHARACTERS) {
+      return false;
+    }
+    for (int i = 0; i < value.length(); i++) {
+      if (Character.isISOControl(value.charAt(i))) {
+        return false;
+      }
+    }
+    return !PayloadRule.hasLoneSurrogate(value);
+  }
+
+  static boolean isBuiltInIdentifier(String value) {
     if (value.isEmpty() || value.length() > Limits.IDENTIFIER_CHARACTERS) {
       return false;
     }
@@ -24,6 +48,9 @@ final class Identifier {
   }
 
   static boolean isKind(String value) {
+    if (value.contains(".")) {
+      return value.length() <= Limits.TYPED_KIND_CHARACTERS && TYPED_KIND.matcher(value).matches();
+    }
     if (value.isEmpty() || value.length() > Limits.NAME_CHARACTERS) {
       return false;
     }

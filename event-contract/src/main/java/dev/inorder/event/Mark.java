@@ -16,7 +16,8 @@ public record Mark(long epoch, long position, EventId event) implements Comparab
   public static final String RULE =
       "must be an epoch, a position and an event_id, with dots between";
 
-  private static final Pattern TEXT = Pattern.compile("([1-9]\\d{0,11})\\.([1-9]\\d{0,17})\\.(.+)");
+  private static final Pattern TEXT =
+      Pattern.compile("([1-9]\\d{0,11})\\.([1-9]\\d{0,17})\\.(.+)", Pattern.DOTALL);
   private static final Comparator<Mark> ORDER =
       Comparator.comparingLong(Mark::epoch).thenComparingLong(Mark::position);
 
@@ -28,6 +29,11 @@ public record Mark(long epoch, long position, EventId event) implements Comparab
             .map(event ->
                 new Mark(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), event))
         : Optional.empty();
+  }
+
+  /** The mark percent-encoded for a query value. */
+  public String encoded() {
+    return PercentEncoding.encode(toString());
   }
 
   /** The later one is greater, whatever its event. */

@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,7 +37,7 @@ public final class StrictJson {
 
   // Numbers and names are never converted or interned here, so their length costs nothing but the
   // text itself, which the limit on the body already bounds.
-  private static final JsonFactory FACTORY =
+  static final JsonFactory FACTORY =
       JsonFactory.builder()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
@@ -50,10 +50,12 @@ public final class StrictJson {
                   .build())
           .build();
 
+  private final String text;
   private final JsonParser parser;
   private Allowance left = new Allowance(KEPT_ELEMENTS * KEPT_VALUES, KEPT_VALUES);
 
-  private StrictJson(JsonParser parser) {
+  private StrictJson(String text, JsonParser parser) {
+    this.text = text;
     this.parser = parser;
   }
 
@@ -70,15 +72,24 @@ public final class StrictJson {
 
   /** Reads a whole text. */
   public static Reading read(byte[] utf8) {
+    return decode(utf8)
+        .map(StrictJson::read)
+        .orElseGet(() -> new Reading.NotJson(new Fault("", "is not valid UTF-8")));
+  }
+
+  /** Decodes UTF-8; empty if it is malformed. */
+  public static Optional<String> decode(byte[] utf8) {
     var text = new String(utf8, UTF_8);
-    if (text.indexOf('\uFFFD') >= 0 && !Arrays.equals(text.getBytes(UTF_8), utf8)) {
-      return new Reading.NotJson(new Fault("", "is not valid UTF-8"));
-    }
+    boolean isValid = text.indexOf('\uFFFD') < 0 || Arrays.equals(text.getBytes(UTF_8), utf8);
+    return isValid ? Optional.of(text) : Optional.empty();
+  }
+
+  private static Reading read(String text) {
     try (var parser = FACTORY.createParser(text)) {
       if (parser.nextToken() == null) {
         return new Reading.NotJson(new Fault("", "is empty; a JSON object is needed"));
       }
-      var value = new StrictJson(parser).value(0);
+      var value = new StrictJson(text, parser).value(0);
       if (parser.nextToken() != null) {
         return new Reading.NotJson(new Fault("", "has something behind the end of the JSON value"));
       }
@@ -106,7 +117,7 @@ public final class StrictJson {
   }
 
   private Json object(int depth) throws IOException {
-    var members = new LinkedHashMap<String, Json>();
+    var members = new ParsedMembers();
     Set<String> repeated = new LinkedHashSet<>();
     var before = left;
     int size = 0;
@@ -120,14 +131,36 @@ public final class StrictJson {
         parser.skipChildren();
       } else if (members.size() == KEPT_MEMBERS) {
         parser.skipChildren();
-      } else if (takeOne()) {
-        members.put(name, value(depth + 1));
+      } else if (takeOne() || (dropPayloadTree(members) && takeOne())) {
+        boolean isPayload = parser.isExpectedStartObjectToken() && ParsedMembers.isPayload(name);
+        members.put(name, isPayload ? payload(members, name, depth + 1) : value(depth + 1));
       } else {
         parser.skipChildren();
         whole = false;
       }
     }
     return whole ? new Json.Members(members, repeated, size) : giveBack(before);
+  }
+
+  /** Records where a payload is in the text, because a typed one does not fit a bounded tree. */
+  private Json payload(ParsedMembers envelope, String name, int depth) throws IOException {
+    int from = offset();
+    int before = left.ofElement();
+    var tree = EventFields.isTyped(envelope.get("kind")) ? passOver() : value(depth);
+    envelope.setSource(
+        name, new ParsedMembers.Source(text, from, offset() + 1, before - left.ofElement()));
+    return tree;
+  }
+
+  private int offset() {
+    return Math.toIntExact(parser.currentTokenLocation().getCharOffset());
+  }
+
+  /** Frees the allowance that a payload's tree used for the fields that follow it. */
+  private boolean dropPayloadTree(ParsedMembers envelope) {
+    int freed = envelope.dropPayloadTrees();
+    left = new Allowance(left.ofText() + freed, left.ofElement() + freed);
+    return freed > 0;
   }
 
   private Json array(int depth) throws IOException {
@@ -170,7 +203,7 @@ public final class StrictJson {
     return new Json.PassedOver();
   }
 
-  private static String notJson(JsonProcessingException e) {
+  static String notJson(JsonProcessingException e) {
     var at = e.getLocation();
     return "is not JSON from line " + at.getLineNr() + ", column " + at.getColumnNr() + " on";
   }

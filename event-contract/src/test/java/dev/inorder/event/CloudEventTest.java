@@ -7,6 +7,9 @@ import dev.inorder.event.EventReader.Reading;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.jackson.JsonFormat;
 import java.net.URI;
+import java.time.OffsetDateTime;
+import java.util.Map;
+import java.util.Optional;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -62,23 +65,72 @@ class CloudEventTest {
   }
 
   @Example
-  void whatIsNoneOfItsFieldsOrOutOfBoundsIsPointedAt() {
+  void invalidAttributesArePointedAt() {
     assertThat(pointers("{}"))
-        .containsExactly(
-            "/specversion", "/id", "/source", "/sequence", "/type", "/schema", "/data");
+        .containsExactly("/specversion", "/id", "/source", "/sequence", "/type", "/data");
     assertThat(pointers(A1.replace("\"1.0\"", "\"0.3\""))).containsExactly("/specversion");
     assertThat(pointers(A1.replace("/flows/A", "A"))).containsExactly("/source");
     assertThat(pointers(A1.replace("/flows/A", "/flows/A/B"))).containsExactly("/source");
-    assertThat(pointers(A1.replace("0000000000000001", "1"))).containsExactly("/sequence");
+    assertThat(pointers(A1.replace("0000000000000001", "-1"))).containsExactly("/sequence");
     assertThat(pointers(A1.replace("0000000000000001", "0000000000000000")))
         .containsExactly("/sequence");
     assertThat(pointers(A1.replace("0000000000000001", "9007199254740992")))
         .containsExactly("/sequence");
     assertThat(pointers(A1.replace("n/json", "n/xml"))).containsExactly("/datacontenttype");
-    assertThat(pointers(A1.replace("\"schema\"", "\"time\":\"2026-12-18T01:02:03Z\",\"schema\"")))
-        .containsExactly("/time");
+
     assertThat(pointers("[]")).containsExactly("");
     assertThat(pointers("{")).containsExactly("");
+  }
+
+  @Example
+  void attributesOutsideTheSixFieldsDoNotChangeTheEvent() {
+    var built =
+        CloudEventBuilder.v1()
+            .withId("A1")
+            .withSource(URI.create("/flows/A"))
+            .withType("reserved")
+            .withSubject("x")
+            .withTime(OffsetDateTime.parse("2026-12-18T01:02:03Z"))
+            .withDataSchema(URI.create("urn:schema"))
+            .withExtension("sequence", "1")
+            .withExtension("tenant", "acme")
+            .withData("application/json; charset=UTF-8", "{\"amount\":3}".getBytes(UTF_8))
+            .build();
+    assertThat(CloudEvent.read(SDK.serialize(built))).isEqualTo(read(A1));
+    assertThat(CloudEvent.read(SDK.withForceJsonDataToBase64().serialize(built)))
+        .isEqualTo(read(A1));
+  }
+
+  @Example
+  void typedEventIsTheSameInBothModes() {
+    var data = "{\"a\":[12.50]}";
+    var event =
+        new Event(
+            new EventId("é\"1"),
+            new FlowId("eu/订 5%"),
+            7,
+            new Kind("order.Paid"),
+            2,
+            Data.of(data));
+    var headers =
+        Map.of(
+            "ce-specversion",
+            "1.0",
+            "ce-id",
+            "%C3%A9%221",
+            "ce-source",
+            "/flows/" + event.flowId().encoded().replace("%", "%25"),
+            "ce-type",
+            "order.Paid",
+            "ce-sequence",
+            "7",
+            "ce-schema",
+            "2");
+    assertThat(read(CloudEvent.write(event))).isEqualTo(new Reading.Read(event));
+    assertThat(
+            CloudEvent.readBinary(
+                name -> Optional.ofNullable(headers.get(name)), data.getBytes(UTF_8)))
+        .isEqualTo(new Reading.Read(event));
   }
 
   private static Reading read(String text) {

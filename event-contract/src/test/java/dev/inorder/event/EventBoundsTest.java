@@ -128,7 +128,7 @@ class EventBoundsTest {
 
   @Test
   void everyRuleSaysTheLimitThatItIsCheckedBy() {
-    assertThat(Identifier.RULE).contains(" " + Limits.IDENTIFIER_CHARACTERS + " ");
+    assertThat(Identifier.BUILT_IN_RULE).contains(" " + Limits.IDENTIFIER_CHARACTERS + " ");
     assertThat(Identifier.KIND_RULE).contains(" " + Limits.NAME_CHARACTERS + " ");
     assertThat(Event.SEQ_RULE).endsWith(" " + Limits.LARGEST_INTEGER);
     assertThat(Event.SCHEMA_RULE).endsWith(" " + Limits.LARGEST_SCHEMA);
@@ -158,6 +158,7 @@ class EventBoundsTest {
 
   private static int size(Map<String, Scalar> members) {
     return CanonicalForm.bytes(
-        CanonicalForm.of(EVENT.eventId(), EVENT.flowId(), 1, EVENT.kind(), 1, Payload.of(members)));
+        CanonicalForm.of(
+            EVENT.eventId(), EVENT.flowId(), 1, EVENT.kind(), 1, Data.of(Payload.of(members))));
   }
 }

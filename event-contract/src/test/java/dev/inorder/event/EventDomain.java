@@ -158,6 +158,6 @@ class EventDomain extends DomainContextBase {
   private static int bytes(Map<String, Scalar> payload) {
     return CanonicalForm.bytes(
         CanonicalForm.of(
-            new EventId("e"), new FlowId("f"), 1, new Kind("k"), 1, Payload.of(payload)));
+            new EventId("e"), new FlowId("f"), 1, new Kind("k"), 1, Data.of(Payload.of(payload))));
   }
 }

@@ -14,7 +14,9 @@ import net.jqwik.api.Tuple;
 class IdentifierPropertyTest {
   @Property
   void anEventIdIsSpelledByTheRule(@ForAll("spellings") String spelling) {
-    boolean fits = spelling.matches("[A-Za-z0-9][A-Za-z0-9._:-]{0,127}");
+    assertThat(Identifier.isBuiltInIdentifier(spelling))
+        .isEqualTo(spelling.matches("[A-Za-z0-9][A-Za-z0-9._:-]{0,127}"));
+    boolean fits = spelling.matches("(?!\\.\\.?\\z)[^\\p{Cc}\\p{Cs}]{1,255}");
 
     assertThat(EventId.parse(spelling).isPresent()).isEqualTo(fits);
     if (fits) {
@@ -42,7 +44,8 @@ class IdentifierPropertyTest {
 
   @Property
   void aKindIsSpelledByItsRule(@ForAll("spellings") String spelling) {
-    boolean fits = spelling.matches("[a-z][a-z0-9_]{0,63}");
+    boolean fits =
+        spelling.matches("[a-z][a-z0-9_]{0,63}|(?=.{1,128}\\z)\\p{Alnum}[\\w-]*\\.[\\w.-]+");
 
     assertThat(Kind.parse(spelling).isPresent()).isEqualTo(fits);
     if (fits) {
@@ -62,6 +65,7 @@ class IdentifierPropertyTest {
         Tuple.of(4, near.ofMaxLength(4)),
         Tuple.of(2, inside.ofMinLength(62).ofMaxLength(66)),
         Tuple.of(2, inside.ofMinLength(126).ofMaxLength(130)),
+        Tuple.of(2, inside.ofMinLength(253).ofMaxLength(257)),
         Tuple.of(1, Arbitraries.strings().ofMaxLength(4)));
   }
 }

@@ -15,7 +15,7 @@ class MarkTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "1", "1.2", "1.2.", "0.2.A", "1.0.A", "-1.2.A", "a.2.A", "1.2.-A"})
+  @ValueSource(strings = {"", "1", "1.2", "1.2.", "0.2.A", "1.0.A", "-1.2.A", "a.2.A", "1.2..."})
   void anythingElseIsNoMark(String text) {
     assertThat(Mark.parse(text)).isEmpty();
   }

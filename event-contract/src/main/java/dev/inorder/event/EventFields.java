@@ -1,0 +1,66 @@
+package dev.inorder.event;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the fields whose bounds depend on whether the event is typed or of the built-in flow. */
+public final class EventFields {
+  private final Fields fields;
+  private final boolean isTyped;
+
+  /**
+   * Chooses the bounds.
+   *
+   * @param kind the name of the field that holds the kind
+   */
+  public EventFields(Fields fields, String kind) {
+    this.fields = fields;
+    this.isTyped = isTyped(fields.members().get(kind));
+  }
+
+  static boolean isTyped(@Nullable Json kind) {
+    return kind instanceof Json.Text(var text) && text.contains(".");
+  }
+
+  /** Whether a request body is over {@link Limits#BODY_BYTES} without naming a typed kind. */
+  public static boolean isOversized(byte[] body, String kind) {
+    return body.length > Limits.BODY_BYTES
+        && !(StrictJson.read(body) instanceof StrictJson.Reading.Read(var value)
+            && new EventFields(Fields.ofAnswer(value), kind).isTyped);
+  }
+
+  public boolean isTyped() {
+    return isTyped;
+  }
+
+  public Optional<EventId> eventId(String name) {
+    return fields.eventId(name).filter(id -> checkId(name, id.value()));
+  }
+
+  public Optional<FlowId> flowId(String name) {
+    return fields.flowId(name).filter(id -> checkId(name, id.value()));
+  }
+
+  /** Whether this event may have the id; records a fault of the field {@code name} if not. */
+  public boolean checkId(String name, String id) {
+    boolean isAllowed = isTyped || Identifier.isBuiltInIdentifier(id);
+    if (!isAllowed) {
+      fields.fault(name, Identifier.BUILT_IN_RULE);
+    }
+    return isAllowed;
+  }
+
+  /** The payload. A nested one must come from {@link StrictJson#read}, which keeps its text. */
+  public Optional<Data> data(String name) {
+    Optional<String> source =
+        isTyped && fields.members() instanceof ParsedMembers parsed
+            ? parsed.source(name)
+            : Optional.empty();
+    try {
+      return source.map(DataReader::read).or(() -> fields.payload(name).map(Data::of));
+    } catch (DataReader.Invalid e) {
+      fields.fault(e.fault.within(Fault.pointer("", name)));
+      return Optional.empty();
+    }
+  }
+}

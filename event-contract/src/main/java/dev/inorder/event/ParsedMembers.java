@@ -1,0 +1,46 @@
+package dev.inorder.event;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The members of a parsed object, plus the source text of its payload. {@link Json} is sealed and
+ * released, so it cannot gain a case for that text.
+ */
+final class ParsedMembers extends LinkedHashMap<String, Json> {
+  private Map<String, Source> sources = Map.of();
+
+  /**
+   * A range of the parsed text.
+   *
+   * @param values how many values of it are also kept as a tree
+   */
+  record Source(String text, int from, int to, int values) {}
+
+  static boolean isPayload(String name) {
+    return name.equals("payload") || name.equals("data");
+  }
+
+  void setSource(String name, Source source) {
+    sources = new HashMap<>(sources);
+    sources.put(name, source);
+  }
+
+  Optional<String> source(String name) {
+    return Optional.ofNullable(sources.get(name))
+        .map(source -> source.text.substring(source.from, source.to));
+  }
+
+  /** Keeps payloads as text only, and returns how many values that frees. */
+  int dropPayloadTrees() {
+    int freed = 0;
+    for (var source : sources.entrySet()) {
+      if (put(source.getKey(), new Json.PassedOver()) instanceof Json.Members) {
+        freed += source.getValue().values;
+      }
+    }
+    return freed;
+  }
+}
