@@ -16,6 +16,7 @@
     <module>scratch</module>
     <module>scratch-kafka</module>
     <module>service-kit</module>
+    <module>flow-types</module>
     <module>producer-service</module>
     <module>consumer-service</module>
     <module>relay-worker</module>
@@ -71,8 +72,10 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
+    <re2j.version>1.8</re2j.version>
     <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
@@ -114,6 +117,11 @@
       <dependency>
         <groupId>dev.inorder</groupId>
         <artifactId>service-kit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>flow-types</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -301,6 +309,23 @@
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
+        <exclusions>
+          <!-- It reads YAML 1.1, where the key `on` is a boolean. -->
+          <exclusion>
+            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-yaml</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

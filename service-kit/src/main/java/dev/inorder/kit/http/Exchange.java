@@ -155,8 +155,8 @@ final class Exchange implements AutoCloseable {
   /** Answers lines while they come. What ends that before their end is told by a last line. */
   private void answerLines(Route route, Context context, Route.Lines answering, OutputStream to)
       throws IOException {
-    try (var in = lines.open(context.req())) {
-      var reader = new LineReader(in);
+    try (var in = lines.open(context.req());
+        var reader = new LineReader(in, limits.memory())) {
       for (var group = reader.next(); !group.isEmpty(); group = reader.next()) {
         var answers = answering.answer(group).iterator();
         while (answers.hasNext()) {

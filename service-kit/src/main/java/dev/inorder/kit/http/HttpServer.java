@@ -173,6 +173,8 @@ public final class HttpServer implements AutoCloseable {
     config.jetty.modifyServer(server -> prepare(server, taken));
     config.jetty.modifyServer(server -> ClientConnections.prepare(server, exchange.limits()));
     config.jetty.modifyHttpConfiguration(HttpServer::prepare);
+    config.jetty.modifyServletContextHandler(
+        context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
     for (var route : routes) {
       methods(route)
           .forEach(method ->
@@ -215,7 +217,13 @@ public final class HttpServer implements AutoCloseable {
 
   private static void prepare(HttpConfiguration configuration) {
     configuration.setHttpCompliance(HttpCompliance.STRICT);
-    configuration.setUriCompliance(UriCompliance.RFC3986);
+    // Ids may contain an encoded slash, backslash or percent sign. Routes match the raw path.
+    configuration.setUriCompliance(
+        UriCompliance.RFC3986.with(
+            "ids",
+            UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
+            UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
+            UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
     configuration.setSendServerVersion(false);
     configuration.setRequestHeaderSize(HEADER_BYTES);
     // Else each connection remembers its headers in 100 KB, of which thousands fill the heap.

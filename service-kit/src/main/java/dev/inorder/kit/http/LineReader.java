@@ -10,14 +10,22 @@ import java.util.List;
  * Reads the lines of a body in groups, as they arrive. Empty lines are passed over, and the last
  * one need not be ended.
  */
-final class LineReader {
-  /** Bytes that a line may have, and that all lines of a group have together. */
-  static final int LONGEST = 64 * 1024;
+final class LineReader implements AutoCloseable {
+  /** Bytes that a line may have. */
+  static final int LONGEST = 1024 * 1024;
+
+  /**
+   * Bytes that are read at once. A longer line is a group by itself, and counts as a body in
+   * memory.
+   */
+  private static final int CHUNK = BodyMemory.SHORT;
 
   private static final int LARGEST_GROUP = 1_000;
 
   private final InputStream in;
-  private final byte[] buffer = new byte[LONGEST + 1];
+  private final BodyMemory memory;
+  private BodyMemory.Place place;
+  private byte[] buffer = new byte[CHUNK + 1];
   private int filled;
 
   /** Up to where there is no end of a line. */
@@ -25,7 +33,9 @@ final class LineReader {
 
   private boolean isAtEnd;
 
-  LineReader(InputStream in) {
+  LineReader(InputStream in, BodyMemory memory) {
+    this.memory = memory;
+    this.place = memory.place();
     this.in = in;
   }
 
@@ -35,6 +45,11 @@ final class LineReader {
    * @throws Refused if a line is too long
    */
   List<byte[]> next() throws IOException {
+    if (buffer.length > CHUNK + 1) {
+      buffer = Arrays.copyOf(buffer, CHUNK + 1);
+      place.close();
+      place = memory.place();
+    }
     var lines = take();
     while (lines.isEmpty() && !isAtEnd) {
       fill();
@@ -47,7 +62,7 @@ final class LineReader {
     List<byte[]> lines = new ArrayList<>();
     int start = 0;
     int at = searched;
-    for (; at < filled && lines.size() < LARGEST_GROUP; at++) {
+    for (; at < filled && lines.size() < LARGEST_GROUP && start <= CHUNK; at++) {
       if (buffer[at] == '\n') {
         int end = at > start && buffer[at - 1] == '\r' ? at - 1 : at;
         if (start < end) {
@@ -62,10 +77,23 @@ final class LineReader {
     return lines;
   }
 
-  private void fill() throws IOException {
-    if (filled == buffer.length) {
+  @Override
+  public void close() {
+    place.close();
+  }
+
+  private void grow() {
+    if (filled > LONGEST) {
       var rule = "a line may be at most %d bytes".formatted(LONGEST);
       throw new Refused(ProblemCode.PAYLOAD_TOO_LARGE.problem(rule));
+    }
+    place.arrived(CHUNK);
+    buffer = Arrays.copyOf(buffer, buffer.length + CHUNK);
+  }
+
+  private void fill() throws IOException {
+    if (filled == buffer.length) {
+      grow();
     }
     do {
       int read = in.read(buffer, filled, buffer.length - filled);

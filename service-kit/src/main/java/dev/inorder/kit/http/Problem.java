@@ -18,7 +18,7 @@ public record Problem(int status, String code, String title, String detail, Obje
   }
 
   /** The problem of a request that is wrong as a whole, with no place to point at. */
-  static Problem ofWhole(String detail) {
+  public static Problem ofWhole(String detail) {
     return ProblemCode.INVALID_REQUEST.problem(detail).at(List.of(new At("", detail)));
   }
 

@@ -16,12 +16,14 @@ import org.eclipse.jetty.http.QuotedQualityCSV;
 public final class Request {
   private static final String JSON = "application/json";
 
+  private final String template;
   private final Context context;
   private final BodyReader body;
   private final Map<String, String> query;
   private Optional<byte[]> read = Optional.empty();
 
-  private Request(Context context, BodyReader body, Map<String, String> query) {
+  private Request(String template, Context context, BodyReader body, Map<String, String> query) {
+    this.template = template;
     this.context = context;
     this.body = body;
     this.query = query;
@@ -33,12 +35,14 @@ public final class Request {
    * @throws Refused if the query has a parameter that the route does not know, or has one twice
    */
   static Request of(Route route, Context context, BodyReader body) {
-    return new Request(context, body, query(queryText(context), route.parameters()));
+    return new Request(route.path(), context, body, query(queryText(context), route.parameters()));
   }
 
   /** The part of the path that the route names so, decoded. */
   public String path(String name) {
-    return context.pathParam(name);
+    // Javalin's own decoding would turn an encoded "%2B" into a plus sign.
+    int segment = List.of(template.split("/", -1)).indexOf("{" + name + "}");
+    return decode(context.path().split("/", -1)[segment].replace("+", "%2B"));
   }
 
   /** The query as it came, without its question mark; empty where there was none. */
@@ -107,7 +111,7 @@ public final class Request {
    */
   public byte[] json(int limit) {
     body.requireJson();
-    return read(limit);
+    return body(limit);
   }
 
   /**
@@ -117,12 +121,12 @@ public final class Request {
    * @throws Refused if it is too long, too slow, or one too many at this moment
    */
   public Optional<byte[]> jsonOf(String type, int limit) {
-    return body.isOf(type) ? Optional.of(read(limit)) : Optional.empty();
+    return body.isOf(type) ? Optional.of(body(limit)) : Optional.empty();
   }
 
   /** The JSON body, or nothing where none was sent. */
   public Optional<byte[]> optionalJson(int limit) {
-    byte[] sent = read(limit);
+    byte[] sent = body(limit);
     if (sent.length == 0) {
       return Optional.empty();
     }
@@ -130,8 +134,8 @@ public final class Request {
     return Optional.of(sent);
   }
 
-  /** The body, which does not come a second time, however often it is asked for. */
-  private byte[] read(int limit) {
+  /** The body, whatever its type. It is read once, however often this is called. */
+  public byte[] body(int limit) {
     byte[] all = read.orElseGet(() -> body.read(limit));
     read = Optional.of(all);
     return all;
@@ -163,7 +167,7 @@ public final class Request {
     try {
       return URLDecoder.decode(part, UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new Refused(Problem.ofWhole("the query has a broken % in " + part));
+      throw new Refused(Problem.ofWhole("the URL has a broken % in " + part));
     }
   }
 }

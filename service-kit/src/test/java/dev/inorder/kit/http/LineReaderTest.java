@@ -29,7 +29,7 @@ class LineReaderTest {
 
   @Test
   void aGroupIsBounded() throws IOException {
-    var reader = new LineReader(arriving("x\n".repeat(2_500)));
+    var reader = new LineReader(arriving("x\n".repeat(2_500)), BodyMemory.ofHeap());
     assertThat(reader.next()).hasSize(1_000);
     assertThat(reader.next()).hasSize(1_000);
     assertThat(reader.next()).hasSize(500);
@@ -45,7 +45,9 @@ class LineReaderTest {
 
   @Test
   void aLineThatIsTooLongIsRefusedOnceThoseBeforeItAreRead() throws IOException {
-    var reader = new LineReader(arriving("a\n" + "x".repeat(LineReader.LONGEST + 1) + "\nb\n"));
+    var reader =
+        new LineReader(
+            arriving("a\n" + "x".repeat(LineReader.LONGEST + 1) + "\nb\n"), BodyMemory.ofHeap());
     assertThat(reader.next()).hasSize(1);
     assertThatThrownBy(reader::next)
         .isInstanceOfSatisfying(
@@ -54,7 +56,7 @@ class LineReaderTest {
 
   /** The lines of each group, put together with spaces. */
   private static List<String> groups(InputStream in) throws IOException {
-    var reader = new LineReader(in);
+    var reader = new LineReader(in, BodyMemory.ofHeap());
     List<String> groups = new ArrayList<>();
     for (var group = reader.next(); !group.isEmpty(); group = reader.next()) {
       groups.add(String.join(" ", group.stream().map(line -> new String(line, UTF_8)).toList()));

@@ -1,0 +1,95 @@
+package dev.inorder.types;
+
+import dev.inorder.kit.program.Settings;
+import dev.inorder.kit.program.SettingsInvalid;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+
+/**
+ * Definitions in files. The methods that read throw {@link InvalidFlowType}, which names the file.
+ */
+public final class FlowFiles {
+  private static final Pattern NAME = Pattern.compile("(?i)[^.].*\\.(ya?ml|json)");
+
+  private FlowFiles() {}
+
+  /**
+   * The definitions directly in a folder, without hidden files; or the path itself if it is a file.
+   */
+  public static List<Path> list(Path path) {
+    if (!Files.exists(path)) {
+      throw new InvalidFlowType(path, "no such file or folder");
+    }
+    if (!Files.isDirectory(path)) {
+      return List.of(path);
+    }
+    try (var files = Files.list(path)) {
+      return files
+          .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw new InvalidFlowType(path, "cannot be read: " + e);
+    }
+  }
+
+  public static FlowType read(Path file) {
+    try (var in = Files.newInputStream(file)) {
+      return FlowType.parse(in.readNBytes(FlowType.DEFINITION_BYTES + 1));
+    } catch (InvalidFlowType e) {
+      throw e.in(file);
+    } catch (IOException e) {
+      throw new InvalidFlowType(file, "cannot be read: " + e);
+    }
+  }
+
+  /** Reads all that {@link #list} finds. Two files must not define the same type. */
+  public static SequencedMap<Path, FlowType> readAll(Path path) {
+    SequencedMap<Path, FlowType> types = new LinkedHashMap<>();
+    Map<String, Path> files = new HashMap<>();
+    for (var file : list(path)) {
+      var type = read(file);
+      var other = files.put(type.name(), file);
+      if (other != null) {
+        throw new InvalidFlowType(
+            file, "flow type %s is also defined in %s".formatted(type.name(), other));
+      }
+      types.put(file, type);
+    }
+    return types;
+  }
+
+  /**
+   * Reads the folder that a variable names, if it is set.
+   *
+   * @throws SettingsInvalid if a definition is faulty
+   */
+  public static Map<Path, FlowType> fromSetting(Settings settings, String variable) {
+    try {
+      return settings.has(variable) ? readAll(settings.file(variable, "")) : Map.of();
+    } catch (InvalidFlowType e) {
+      throw new SettingsInvalid(variable + ": " + e.getMessage());
+    }
+  }
+
+  /**
+   * Registers definitions when a service starts.
+   *
+   * @throws SettingsInvalid if one is refused
+   */
+  public static void register(Map<Path, FlowType> files, FlowTypes types) {
+    files.forEach((file, type) -> {
+      var outcome = types.register(type);
+      if (outcome.isRefused()) {
+        throw new SettingsInvalid(file + ": " + outcome.detail());
+      }
+    });
+  }
+}

@@ -1,0 +1,175 @@
+package dev.inorder.types;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import dev.inorder.event.Data;
+import dev.inorder.event.Digest;
+import dev.inorder.event.Event;
+import dev.inorder.event.Fault;
+import dev.inorder.event.FlowShape;
+import dev.inorder.event.Kind;
+import dev.inorder.event.Limits;
+import dev.inorder.event.Standing;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** The rules of one type of flow, as the producer, the consumer and the checker apply them. */
+public final class FlowType {
+  /** The reservation flow, whose kinds have no dot. It has no name and no definition. */
+  public static final FlowType BUILT_IN =
+      new FlowType("", "", FlowShape.RESERVATION, Map.of(), false, Map.of());
+
+  /** Bytes of a definition, both as written and as JSON with its aliases expanded. */
+  public static final int DEFINITION_BYTES = Limits.BODY_BYTES;
+
+  public static final String NAME_RULE =
+      "must be 1 to 64 characters of A-Z a-z 0-9 _ -, the first a letter or digit";
+  static final String SIZE_RULE =
+      "a definition may be at most " + DEFINITION_BYTES + " bytes, also with its aliases expanded";
+
+  private final String name;
+  private final String json;
+  private final String digest;
+  private final FlowShape shape;
+  private final Map<Kind, SortedMap<Integer, PayloadSchema>> schemas;
+  private final boolean merges;
+  private final Map<String, String> rules;
+
+  FlowType(
+      String name,
+      String json,
+      FlowShape shape,
+      Map<Kind, SortedMap<Integer, PayloadSchema>> schemas,
+      boolean merges,
+      Map<String, String> rules) {
+    this.name = name;
+    this.json = json;
+    this.digest = Digest.of(json).value();
+    this.shape = shape;
+    this.schemas = schemas;
+    this.merges = merges;
+    this.rules = rules;
+  }
+
+  /** The result of validating a payload. */
+  public sealed interface Validation {
+    /** What to tell the sender; nothing if the payload is valid. */
+    default List<Fault> faults() {
+      return List.of();
+    }
+
+    /** The amount is 0 except in the built-in flow. */
+    record Valid(long amount) implements Validation {}
+
+    /** The event has no such schema version. */
+    record UnknownVersion(Set<Integer> known) implements Validation {
+      @Override
+      public List<Fault> faults() {
+        return List.of(new Fault("/schema", "must be a known schema version: " + known));
+      }
+    }
+
+    /** The payload violates the schema. */
+    record Invalid(List<Fault> faults) implements Validation {}
+  }
+
+  /**
+   * Reads a definition in YAML or JSON.
+   *
+   * @throws InvalidFlowType with the line and the cause
+   */
+  public static FlowType parse(byte[] definition) {
+    return DefinitionReader.read(YamlReader.read(definition));
+  }
+
+  /** Reads what {@link #json} returned. */
+  public static FlowType ofStored(String json) {
+    return DefinitionReader.read(new Element(JsonTrees.read(json), JsonPointer.empty(), Map.of()));
+  }
+
+  /** The fault of an event whose type is not registered. */
+  public static Fault unknown(Kind kind) {
+    return new Fault(
+        "/kind",
+        "names the unknown flow type %s; register it with PUT /flow-types/%<s, or add its file to the flows folder and restart"
+            .formatted(kind.type().orElseThrow()));
+  }
+
+  public static boolean isName(String name) {
+    return DefinitionReader.isTypeName(name);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** The definition as canonical JSON. */
+  public String json() {
+    return json;
+  }
+
+  /** Changes whenever the definition does. */
+  public String digest() {
+    return digest;
+  }
+
+  public FlowShape shape() {
+    return shape;
+  }
+
+  /** Whether the projection's data is the merge of the applied payloads. */
+  public boolean merges() {
+    return merges;
+  }
+
+  /** Validates the payload of an event of this type. */
+  public Validation validate(Kind kind, int version, Data payload) {
+    if (kind.type().isEmpty()) {
+      return amount(version, payload);
+    }
+    var versions = schemas.get(kind);
+    if (versions == null) {
+      return new Validation.Valid(0);
+    }
+    var schema = versions.get(version);
+    if (schema == null) {
+      return new Validation.UnknownVersion(versions.keySet());
+    }
+    var faults = schema.validate(payload);
+    return faults.isEmpty() ? new Validation.Valid(0) : new Validation.Invalid(faults);
+  }
+
+  private Validation amount(int version, Data payload) {
+    return switch (shape.read(version, payload.flat().orElseThrow())) {
+      case FlowShape.Meaning.Amount(long amount) -> new Validation.Valid(amount);
+      case FlowShape.Meaning.UnknownSchema() -> new Validation.UnknownVersion(shape.schemas());
+      case FlowShape.Meaning.NotTheSchemas(var fault) -> new Validation.Invalid(List.of(fault));
+    };
+  }
+
+  /**
+   * Where an event of this type takes its flow; empty if that is illegal. The first event fixes the
+   * flow's type.
+   *
+   * @param type the flow's type so far; empty for the built-in flow
+   */
+  public Optional<Standing> step(Optional<String> type, Standing from, Event event, long amount) {
+    if (event.seq() == 1) {
+      return shape.step(shape.start(), event.kind(), amount);
+    }
+    return type.equals(event.kind().type())
+        ? shape.step(from, event.kind(), amount)
+        : Optional.empty();
+  }
+
+  Set<Kind> kindsWithSchema() {
+    return schemas.keySet();
+  }
+
+  /** Each statement of the definition by its description, for comparing two definitions. */
+  Map<String, String> rules() {
+    return rules;
+  }
+}

@@ -1,0 +1,27 @@
+package dev.inorder.types;
+
+import java.nio.file.Path;
+
+/** A definition that cannot be used. The message is one line with the place and the cause. */
+public final class InvalidFlowType extends RuntimeException {
+  private final int line;
+  private final String reason;
+
+  InvalidFlowType(int line, String reason) {
+    this("line " + line, line, reason);
+  }
+
+  InvalidFlowType(Path file, String reason) {
+    this(file.toString(), 1, reason);
+  }
+
+  private InvalidFlowType(String place, int line, String reason) {
+    super((place + ": " + reason).replaceAll("\\p{Cc}", "?"));
+    this.line = line;
+    this.reason = reason;
+  }
+
+  InvalidFlowType in(Path file) {
+    return new InvalidFlowType(file + ":" + line, line, reason);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.inorder.types.http;
+
+import dev.inorder.event.EventFields;
+import dev.inorder.event.Json;
+import dev.inorder.event.Limits;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/** The size limit of a request with one event, which is larger only for a typed event. */
+public final class EventBodies {
+  private EventBodies() {}
+
+  /**
+   * Returns the body if it is short or names a typed kind.
+   *
+   * @param kind the name of the field that holds the kind
+   */
+  public static byte[] check(byte[] body, String kind) {
+    if (EventFields.isOversized(body, kind)) {
+      throw new Refused(
+          ProblemCode.PAYLOAD_TOO_LARGE.problem(
+              "the body may be at most %d bytes, or %d if it is valid JSON with a typed kind like order.placed"
+                  .formatted(Limits.BODY_BYTES, Limits.TYPED_BODY_BYTES)));
+    }
+    return body;
+  }
+
+  /** Reads the elements of a batch. Exponents can make events far larger than the request was. */
+  public static <T> List<T> readBatch(
+      List<Json> elements, Function<Json, T> read, ToIntFunction<T> bytes) {
+    List<T> readings = new ArrayList<>();
+    long total = 0;
+    for (var element : elements) {
+      readings.add(read.apply(element));
+      total += bytes.applyAsInt(readings.getLast());
+      if (total > Limits.BATCH_BYTES) {
+        throw new Refused(
+            ProblemCode.PAYLOAD_TOO_LARGE.problem(
+                "the events of a batch may have at most %d bytes in canonical form"
+                    .formatted(Limits.BATCH_BYTES)));
+      }
+    }
+    return readings;
+  }
+}

@@ -1,0 +1,5 @@
+/** Flow types: reading definitions, validating payloads, and the rules for changing a type. */
+@NullMarked
+package dev.inorder.types;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,132 @@
+package dev.inorder.types.store;
+
+import dev.inorder.event.Kind;
+import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Transaction;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.Registration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The tables {@code flow_type} and {@code flow_type_event}, with a cache of compiled definitions.
+ */
+public final class FlowTypeTable {
+  private static final String DIGESTS = "SELECT type, digest FROM flow_type ORDER BY type";
+  private static final String DIGEST = "SELECT digest FROM flow_type WHERE type = ?";
+  private static final String DEFINITION = "SELECT definition FROM flow_type WHERE type = ?";
+  private static final String OF_KIND =
+"""
+SELECT digest, EXISTS (SELECT 1 FROM flow_type_event WHERE kind = ?)
+FROM flow_type WHERE type = ?\
+""";
+  private static final String PUT =
+"""
+INSERT INTO flow_type (type, digest, definition) VALUES (?, ?, ?)
+ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded.definition\
+""";
+
+  /**
+   * Makes a concurrent registration, which has not seen the event, conflict with this transaction.
+   */
+  private static final String TOUCH = "UPDATE flow_type SET digest = digest WHERE type = ?";
+
+  private static final String MARK_USED = "INSERT INTO flow_type_event (kind, type) VALUES (?, ?)";
+  private static final String IS_TYPE_USED = "SELECT 1 FROM flow_type_event WHERE type = ? LIMIT 1";
+  private static final String IS_KIND_USED = "SELECT 1 FROM flow_type_event WHERE kind = ?";
+
+  private final Map<String, FlowType> cache = new ConcurrentHashMap<>();
+
+  /** The stored type of this name, or the built-in one without a name. */
+  public Optional<FlowType> find(Snapshot view, Optional<String> name) {
+    return name.isEmpty()
+        ? Optional.of(FlowType.BUILT_IN)
+        : view.find(DIGEST, row -> row.text(1), name.get())
+            .map(digest -> compiled(view, name.get(), digest));
+  }
+
+  /** Starts looking up the types of a transaction's events. */
+  public Lookup in(Transaction tx) {
+    return new Lookup(tx);
+  }
+
+  Optional<FlowType> cached(String name) {
+    return Optional.ofNullable(cache.get(name));
+  }
+
+  List<FlowType> list(Snapshot view) {
+    return digests(view).stream()
+        .map(type -> compiled(view, type.getKey(), type.getValue()))
+        .toList();
+  }
+
+  Registration decide(Snapshot view, FlowType next) {
+    var stored = find(view, Optional.of(next.name()));
+    if (stored.isEmpty()) {
+      return Registration.ofNew(next, digests(view).size());
+    }
+    return view.find(IS_TYPE_USED, _ -> true, next.name()).isEmpty()
+        ? Registration.ofUnused(stored.get(), next)
+        : Registration.ofUsed(
+            stored.get(),
+            next,
+            kind -> view.find(IS_KIND_USED, _ -> true, kind.value()).isPresent());
+  }
+
+  static void put(Transaction tx, FlowType type) {
+    tx.changeOne(PUT, type.name(), type.digest(), type.json());
+  }
+
+  private static List<Map.Entry<String, String>> digests(Snapshot view) {
+    return view.list(DIGESTS, row -> Map.entry(row.text(1), row.text(2)));
+  }
+
+  private FlowType compiled(Snapshot view, String name, String digest) {
+    var type = cache.get(name);
+    if (type == null || !type.digest().equals(digest)) {
+      type = FlowType.ofStored(view.find(DEFINITION, row -> row.text(1), name).orElseThrow());
+      cache.put(name, type);
+    }
+    return type;
+  }
+
+  /** The types as one transaction sees them. It costs one query per typed kind. */
+  public final class Lookup {
+    private final Transaction tx;
+    private final Map<Kind, Optional<FlowType>> types = new HashMap<>();
+    private final Set<Kind> unused = new HashSet<>();
+
+    private Lookup(Transaction tx) {
+      this.tx = tx;
+    }
+
+    public Optional<FlowType> of(Kind kind) {
+      return kind.type().isEmpty()
+          ? Optional.of(FlowType.BUILT_IN)
+          : types.computeIfAbsent(kind, this::read);
+    }
+
+    /** Records that a kind that was looked up has an event, so that its type may only grow. */
+    public void markUsed(Kind kind) {
+      if (unused.remove(kind)) {
+        tx.changeOne(TOUCH, kind.type());
+        tx.changeOne(MARK_USED, kind.value(), kind.type());
+      }
+    }
+
+    private Optional<FlowType> read(Kind kind) {
+      var name = kind.type().orElseThrow();
+      var stored =
+          tx.find(OF_KIND, row -> new Stored(row.text(1), row.flag(2)), kind.value(), name);
+      stored.filter(row -> !row.isUsed).ifPresent(_ -> unused.add(kind));
+      return stored.map(row -> compiled(tx, name, row.digest));
+    }
+  }
+
+  private record Stored(String digest, boolean isUsed) {}
+}
