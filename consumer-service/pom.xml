@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>flow-types</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>scratch</artifactId>
       <scope>test</scope>
     </dependency>

@@ -7,16 +7,21 @@ import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Ledger.Place;
 import dev.inorder.check.Report.Count;
 import dev.inorder.event.Event;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.MergedData;
 import java.util.Optional;
 
 /** One flow at the consumer: step by step its inbox and its effects, and then its projection. */
 final class ConsumerFlow {
   private final String flow;
   private final Report report;
+  private final StoredTypes types;
   private Optional<Fold> fold = Optional.of(Fold.start());
   private long lastPosition;
+  private Optional<MergedData> merged = Optional.empty();
 
-  ConsumerFlow(String flow, Report report) {
+  ConsumerFlow(String flow, StoredTypes types, Report report) {
+    this.types = types;
     this.flow = flow;
     this.report = report;
   }
@@ -75,10 +80,18 @@ final class ConsumerFlow {
               .formatted(before.get().seq(), effect.position(), lastPosition));
     }
     lastPosition = effect.position();
-    fold = event.flatMap(step -> before.flatMap(stands -> stands.after(step)));
+    fold = event.flatMap(step -> before.flatMap(stands -> stands.after(step, types)));
     if (isNext && event.isPresent()) {
       requireEffectLikeEvent(place, event.get(), effect);
+      merge(event.get());
     }
+  }
+
+  private void merge(Event event) {
+    if (event.seq() == 1) {
+      merged = types.of(event.kind()).filter(FlowType::merges).map(_ -> new MergedData("{}"));
+    }
+    merged.ifPresent(data -> data.add(event));
   }
 
   private void requireEffectLikeEvent(Place place, Event event, EffectRow effect) {
@@ -105,7 +118,9 @@ final class ConsumerFlow {
                 after.seq(),
                 after.standing().state(),
                 after.held(),
-                history.map(_ -> after.history().text())));
+                history.map(_ -> after.history().text()),
+                after.type(),
+                merged.map(data -> ConsumerRows.dataDigest(data.text().orElse("")))));
   }
 
   private static String text(Optional<ProjectionRow> row) {

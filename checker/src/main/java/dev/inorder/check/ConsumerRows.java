@@ -1,6 +1,7 @@
 package dev.inorder.check;
 
 import dev.inorder.check.Ledger.Place;
+import dev.inorder.event.Digest;
 import dev.inorder.kit.database.FrozenDatabase;
 import java.util.Optional;
 
@@ -19,9 +20,17 @@ final class ConsumerRows {
   private static final String EFFECT =
       "SELECT flow_id, seq, event_id, kind, held, position FROM effect ORDER BY flow_id, seq";
   private static final String PROJECTION =
-      "SELECT flow_id, last_seq, state, held, history FROM projection ORDER BY flow_id";
+      "SELECT flow_id, last_seq, state, held, history, NULL, NULL FROM projection ORDER BY flow_id";
   private static final String PROJECTION_OF_BEFORE =
-      "SELECT flow_id, last_seq, state, held, NULL FROM projection ORDER BY flow_id";
+      "SELECT flow_id, last_seq, state, held, NULL, NULL, NULL FROM projection ORDER BY flow_id";
+
+  private static final String TYPED_PROJECTION =
+"""
+SELECT flow_id, last_seq, state, held, history, type, (
+  SELECT coalesce(data, '') FROM projection_data AS merged WHERE merged.flow_id = projection.flow_id
+)
+FROM projection ORDER BY flow_id\
+""";
 
   private ConsumerRows() {}
 
@@ -42,12 +51,25 @@ final class ConsumerRows {
 
   /** A row of {@code projection}. */
   record ProjectionRow(
-      String flow, long lastSeq, String state, long held, Optional<String> history) {
+      String flow,
+      long lastSeq,
+      String state,
+      long held,
+      Optional<String> history,
+      Optional<String> type,
+      Optional<String> data) {
     @Override
     public String toString() {
       return "last_seq %d, %s, held %d, history %s"
-          .formatted(lastSeq, state, held, history.orElse("unknown"));
+              .formatted(lastSeq, state, held, history.orElse("unknown"))
+          + type.map(", type "::concat).orElse("")
+          + data.map(", data "::concat).orElse("");
     }
+  }
+
+  /** Merged data is compared and shown by its digest; it is empty after an overflow. */
+  static String dataDigest(String data) {
+    return data.isEmpty() ? "over the limit" : Digest.of(data).value();
   }
 
   static Ledger<InboxRow> inbox(FrozenDatabase database) {
@@ -77,10 +99,18 @@ final class ConsumerRows {
   static Ledger<ProjectionRow> projections(FrozenDatabase database) {
     var rows =
         database.rows(
-            database.hasColumn("projection", "history") ? PROJECTION : PROJECTION_OF_BEFORE,
+            database.hasColumn("projection", "type")
+                ? TYPED_PROJECTION
+                : database.hasColumn("projection", "history") ? PROJECTION : PROJECTION_OF_BEFORE,
             row ->
                 new ProjectionRow(
-                    row.text(1), row.integer(2), row.text(3), row.integer(4), row.optionalText(5)));
+                    row.text(1),
+                    row.integer(2),
+                    row.text(3),
+                    row.integer(4),
+                    row.optionalText(5),
+                    row.optionalText(6),
+                    row.optionalText(7).map(ConsumerRows::dataDigest)));
     return new Ledger<>(rows, projection -> new Place(projection.flow(), 0));
   }
 }

@@ -1,36 +1,38 @@
 package dev.inorder.check;
 
 import dev.inorder.event.Event;
-import dev.inorder.event.FlowShape;
-import dev.inorder.event.FlowShape.Meaning.Amount;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
+import dev.inorder.types.FlowType;
 import java.util.Optional;
 
 /**
  * Where a flow stands by its events so far.
  *
  * @param seq how many there were
+ * @param type empty for the built-in flow
  */
-record Fold(long seq, Standing standing, History history) {
-  private static final FlowShape SHAPE = FlowShape.RESERVATION;
-
+record Fold(long seq, Standing standing, History history, Optional<String> type) {
   static Fold start() {
-    return new Fold(0, SHAPE.start(), History.START);
+    return new Fold(0, FlowType.BUILT_IN.shape().start(), History.START, Optional.empty());
   }
 
   long held() {
-    return SHAPE.held(standing);
+    return FlowType.BUILT_IN.shape().held(standing);
   }
 
   /** Where the flow stands after one more event; nothing where that does not follow. */
-  Optional<Fold> after(Event event) {
+  Optional<Fold> after(Event event, StoredTypes types) {
+    var rules = types.of(event.kind());
     if (event.seq() != seq + 1
-        || !(SHAPE.read(event.schema(), event.payload()) instanceof Amount(long amount))) {
+        || rules.isEmpty()
+        || !(rules.get().validate(event.kind(), event.schema(), event.data())
+            instanceof FlowType.Validation.Valid(long amount))) {
       return Optional.empty();
     }
-    return SHAPE
-        .step(standing, event.kind(), amount)
-        .map(next -> new Fold(seq + 1, next, history.then(event)));
+    return rules
+        .get()
+        .step(type, standing, event, amount)
+        .map(next -> new Fold(seq + 1, next, history.then(event), event.kind().type()));
   }
 }

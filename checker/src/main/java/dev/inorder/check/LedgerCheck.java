@@ -1,5 +1,7 @@
 package dev.inorder.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.inorder.check.ConsumerRows.EffectRow;
 import dev.inorder.check.ConsumerRows.InboxRow;
 import dev.inorder.check.ConsumerRows.ProjectionRow;
@@ -14,6 +16,7 @@ import dev.inorder.kit.database.FrozenDatabase;
 import dev.inorder.kit.postgres.FrozenSchema;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.kit.sqlite.FrozenFile;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +33,15 @@ import java.util.stream.Stream;
  * the inbox must be committed by the moment after.
  */
 public final class LedgerCheck {
+  /** The databases sort ids by their bytes. */
   private static final Comparator<Place> ORDER =
-      Comparator.comparing(Place::flow).thenComparingLong(Place::seq);
+      Comparator.<Place, byte[]>comparing(
+              place -> place.flow().getBytes(UTF_8), Arrays::compareUnsigned)
+          .thenComparingLong(Place::seq);
 
   private final Report report;
+  private final StoredTypes producerTypes;
+  private final StoredTypes consumerTypes;
   private final Ledger<FlowRow> flows;
   private final Ledger<Told> told;
   private final Ledger<OutboxRow> outbox;
@@ -46,6 +54,8 @@ public final class LedgerCheck {
   private LedgerCheck(
       Report report, FrozenDatabase before, FrozenDatabase consumer, FrozenDatabase after) {
     this.report = report;
+    this.producerTypes = StoredTypes.read(after, report);
+    this.consumerTypes = StoredTypes.read(consumer, report);
     this.flows = ProducerRows.flows(after);
     this.told = ProducerRows.told(before);
     this.outbox = ProducerRows.outbox(after);
@@ -133,8 +143,8 @@ public final class LedgerCheck {
     var row = flows.take(whole);
     var projection = projections.take(whole);
     told.take(whole).ifPresent(said -> requireDone(said, projection));
-    var committed = new ProducerFlow(flow, report);
-    var applied = new ConsumerFlow(flow, report);
+    var committed = new ProducerFlow(flow, producerTypes, report);
+    var applied = new ConsumerFlow(flow, consumerTypes, report);
     for (var next = nextStep(); isOf(next, flow); next = nextStep()) {
       checkStep(next.orElseThrow(), committed, applied);
     }

@@ -10,9 +10,11 @@ import java.util.Optional;
 final class ProducerFlow {
   private final String flow;
   private final Report report;
+  private final StoredTypes types;
   private Optional<Fold> fold = Optional.of(Fold.start());
 
-  ProducerFlow(String flow, Report report) {
+  ProducerFlow(String flow, StoredTypes types, Report report) {
+    this.types = types;
     this.flow = flow;
     this.report = report;
   }
@@ -24,7 +26,7 @@ final class ProducerFlow {
     }
     var event = StoredEvent.read(report, row.place(), row.event(), row.body());
     var before = fold;
-    fold = event.flatMap(step -> before.flatMap(stood -> stood.after(step)));
+    fold = event.flatMap(step -> before.flatMap(stood -> stood.after(step, types)));
     if (event.isPresent() && before.isPresent() && fold.isEmpty()) {
       report.add(
           Kind.ILLEGAL_STEP,
@@ -57,7 +59,8 @@ final class ProducerFlow {
                 after.seq(),
                 after.standing().state(),
                 after.standing().amount(),
-                history.map(_ -> after.history().text())));
+                history.map(_ -> after.history().text()),
+                after.type()));
   }
 
   private static String text(Optional<FlowRow> row) {

@@ -11,10 +11,12 @@ final class ProducerRows {
   /** "INOP" in the header of the file. */
   static final int APPLICATION_ID = 0x494E4F50;
 
+  private static final String TYPED_FLOW =
+      "SELECT flow_id, seq, state, amount, history, type FROM flow ORDER BY flow_id";
   private static final String FLOW =
-      "SELECT flow_id, seq, state, amount, history FROM flow ORDER BY flow_id";
+      "SELECT flow_id, seq, state, amount, history, NULL FROM flow ORDER BY flow_id";
   private static final String FLOW_OF_BEFORE =
-      "SELECT flow_id, seq, state, amount, NULL FROM flow ORDER BY flow_id";
+      "SELECT flow_id, seq, state, amount, NULL, NULL FROM flow ORDER BY flow_id";
   private static final String OUTBOX =
       """
       SELECT flow_id, seq, event_id, body, accepted FROM outbox
@@ -41,11 +43,18 @@ final class ProducerRows {
   private ProducerRows() {}
 
   /** A row of {@code flow}. */
-  record FlowRow(String flow, long seq, String state, long amount, Optional<String> history) {
+  record FlowRow(
+      String flow,
+      long seq,
+      String state,
+      long amount,
+      Optional<String> history,
+      Optional<String> type) {
     @Override
     public String toString() {
       return "seq %d, %s, amount %d, history %s"
-          .formatted(seq, state, amount, history.orElse("unknown"));
+              .formatted(seq, state, amount, history.orElse("unknown"))
+          + type.map(", type "::concat).orElse("");
     }
   }
 
@@ -58,10 +67,17 @@ final class ProducerRows {
   static Ledger<FlowRow> flows(FrozenDatabase database) {
     var rows =
         database.rows(
-            database.hasColumn("flow", "history") ? FLOW : FLOW_OF_BEFORE,
+            database.hasColumn("flow", "type")
+                ? TYPED_FLOW
+                : database.hasColumn("flow", "history") ? FLOW : FLOW_OF_BEFORE,
             row ->
                 new FlowRow(
-                    row.text(1), row.integer(2), row.text(3), row.integer(4), row.optionalText(5)));
+                    row.text(1),
+                    row.integer(2),
+                    row.text(3),
+                    row.integer(4),
+                    row.optionalText(5),
+                    row.optionalText(6)));
     return new Ledger<>(rows, flow -> new Place(flow.flow(), 0));
   }
 

@@ -11,6 +11,9 @@ public final class Report {
   /** Of each kind of fault this many are told one by one. */
   static final int TOLD = 20;
 
+  /** Characters of a fault's description, which may quote large events. */
+  private static final int LONGEST = 2_000;
+
   private final List<Fault> told = new ArrayList<>();
   private final Map<Kind, Long> found = new EnumMap<>(Kind.class);
   private final Map<Count, Long> counts = new EnumMap<>(Count.class);
@@ -29,7 +32,9 @@ public final class Report {
 
   void add(Kind kind, String where, String what) {
     if (found.merge(kind, 1L, Long::sum) <= TOLD) {
-      told.add(new Fault(kind, where, what));
+      told.add(
+          new Fault(
+              kind, where, what.length() > LONGEST ? what.substring(0, LONGEST) + "…" : what));
     }
   }
 

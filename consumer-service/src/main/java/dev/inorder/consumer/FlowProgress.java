@@ -10,8 +10,12 @@ import java.util.Optional;
  * @param next what the next step would come to if it were tried now; a block only where it was
  *     tried and found
  * @param since when the flow was first found to stand still so, where it does and was looked at
+ * @param data the merged payloads, if the flow's type merges them
  */
-public record FlowProgress(Projection projection, Next next, Optional<Instant> since) {
+public record FlowProgress(
+    Projection projection, Next next, Optional<Instant> since, Optional<Merged> data) {
+  /** The merged payloads as JSON; empty once they have exceeded the size limit. */
+  public record Merged(Optional<String> json) {}
 
   /** How the next step stands. */
   public sealed interface Next {

@@ -7,24 +7,31 @@ import dev.inorder.consumer.StepOutcome.Idle;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.FlowShape;
 import dev.inorder.event.History;
+import dev.inorder.event.Kind;
 import dev.inorder.event.Standing;
+import dev.inorder.types.FlowType;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A flow as far as it is applied here.
  *
  * @param lastSeq the seq of the last applied step; 0 where none is
  * @param history what the applied steps were
+ * @param type empty for the built-in flow
  */
-public record Projection(FlowId flowId, long lastSeq, Standing standing, History history) {
-  private static final FlowShape SHAPE = FlowShape.RESERVATION;
+public record Projection(
+    FlowId flowId, long lastSeq, Standing standing, History history, Optional<String> type) {
+  /** A flow of the built-in type. */
+  public Projection(FlowId flowId, long lastSeq, Standing standing, History history) {
+    this(flowId, lastSeq, standing, history, Optional.empty());
+  }
 
   /** A flow before its first step. */
   public static Projection unknown(FlowId flow) {
-    return new Projection(flow, 0, SHAPE.start(), History.START);
+    return new Projection(flow, 0, FlowType.BUILT_IN.shape().start(), History.START);
   }
 
   /** The only seq that may be applied next: not a later one, however long it has waited. */
@@ -33,7 +40,7 @@ public record Projection(FlowId flowId, long lastSeq, Standing standing, History
   }
 
   public long held() {
-    return SHAPE.held(standing);
+    return FlowType.BUILT_IN.shape().held(standing);
   }
 
   /**
@@ -41,38 +48,48 @@ public record Projection(FlowId flowId, long lastSeq, Standing standing, History
    *
    * @param next the event at {@link #nextSeq()}, if it is here
    * @param hasLater whether any event beyond that is here
-   * @param supported the schemas that are decoded
+   * @param supported the schemas of the built-in flow that are decoded
+   * @param types finds the definition of a kind's type
    */
-  public StepOutcome decide(Optional<Event> next, boolean hasLater, Set<Integer> supported) {
+  public StepOutcome decide(
+      Optional<Event> next,
+      boolean hasLater,
+      Set<Integer> supported,
+      Function<Kind, Optional<FlowType>> types) {
     if (next.isEmpty()) {
       return hasLater ? new Gap(nextSeq()) : new Idle();
     }
-    return decide(next.get(), supported);
-  }
-
-  private StepOutcome decide(Event event, Set<Integer> supported) {
-    if (!supported.contains(event.schema())) {
+    var event = next.get();
+    if (event.kind().type().isEmpty() && !supported.contains(event.schema())) {
       return blocked(event, BlockReason.UNSUPPORTED_SCHEMA);
     }
-    return switch (SHAPE.read(event.schema(), event.payload())) {
-      case FlowShape.Meaning.UnknownSchema() -> blocked(event, BlockReason.UNSUPPORTED_SCHEMA);
-      case FlowShape.Meaning.NotTheSchemas _ -> blocked(event, BlockReason.INVALID_PAYLOAD);
-      case FlowShape.Meaning.Amount(long amount) -> step(event, amount);
+    return types
+        .apply(event.kind())
+        .map(rules -> decide(event, rules))
+        .orElseGet(() -> blocked(event, BlockReason.UNKNOWN_KIND));
+  }
+
+  private StepOutcome decide(Event event, FlowType rules) {
+    return switch (rules.validate(event.kind(), event.schema(), event.data())) {
+      case FlowType.Validation.UnknownVersion _ -> blocked(event, BlockReason.UNSUPPORTED_SCHEMA);
+      case FlowType.Validation.Invalid _ -> blocked(event, BlockReason.INVALID_PAYLOAD);
+      case FlowType.Validation.Valid(long amount) -> step(event, rules, amount);
     };
   }
 
-  private StepOutcome step(Event event, long amount) {
-    if (!SHAPE.knows(event.kind())) {
+  private StepOutcome step(Event event, FlowType rules, long amount) {
+    if (!rules.shape().knows(event.kind())) {
       return blocked(event, BlockReason.UNKNOWN_KIND);
     }
-    return SHAPE
-        .step(standing, event.kind(), amount)
+    return rules
+        .step(type, standing, event, amount)
         .<StepOutcome>map(to -> applied(event, to))
         .orElseGet(() -> blocked(event, BlockReason.INVALID_TRANSITION));
   }
 
   private Applied applied(Event event, Standing to) {
-    var moved = new Projection(event.flowId(), event.seq(), to, history.then(event));
+    var moved =
+        new Projection(event.flowId(), event.seq(), to, history.then(event), event.kind().type());
     var effect =
         new Effect(0, event.eventId(), event.flowId(), event.seq(), event.kind(), moved.held());
     return new Applied(moved, effect);

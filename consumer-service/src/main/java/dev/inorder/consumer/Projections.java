@@ -18,5 +18,5 @@ public interface Projections {
   List<Effect> effects(Optional<FlowId> flow, long after, int limit);
 
   /** Which flows a list shows; nothing where all are. */
-  record Filter(Optional<Progress> progress, Optional<String> state) {}
+  record Filter(Optional<Progress> progress, Optional<String> state, Optional<String> type) {}
 }

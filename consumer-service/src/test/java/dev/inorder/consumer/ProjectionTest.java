@@ -18,6 +18,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Payload;
 import dev.inorder.event.Scalar;
 import dev.inorder.event.Standing;
+import dev.inorder.types.FlowType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,19 +72,28 @@ class ProjectionTest {
 
   @Test
   void nothingReceivedBeyondTheLastStepIsIdle() {
-    assertThat(after(1).decide(Optional.empty(), false, SCHEMA_1)).isEqualTo(new Idle());
+    assertThat(
+            after(1).decide(Optional.empty(), false, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN)))
+        .isEqualTo(new Idle());
   }
 
   @Test
   void somethingLaterWithoutTheNextStepIsAGapThatSaysWhatIsMissing() {
-    assertThat(after(0).decide(Optional.empty(), true, SCHEMA_1)).isEqualTo(new Gap(1));
-    assertThat(after(2).decide(Optional.empty(), true, SCHEMA_1)).isEqualTo(new Gap(3));
+    assertThat(
+            after(0).decide(Optional.empty(), true, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN)))
+        .isEqualTo(new Gap(1));
+    assertThat(
+            after(2).decide(Optional.empty(), true, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN)))
+        .isEqualTo(new Gap(3));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theNextStepIsAppliedWhetherOrNotLaterOnesAreHere(boolean hasLater) {
-    var outcome = after(1).decide(Optional.of(step("A", 2)), hasLater, SCHEMA_1);
+    var outcome =
+        after(1)
+            .decide(
+                Optional.of(step("A", 2)), hasLater, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN));
     assertThat(outcome).isInstanceOf(Applied.class);
   }
 
@@ -190,14 +200,14 @@ class ProjectionTest {
   }
 
   private static Applied applied(Projection at, Event next) {
-    var outcome = at.decide(Optional.of(next), false, BOTH);
+    var outcome = at.decide(Optional.of(next), false, BOTH, _ -> Optional.of(FlowType.BUILT_IN));
     assertThat(outcome).isInstanceOf(Applied.class);
     return (Applied) outcome;
   }
 
   private static void assertBlocked(
       Projection at, Event next, Set<Integer> supported, BlockReason reason) {
-    assertThat(at.decide(Optional.of(next), true, supported))
+    assertThat(at.decide(Optional.of(next), true, supported, _ -> Optional.of(FlowType.BUILT_IN)))
         .as(next.body())
         .isEqualTo(new Blocked(next.eventId(), next.seq(), reason));
   }

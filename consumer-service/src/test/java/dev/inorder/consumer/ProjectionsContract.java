@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** What every store of projections and effects must show. */
 public abstract class ProjectionsContract extends StoreContract {
   private static final Projections.Filter ALL =
-      new Projections.Filter(Optional.empty(), Optional.empty());
+      new Projections.Filter(Optional.empty(), Optional.empty(), Optional.empty());
   private static final Optional<Instant> NEVER = Optional.empty();
 
   @Test
@@ -35,20 +35,24 @@ public abstract class ProjectionsContract extends StoreContract {
   void aFlowOfWhichNothingIsAppliedIsNew() {
     given(step("A", 1));
     assertThat(progress("A"))
-        .contains(new FlowProgress(Projection.unknown(new FlowId("A")), new Next.Ready(), NEVER));
+        .contains(
+            new FlowProgress(
+                Projection.unknown(new FlowId("A")), new Next.Ready(), NEVER, Optional.empty()));
   }
 
   @Test
   void aFlowWithNothingMoreIsIdle() {
     givenApplied(step("A", 1), step("A", 2));
-    assertThat(progress("A")).contains(new FlowProgress(confirmed("A"), new Next.Idle(), NEVER));
+    assertThat(progress("A"))
+        .contains(new FlowProgress(confirmed("A"), new Next.Idle(), NEVER, Optional.empty()));
   }
 
   @Test
   void aFlowWhoseNextStepIsHereIsReady() {
     givenApplied(step("A", 1), step("A", 2));
     given(step("A", 3));
-    assertThat(progress("A")).contains(new FlowProgress(confirmed("A"), new Next.Ready(), NEVER));
+    assertThat(progress("A"))
+        .contains(new FlowProgress(confirmed("A"), new Next.Ready(), NEVER, Optional.empty()));
   }
 
   @Test
@@ -119,9 +123,11 @@ public abstract class ProjectionsContract extends StoreContract {
   @Test
   void theListShowsWhatIsOfBothAProgressAndAState() {
     givenOneOfEach();
-    var newGaps = new Projections.Filter(Optional.of(Progress.GAP), Optional.of("new"));
+    var newGaps =
+        new Projections.Filter(Optional.of(Progress.GAP), Optional.of("new"), Optional.empty());
     assertThat(listed(newGaps, "", MANY)).containsExactly("new-gap");
-    var idleNew = new Projections.Filter(Optional.of(Progress.IDLE), Optional.of("new"));
+    var idleNew =
+        new Projections.Filter(Optional.of(Progress.IDLE), Optional.of("new"), Optional.empty());
     assertThat(listed(idleNew, "", MANY)).isEmpty();
   }
 
@@ -180,7 +186,10 @@ public abstract class ProjectionsContract extends StoreContract {
   }
 
   private List<String> listed(Progress progress) {
-    return listed(new Projections.Filter(Optional.of(progress), Optional.empty()), "", MANY);
+    return listed(
+        new Projections.Filter(Optional.of(progress), Optional.empty(), Optional.empty()),
+        "",
+        MANY);
   }
 
   private List<String> listed(Projections.Filter filter, String after, int limit) {
@@ -190,7 +199,7 @@ public abstract class ProjectionsContract extends StoreContract {
   }
 
   private static Projections.Filter state(String state) {
-    return new Projections.Filter(Optional.empty(), Optional.of(state));
+    return new Projections.Filter(Optional.empty(), Optional.of(state), Optional.empty());
   }
 
   private static Projection confirmed(String flow) {

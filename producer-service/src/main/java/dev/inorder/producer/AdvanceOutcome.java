@@ -2,14 +2,18 @@ package dev.inorder.producer;
 
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.event.Event;
+import dev.inorder.event.Fault;
+import dev.inorder.event.Kind;
 import dev.inorder.event.TraceParent;
+import dev.inorder.event.Word;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * How an advance is answered, in the order in which the answers are tried (protocol.md, Producer).
  */
 public sealed interface AdvanceOutcome {
-  AdvanceWord word();
+  Word word();
 
   /** The event that is committed, by this request or before; nothing where none is. */
   default Optional<Event> onDisk() {
@@ -63,8 +67,23 @@ public sealed interface AdvanceOutcome {
     }
   }
 
-  /** No such step leads on from the state that the flow is in. */
-  record InvalidTransition(String from) implements Refusal {
+  /**
+   * The event turned out invalid in the transaction: its type changed, or its seq made it too
+   * large.
+   */
+  record Invalid(List<Fault> faults) implements Refusal {
+    @Override
+    public Word word() {
+      return () -> "invalid_request";
+    }
+  }
+
+  /**
+   * The event is not legal in the flow's state, or is of another type.
+   *
+   * @param legal the kinds of the event's type that would be legal
+   */
+  record InvalidTransition(Flow flow, Kind kind, List<Kind> legal) implements Refusal {
     @Override
     public AdvanceWord word() {
       return AdvanceWord.INVALID_TRANSITION;

@@ -1,8 +1,10 @@
 package dev.inorder.producer;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.inorder.event.BlockReason;
-import dev.inorder.event.FlowShape;
 import dev.inorder.event.Holder;
+import dev.inorder.event.Kind;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
 import dev.inorder.producer.FlowReport.Quarantined;
@@ -53,7 +55,7 @@ public record Explanation(
           .orElseGet(() -> toDeliver(next, seq, delivery));
     }
     return report.stall().orElse(null) instanceof Stall.Blocked blocked
-        ? blocked(blocked, next)
+        ? blocked(blocked, next, report.flow().type())
         : toApply(next, seq);
   }
 
@@ -96,8 +98,8 @@ public record Explanation(
   private static Explanation ofCaller(
       Situation situation, long seq, Optional<Epoch.Restored> restored) {
     var state = situation.report().flow().standing().state();
-    var kinds = FlowShape.RESERVATION.stepsFrom(state);
-    if (kinds.isEmpty()) {
+    var kinds = situation.shape().stepsFrom(state);
+    if (situation.shape().isFinal(state)) {
       return new Explanation(
           Holder.NOBODY,
           seq - 1,
@@ -120,7 +122,12 @@ public record Explanation(
         seq,
         situation.report().appliedAt(),
         "All that is committed is applied; step %d is not committed yet.".formatted(seq),
-        "An advance with expected_seq %d and the kind %s.".formatted(seq - 1, kinds.getFirst()),
+        "An advance with expected_seq %d and %s."
+            .formatted(
+                seq - 1,
+                kinds.isEmpty()
+                    ? "any event of its type"
+                    : kinds.stream().map(Kind::value).collect(joining(" or ", "the kind ", ""))),
         "It is committed, and a relay delivers it.");
   }
 
@@ -133,7 +140,7 @@ public record Explanation(
         "The consumer refuses %s: %s.%s Nothing of this flow is sent on."
             .formatted(refused.eventId(), refused.reason(), isInvalid ? "" : OTHER_EVENT),
         "Find out which side is right; then POST /outbox/%s/redeliver."
-            .formatted(refused.eventId()),
+            .formatted(refused.eventId().encoded()),
         "It is sent again. If it is refused again, the flow stays where it is.");
   }
 
@@ -164,7 +171,7 @@ public record Explanation(
         Holder.RELAY, seq, next.committedAt(), why.toString(), movedBy, THEN_APPLIED);
   }
 
-  private static Explanation blocked(Stall.Blocked blocked, NextStep step) {
+  private static Explanation blocked(Stall.Blocked blocked, NextStep step, Optional<String> type) {
     return new Explanation(
         Holder.OPERATOR,
         blocked.seq(),
@@ -172,9 +179,15 @@ public record Explanation(
         "The consumer has step %d (%s) and cannot apply it: %s."
             .formatted(blocked.seq(), blocked.eventId(), blocked.reason()),
         Word.parse(BlockReason.class, blocked.reason())
-            .map(reason -> remedy(reason, step))
+            .map(reason -> type.map(Explanation::register).orElseGet(() -> remedy(reason, step)))
             .orElse("A producer that is as new as the consumer knows more."),
         THEN_APPLIED);
+  }
+
+  /** The producer validated the event, so the consumer's definition is missing or differs. */
+  private static String register(String type) {
+    return "Register the producer's definition of %s at the consumer: PUT /flow-types/%<s, or ./inorder types register."
+        .formatted(type);
   }
 
   private static String remedy(BlockReason reason, NextStep step) {

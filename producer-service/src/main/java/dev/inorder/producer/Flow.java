@@ -1,9 +1,11 @@
 package dev.inorder.producer;
 
 import dev.inorder.event.Event;
+import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.event.History;
+import dev.inorder.event.Kind;
 import dev.inorder.event.Standing;
 import dev.inorder.producer.AdvanceOutcome.BacklogFull;
 import dev.inorder.producer.AdvanceOutcome.Committed;
@@ -11,6 +13,8 @@ import dev.inorder.producer.AdvanceOutcome.Conflict;
 import dev.inorder.producer.AdvanceOutcome.Existing;
 import dev.inorder.producer.AdvanceOutcome.InvalidTransition;
 import dev.inorder.producer.AdvanceOutcome.Stale;
+import dev.inorder.types.FlowType;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,13 +22,17 @@ import java.util.Optional;
  *
  * @param seq the number of its steps so far; 0 for a flow that does not exist yet
  * @param history what these steps were
+ * @param type empty for the built-in flow, and before the first step
  */
-public record Flow(FlowId id, long seq, Standing standing, History history) {
-  private static final FlowShape SHAPE = FlowShape.RESERVATION;
+public record Flow(FlowId id, long seq, Standing standing, History history, Optional<String> type) {
+  /** A flow of the built-in type. */
+  public Flow(FlowId id, long seq, Standing standing, History history) {
+    this(id, seq, standing, history, Optional.empty());
+  }
 
   /** A flow before its first step. */
   public static Flow unknown(FlowId id) {
-    return new Flow(id, 0, SHAPE.start(), History.START);
+    return new Flow(id, 0, FlowType.BUILT_IN.shape().start(), History.START);
   }
 
   /**
@@ -36,22 +44,46 @@ public record Flow(FlowId id, long seq, Standing standing, History history) {
   public AdvanceOutcome decide(Advance request, Optional<Event> recorded, int room) {
     if (recorded.isPresent()) {
       var event = recorded.get();
-      return event.equals(request.event()) ? new Existing(event, this) : new Conflict(event);
+      return request.isRetryOf(event) ? new Existing(event, this) : new Conflict(event);
     }
     if (room == 0) {
       return new BacklogFull();
     }
-    if (request.expectedSeq() != seq) {
+    if (!request.mayFollow(seq)) {
       return new Stale(seq);
     }
-    var event = request.event();
-    return SHAPE
-        .step(standing, event.kind(), request.amount())
-        .<AdvanceOutcome>map(next -> new Committed(event, moved(event, next), request.trace()))
-        .orElseGet(() -> new InvalidTransition(standing.state()));
+    return switch (request.event().at(seq + 1)) {
+      case EventReader.Reading.Read(var event) -> step(request, event);
+      case EventReader.Reading.NotAnEvent(var faults) -> new AdvanceOutcome.Invalid(faults);
+    };
   }
 
-  private Flow moved(Event event, Standing to) {
-    return new Flow(id, event.seq(), to, history.then(event));
+  /** The same under the definition that is stored now, which may not be the request's. */
+  public AdvanceOutcome decide(
+      Advance request, Optional<FlowType> stored, Optional<Event> recorded, int room) {
+    var faults =
+        stored
+            .map(request::faultsUnder)
+            .orElseGet(() -> List.of(FlowType.unknown(request.event().kind())));
+    return faults.isEmpty()
+        ? decide(request.withType(stored.orElseThrow()), recorded, room)
+        : new AdvanceOutcome.Invalid(faults);
+  }
+
+  private AdvanceOutcome step(Advance request, Event event) {
+    return request
+        .type()
+        .step(type, standing, event, request.amount())
+        .map(to -> new Flow(id, event.seq(), to, history.then(event), event.kind().type()))
+        .<AdvanceOutcome>map(moved -> new Committed(event, moved, request.trace()))
+        .orElseGet(() -> illegal(request.type().shape(), event.kind()));
+  }
+
+  private InvalidTransition illegal(FlowShape shape, Kind kind) {
+    var from = seq == 0 ? new Flow(id, 0, shape.start(), history, kind.type()) : this;
+    return new InvalidTransition(
+        from,
+        kind,
+        from.type.equals(kind.type()) ? shape.stepsFrom(from.standing.state()) : List.of());
   }
 }

@@ -30,8 +30,10 @@ public interface Flows {
   /**
    * Flows in the order of their ids.
    *
-   * @param state only flows in this state, or all where empty
    * @param after only flows behind this one, or from the first where empty
    */
-  List<FlowReport> list(Optional<String> state, Optional<FlowId> after, int limit);
+  List<FlowReport> list(Filter filter, Optional<FlowId> after, int limit);
+
+  /** Which flows a list shows; an empty part matches all. */
+  record Filter(Optional<String> type, Optional<String> state) {}
 }

@@ -25,8 +25,9 @@ public interface Overview {
    *
    * @param beginning only flows whose ids begin so; all where empty
    * @param limit how many at most
+   * @param type only flows of this type; all where empty
    */
-  record Selection(Show show, String beginning, int limit) {}
+  record Selection(Show show, String beginning, int limit, Optional<String> type) {}
 
   /** The sets of flows that can be asked for. */
   enum Show implements Word {

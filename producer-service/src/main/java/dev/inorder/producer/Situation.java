@@ -1,6 +1,7 @@
 package dev.inorder.producer;
 
 import dev.inorder.event.EventId;
+import dev.inorder.event.FlowShape;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -9,7 +10,7 @@ import java.util.Optional;
  *
  * @param next that step, where it is committed
  */
-public record Situation(FlowReport report, Optional<NextStep> next) {
+public record Situation(FlowReport report, FlowShape shape, Optional<NextStep> next) {
 
   /** A committed step that is not applied, and when it came how far. */
   public record NextStep(

@@ -126,7 +126,10 @@ class FlowTest {
   })
   void aStepThatDoesNotLeadOnIsInvalid(int current, String kind, String from) {
     var asked = advance(event("E", "A", current + 1, kind));
-    assertThat(at(current).decide(asked, UNKNOWN, 1)).isEqualTo(new InvalidTransition(from));
+    assertThat(at(current).decide(asked, UNKNOWN, 1))
+        .isInstanceOfSatisfying(
+            InvalidTransition.class,
+            illegal -> assertThat(illegal.flow().standing().state()).isEqualTo(from));
   }
 
   @ParameterizedTest

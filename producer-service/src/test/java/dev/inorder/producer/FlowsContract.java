@@ -88,7 +88,9 @@ public abstract class FlowsContract {
     assertThat(flows().advance(advance(event("new", "A", 3, "released")))).isEqualTo(new Stale(1));
     assertThat(flows().advance(advance(event("new", "B", 2, "confirmed")))).isEqualTo(new Stale(0));
     assertThat(flows().advance(advance(event("new", "A", 2, "released"))))
-        .isEqualTo(new InvalidTransition("reserved"));
+        .isInstanceOfSatisfying(
+            InvalidTransition.class,
+            illegal -> assertThat(illegal.flow().standing().state()).isEqualTo("reserved"));
     assertThat(everything()).isEqualTo(before);
     assertThat(flows().find(new FlowId("B"))).isEmpty();
   }
@@ -137,9 +139,21 @@ public abstract class FlowsContract {
   @Test
   protected void flowsAreListedInTheOrderOfTheirIds() {
     List.of("b", "A", "a-1", "B", "a").forEach(flow -> commit(flow, 1));
-    assertThat(ids(flows().list(Optional.empty(), Optional.empty(), 10)))
+    assertThat(
+            ids(
+                flows()
+                    .list(
+                        new Flows.Filter(Optional.empty(), Optional.empty()),
+                        Optional.empty(),
+                        10)))
         .containsExactly("A", "B", "a", "a-1", "b");
-    assertThat(ids(flows().list(Optional.empty(), Optional.of(new FlowId("a")), 1)))
+    assertThat(
+            ids(
+                flows()
+                    .list(
+                        new Flows.Filter(Optional.empty(), Optional.empty()),
+                        Optional.of(new FlowId("a")),
+                        1)))
         .containsExactly("a-1");
   }
 
@@ -149,12 +163,34 @@ public abstract class FlowsContract {
     commit("B", 2);
     commit("C", 1);
     commit("D", 3);
-    assertThat(ids(flows().list(Optional.of("reserved"), Optional.empty(), 10)))
+    assertThat(
+            ids(
+                flows()
+                    .list(
+                        new Flows.Filter(Optional.empty(), Optional.of("reserved")),
+                        Optional.empty(),
+                        10)))
         .containsExactly("A", "C");
-    assertThat(ids(flows().list(Optional.of("reserved"), Optional.of(A), 10))).containsExactly("C");
-    assertThat(ids(flows().list(Optional.of("released"), Optional.empty(), 10)))
+    assertThat(
+            ids(
+                flows()
+                    .list(
+                        new Flows.Filter(Optional.empty(), Optional.of("reserved")),
+                        Optional.of(A),
+                        10)))
+        .containsExactly("C");
+    assertThat(
+            ids(
+                flows()
+                    .list(
+                        new Flows.Filter(Optional.empty(), Optional.of("released")),
+                        Optional.empty(),
+                        10)))
         .containsExactly("D");
-    assertThat(flows().list(Optional.of("new"), Optional.empty(), 10)).isEmpty();
+    assertThat(
+            flows()
+                .list(new Flows.Filter(Optional.empty(), Optional.of("new")), Optional.empty(), 10))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -206,7 +242,8 @@ public abstract class FlowsContract {
 
   private List<Object> everything() {
     return List.of(
-        flows().list(Optional.empty(), Optional.empty(), 100), outbox().list(ALL, 0, 100));
+        flows().list(new Flows.Filter(Optional.empty(), Optional.empty()), Optional.empty(), 100),
+        outbox().list(ALL, 0, 100));
   }
 
   private static List<String> ids(List<FlowReport> reports) {

@@ -2,6 +2,7 @@ package dev.inorder.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Ledger;
 import dev.inorder.kit.database.StorageUnavailable;
@@ -68,7 +69,7 @@ class WatchesTest {
     }
 
     @Override
-    public List<FlowReport> list(Optional<String> state, Optional<FlowId> after, int limit) {
+    public List<FlowReport> list(Filter filter, Optional<FlowId> after, int limit) {
       throw new UnsupportedOperationException();
     }
   }

@@ -16,9 +16,14 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.Timestamp;
+import dev.inorder.types.MergedData;
 
 /** The consumer's answers as JSON (protocol.md, Consumer). */
 final class ConsumerJson {
+  private static final String DATA_ERROR =
+      "the merged data exceeded %d bytes and is no longer kept; GET /inbox?flow_id= has every event"
+          .formatted(MergedData.BYTES);
+
   private ConsumerJson() {}
 
   static ObjectNode entry(InboxEntry entry) {
@@ -46,6 +51,13 @@ final class ConsumerJson {
       case FlowProgress.Next.Idle _, FlowProgress.Next.Ready _ -> {}
     }
     flow.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
+    projection.type().ifPresent(type -> body.put("type", type));
+    flow.data()
+        .ifPresent(data ->
+            data.json()
+                .ifPresentOrElse(
+                    json -> body.putRawValue("data", new RawValue(json)),
+                    () -> body.put("data_error", DATA_ERROR)));
     return body;
   }
 
@@ -81,6 +93,7 @@ final class ConsumerJson {
       body.put("more", true);
     }
     page.latest().ifPresent(mark -> body.put("mark", mark.toString()));
+    body.putArray("capabilities").add("typed_events");
     return body.put("next", page.next()).put("from_start", page.isFromStart());
   }
 

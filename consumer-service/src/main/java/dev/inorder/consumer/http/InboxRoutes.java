@@ -21,6 +21,7 @@ import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.types.http.EventBodies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,17 +73,32 @@ public final class InboxRoutes {
   }
 
   private static EventReader.Reading read(Request request) {
+    int limit = Limits.TYPED_BODY_BYTES;
+    if (isBinaryCloudEvent(request)) {
+      boolean isTyped = request.header("ce-type").filter(kind -> kind.contains(".")).isPresent();
+      return CloudEvent.readBinary(
+          request::header, request.body(isTyped ? limit : Limits.BODY_BYTES));
+    }
     return request
-        .jsonOf(CloudEvent.MEDIA_TYPE, Limits.BODY_BYTES)
-        .map(CloudEvent::read)
-        .orElseGet(() -> EventReader.read(request.json(Limits.BODY_BYTES)));
+        .jsonOf(CloudEvent.MEDIA_TYPE, limit)
+        .map(body -> CloudEvent.read(EventBodies.check(body, "type")))
+        .orElseGet(() -> EventReader.read(EventBodies.check(request.json(limit), "kind")));
+  }
+
+  static boolean isBinaryCloudEvent(Request request) {
+    return request.header("ce-specversion").isPresent()
+        && request.jsonOf(CloudEvent.MEDIA_TYPE, Limits.TYPED_BODY_BYTES).isEmpty();
   }
 
   private Answer receiveBatch(Request request) {
     var fields = Fields.of(Bodies.parse(request.json(Limits.BATCH_BYTES)), BATCH);
     var elements = fields.elements("events", 1, Limits.BATCH_EVENTS);
     Bodies.requireNone(fields.faults());
-    var readings = elements.orElseThrow().stream().map(EventReader::read).toList();
+    var readings =
+        EventBodies.readBatch(
+            elements.orElseThrow(),
+            EventReader::read,
+            reading -> reading instanceof EventReader.Reading.Read(var event) ? event.bytes() : 0);
     return ReceiveAnswers.batch(
         receive(readings, from(request), at -> fields.trace("traceparents", at)));
   }

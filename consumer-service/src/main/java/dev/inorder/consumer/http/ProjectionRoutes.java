@@ -4,7 +4,6 @@ import dev.inorder.consumer.Effect;
 import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.Projections;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.FlowShape;
 import dev.inorder.event.Progress;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Paging;
@@ -13,20 +12,23 @@ import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.types.FlowTypes;
+import dev.inorder.types.http.TypeFilters;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** What is applied, to look at: flows and effects. */
 public final class ProjectionRoutes {
   private static final Set<String> LIST_PARAMETERS =
-      Set.of("progress", "state", Paging.LIMIT, Paging.CURSOR);
+      Set.of("progress", "state", "type", Paging.LIMIT, Paging.CURSOR);
   private static final Set<String> EFFECT_PARAMETERS =
       Set.of("flow_id", Paging.LIMIT, Paging.CURSOR);
 
   private final Projections projections;
+  private final FlowTypes types;
 
-  public ProjectionRoutes(Projections projections) {
+  public ProjectionRoutes(Projections projections, FlowTypes types) {
+    this.types = types;
     this.projections = projections;
   }
 
@@ -50,7 +52,8 @@ public final class ProjectionRoutes {
     var filter =
         new Projections.Filter(
             Queries.word(query, "progress", Progress.class),
-            Optional.ofNullable(query.get("state")).map(ProjectionRoutes::state));
+            TypeFilters.state(request, types),
+            TypeFilters.type(request));
     var paging = Paging.of("projection", query);
     var found = projections.list(filter, paging.after(FlowId::parse), paging.toRead());
     return paging.answer(found, ConsumerJson::progress, ProjectionRoutes::key);
@@ -61,14 +64,6 @@ public final class ProjectionRoutes {
     var paging = Paging.of("effects", query);
     var found = projections.effects(Queries.flow(query), paging.afterPosition(), paging.toRead());
     return paging.answer(found, ConsumerJson::effect, ProjectionRoutes::key);
-  }
-
-  private static String state(String value) {
-    var states = FlowShape.RESERVATION.states();
-    if (!states.contains(value)) {
-      throw Request.invalid("state", "must be one of " + String.join(", ", states));
-    }
-    return value;
   }
 
   private static String key(FlowProgress flow) {

@@ -29,11 +29,16 @@ public record Sealing(Optional<Supplier<List<SealingSecret>>> secrets, InstantSo
     if (secrets.isEmpty() || route.role() != Role.RELAY) {
       return route;
     }
-    int limit = route.path().endsWith("/batch") ? Limits.BATCH_BYTES : Limits.BODY_BYTES;
+    int limit = route.path().endsWith("/batch") ? Limits.BATCH_BYTES : Limits.TYPED_BODY_BYTES;
     return route.onlyAfter(request -> check(request, limit, secrets.get().get()));
   }
 
   private void check(Request request, int limit, List<SealingSecret> known) {
+    if (InboxRoutes.isBinaryCloudEvent(request)) {
+      throw new Refused(
+          ProblemCode.UNAUTHORIZED.problem(
+              "a signature does not cover ce- headers; send the CloudEvent in structured mode"));
+    }
     byte[] body = request.jsonOf(CloudEvent.MEDIA_TYPE, limit).orElseGet(() -> request.json(limit));
     boolean holds =
         Seal.read(request::header)

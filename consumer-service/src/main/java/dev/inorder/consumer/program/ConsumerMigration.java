@@ -17,6 +17,9 @@ final class ConsumerMigration {
           Table.byNumber("stall", "position"),
           Table.byNumber("act", "position"),
           Table.byNumber("audit", "position"),
+          Table.byText("flow_type", "type"),
+          Table.byText("flow_type_event", "kind"),
+          Table.byText("projection_data", "flow_id"),
           Table.archive(),
           Table.byNumber("typed_archive", "position"));
 

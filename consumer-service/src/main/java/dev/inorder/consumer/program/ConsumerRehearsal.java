@@ -8,6 +8,7 @@ import dev.inorder.kit.program.Storage;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,7 +32,8 @@ final class ConsumerRehearsal {
             InboxLimits.DEFAULT,
             List.of(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Map.of());
     try (var service =
         ConsumerService.start(settings, InstantSource.system(), KitTelemetry.silent())) {
       int port = service.port();

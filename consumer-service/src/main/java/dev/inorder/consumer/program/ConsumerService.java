@@ -8,6 +8,8 @@ import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.ApiRoutes;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
+import dev.inorder.types.FlowFiles;
+import dev.inorder.types.http.FlowTypeRoutes;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,11 +39,13 @@ public final class ConsumerService implements AutoCloseable {
             settings.database(), storage -> Lane.open(storage, settings, clock, kit, telemetry));
     try {
       settings.sources().forEach(lanes::add);
+      FlowFiles.register(settings.flowTypes(), lanes);
       new ConsumerGauges(kit.registry(), clock).show(lanes::totals);
       kit.show(lanes::databases);
       var routes =
           Stream.of(
                   lanes.routes(),
+                  new FlowTypeRoutes(lanes).routes(),
                   new SourceRoutes(lanes::origins, lanes::add).routes(),
                   new ApiRoutes(ConsumerService.class, Event.class).routes(),
                   new OperationsRoutes(kit.registry(), lanes::fault).routes())

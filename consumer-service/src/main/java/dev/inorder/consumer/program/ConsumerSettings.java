@@ -8,8 +8,12 @@ import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.program.EntranceSettings;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.Storage;
+import dev.inorder.types.FlowFiles;
+import dev.inorder.types.FlowType;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -21,6 +25,7 @@ import java.util.function.Supplier;
  * @param sources whose events are taken, beside those that are known already
  * @param age from which on the events of finished flows are archived; without it they never are
  * @param secrets by one of which deliveries must be sealed, where there are any
+ * @param flowTypes the definitions to register at start, by file
  */
 public record ConsumerSettings(
     Entrance entrance,
@@ -30,7 +35,8 @@ public record ConsumerSettings(
     InboxLimits limits,
     List<SourceId> sources,
     Optional<Duration> age,
-    Optional<Supplier<List<SealingSecret>>> secrets) {
+    Optional<Supplier<List<SealingSecret>>> secrets,
+    Map<Path, FlowType> flowTypes) {
   private static final int LARGEST_LIMIT = 999_999_999;
 
   /**
@@ -53,7 +59,8 @@ public record ConsumerSettings(
         settings.secret(
             "CONSUMER_SECRETS",
             SealingSecret.RULE + ", or several separated by commas or lines",
-            SealingSecret::parseAll));
+            SealingSecret::parseAll),
+        FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"));
   }
 
   private static int limit(Settings settings, String name, int otherwise) {

@@ -35,6 +35,7 @@ import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.kit.program.Archiving;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.kit.sqlite.SqliteDatabase;
+import dev.inorder.types.store.SqlFlowTypes;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,6 +48,7 @@ record Lane(
     Storage storage,
     Database database,
     Origin origin,
+    SqlFlowTypes types,
     Overview overview,
     ChangeFeed feed,
     Optional<ApplyLoop> loop,
@@ -111,10 +113,18 @@ record Lane(
           case AUTO -> Optional.of(ApplyLoop.start(applier, inbox, clock, telemetry::on));
           case MANUAL -> Optional.empty();
         };
+    var types =
+        new SqlFlowTypes(
+            database,
+            clock,
+            outcome -> {
+              kit.log().info(outcome.detail());
+              loop.filter(_ -> outcome.isWritten()).ifPresent(ApplyLoop::lookAgain);
+            });
     var routes =
         Stream.of(
                 inboxRoutes(inbox, telemetry, loop),
-                new ProjectionRoutes(new SqlProjections(database)).routes(),
+                new ProjectionRoutes(new SqlProjections(database), types).routes(),
                 new ApplyRoutes(new Applying(applier, inbox), acts, clock).routes(),
                 new ActRoutes(acts).routes(),
                 new ChangeRoutes(feed).routes(),
@@ -129,10 +139,10 @@ record Lane(
             .map(age -> Archiving.start(database, InboxArchive.of(database), age, clock, kit::on));
     Optional<OtherProcesses> others =
         database.isShared()
-            ? Optional.of(new OtherProcesses(inbox, feed, loop, clock, telemetry::on))
+            ? Optional.of(new OtherProcesses(inbox, types, feed, loop, clock, telemetry::on))
             : Optional.empty();
     return new Lane(
-        opened.storage, database, origin, overview, feed, loop, archiving, others, routes);
+        opened.storage, database, origin, types, overview, feed, loop, archiving, others, routes);
   }
 
   private static Changes changes(Database database) {

@@ -11,6 +11,10 @@ import dev.inorder.kit.database.Database;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.program.Storage;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.FlowTypes;
+import dev.inorder.types.Registration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +28,7 @@ import java.util.stream.Stream;
  * of two producers never meet. The first lane is that of whoever names no source, and of the first
  * that names itself.
  */
-final class Lanes implements AutoCloseable {
+final class Lanes implements FlowTypes, AutoCloseable {
   private final Function<Storage, Lane> opening;
   private final Lane first;
   private final Map<String, Lane> others = new ConcurrentSkipListMap<>();
@@ -65,6 +69,33 @@ final class Lanes implements AutoCloseable {
     var lane = opening.apply(first.storage().beside(source.value()));
     others.put(source.value(), lane);
     var _ = lane.origin().settle(source);
+    // Also completes a registration that a crash interrupted.
+    list().forEach(lane.types()::register);
+  }
+
+  @Override
+  public Optional<FlowType> find(String name) {
+    return first.types().find(name);
+  }
+
+  @Override
+  public List<FlowType> list() {
+    return first.types().list();
+  }
+
+  /** Registers a definition for all sources, unless the events of any of them forbid the change. */
+  @Override
+  public synchronized Registration register(FlowType type) {
+    openOthers();
+    var objection =
+        others.values().stream()
+            .map(lane -> lane.types().dryRun(type))
+            .filter(other -> other.isRefused() || other.result() == Registration.Result.SUBSET)
+            .max(Comparator.comparing(Registration::isRefused));
+    var outcome = objection.orElseGet(() -> first.types().register(type));
+    find(type.name())
+        .ifPresent(stored -> others.values().forEach(lane -> lane.types().register(stored)));
+    return outcome;
   }
 
   /** What each lane has, which of them answers being said by a parameter. */
@@ -116,17 +147,17 @@ final class Lanes implements AutoCloseable {
   }
 
   private Lane lane(SourceId source) {
-    return find(source)
+    return findLane(source)
         .or(() -> {
           openOthers();
-          return find(source);
+          return findLane(source);
         })
         .orElseThrow(
             () -> SourceRoutes.unknown(source + " has to be added first: PUT /sources/" + source));
   }
 
   /** As long as nobody has named the first source it may be any. */
-  private Optional<Lane> find(SourceId source) {
+  private Optional<Lane> findLane(SourceId source) {
     return Optional.ofNullable(others.get(source.value()))
         .or(() ->
             Optional.of(first)

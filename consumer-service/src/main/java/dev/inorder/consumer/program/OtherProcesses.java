@@ -6,8 +6,11 @@ import dev.inorder.consumer.ChangeFeed;
 import dev.inorder.consumer.store.SqlInbox;
 import dev.inorder.kit.program.Loop;
 import dev.inorder.kit.program.Rest;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.FlowTypes;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -24,19 +27,23 @@ final class OtherProcesses implements AutoCloseable {
   private static final int FLOWS = 500;
 
   private final SqlInbox inbox;
+  private final FlowTypes types;
   private final ChangeFeed feed;
   private final Optional<ApplyLoop> applying;
   private final InstantSource clock;
   private final Loop loop;
   private final Rest searching = new Rest(LEFT.dividedBy(2));
+  private List<String> definitions = List.of();
 
   OtherProcesses(
       SqlInbox inbox,
+      FlowTypes types,
       ChangeFeed feed,
       Optional<ApplyLoop> applying,
       InstantSource clock,
       Consumer<ApplyEvent> events) {
     this.inbox = inbox;
+    this.types = types;
     this.feed = feed;
     this.applying = applying;
     this.clock = clock;
@@ -57,5 +64,11 @@ final class OtherProcesses implements AutoCloseable {
 
   private void takeWhatIsLeft(ApplyLoop apply) {
     apply.received(inbox.leftToApply(clock.instant().minus(LEFT), FLOWS));
+    // The instance that registered a definition may have died before it unblocked the flows.
+    var current = types.list().stream().map(FlowType::digest).toList();
+    if (!current.equals(definitions)) {
+      definitions = current;
+      apply.lookAgain();
+    }
   }
 }

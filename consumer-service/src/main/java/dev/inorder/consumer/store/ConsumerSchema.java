@@ -22,13 +22,17 @@ public final class ConsumerSchema {
               "sqlite/007-audit.sql",
               "sqlite/008-archive.sql",
               "sqlite/009-ledgers.sql",
+              "sqlite/010-flow-types.sql",
               "sqlite/011-typed-archive.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
           APPLICATION_ID,
           ConsumerSchema.class,
-          List.of("postgres/001-consumer.sql", "postgres/003-typed-archive.sql"));
+          List.of(
+              "postgres/001-consumer.sql",
+              "postgres/002-flow-types.sql",
+              "postgres/003-typed-archive.sql"));
 
   private ConsumerSchema() {}
 }

@@ -22,21 +22,26 @@ import java.util.SequencedMap;
 /** The table {@code projection}. */
 final class ProjectionTable {
   private static final String FIND =
-      "SELECT flow_id, last_seq, state, amount, history FROM projection WHERE flow_id = ?";
+      "SELECT flow_id, last_seq, state, amount, history, type FROM projection WHERE flow_id = ?";
   private static final String FIND_ALL =
       """
-      SELECT flow_id, last_seq, state, amount, history FROM projection
+      SELECT flow_id, last_seq, state, amount, history, type FROM projection
       WHERE flow_id IN (?)\
       """;
   private static final String LIST =
       """
-      SELECT flow_id, last_seq, state, amount, history FROM projection
+      SELECT flow_id, last_seq, state, amount, history, type FROM projection
       WHERE flow_id > ? ORDER BY flow_id LIMIT ?\
       """;
+  private static final String LIST_OF_TYPE =
+"""
+SELECT flow_id, last_seq, state, amount, history, type FROM projection
+WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
+""";
   private static final String MOVE =
       """
-      INSERT INTO projection (flow_id, last_seq, state, held, amount, history)
-      VALUES (?, ?, ?, ?, ?, ?)
+      INSERT INTO projection (flow_id, last_seq, state, held, amount, history, type)
+      VALUES (?, ?, ?, ?, ?, ?, ?)
       ON CONFLICT (flow_id) DO UPDATE
       SET last_seq = excluded.last_seq, state = excluded.state, held = excluded.held,
         history = excluded.history
@@ -83,9 +88,12 @@ final class ProjectionTable {
         .collect(toMap(Projection::flowId, identity()));
   }
 
-  static List<Projection> list(Snapshot view, Optional<FlowId> after, int limit) {
+  static List<Projection> list(
+      Snapshot view, Optional<String> type, Optional<FlowId> after, int limit) {
     var behind = after.map(FlowId::value).orElse("");
-    return view.list(LIST, ProjectionTable::projection, behind, limit);
+    return type.isPresent()
+        ? view.list(LIST_OF_TYPE, ProjectionTable::projection, type, behind, limit)
+        : view.list(LIST, ProjectionTable::projection, behind, limit);
   }
 
   /**
@@ -109,6 +117,7 @@ final class ProjectionTable {
         to.held(),
         standing.amount(),
         to.history().digest(),
+        to.type(),
         from.lastSeq());
   }
 
@@ -117,6 +126,7 @@ final class ProjectionTable {
         new FlowId(row.text(1)),
         row.integer(2),
         new Standing(row.text(3), row.integer(4)),
-        History.of(row.optionalText(5)));
+        History.of(row.optionalText(5)),
+        row.optionalText(6));
   }
 }

@@ -14,10 +14,12 @@ import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome;
 import dev.inorder.consumer.StepOutcome.Applied;
 import dev.inorder.consumer.StepOutcome.Blocked;
+import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
 
 /** Applies what is in the inbox of consumer.db. */
 public final class SqlApplier implements Applier {
+  private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
   private final InstantSource clock;
   private final Consumer<Round> rounds;
@@ -60,7 +63,12 @@ public final class SqlApplier implements Applier {
 
   /** What a look at one flow came to. */
   private record Turn(
-      Projection from, Projection to, List<InboxEntry> done, List<Effect> effects, ApplyRun run) {
+      Projection from,
+      Projection to,
+      List<InboxEntry> done,
+      List<Event> events,
+      List<Effect> effects,
+      ApplyRun run) {
     boolean hasMoved() {
       return !done.isEmpty();
     }
@@ -70,15 +78,17 @@ public final class SqlApplier implements Applier {
   private Round apply(Transaction tx, List<FlowId> flows, int most) {
     var now = clock.instant();
     var supported = SchemaSupportTable.supported(tx);
+    var lookup = types.in(tx);
     var known = ProjectionTable.findAll(tx, flows);
     var turns =
         flows.stream()
             .map(flow -> known.getOrDefault(flow, Projection.unknown(flow)))
-            .map(start -> turn(tx, start, most, supported))
+            .map(start -> turn(tx, start, most, supported, lookup))
             .toList();
     var moved = turns.stream().filter(Turn::hasMoved).toList();
     var done = moved.stream().flatMap(turn -> turn.done.stream()).toList();
     ProjectionTable.move(tx, moved.stream().collect(toMap(Turn::from, Turn::to)));
+    moved.forEach(turn -> keepTyped(tx, turn.events, lookup));
     EffectTable.add(tx, moved.stream().flatMap(turn -> turn.effects.stream()).toList(), now);
     InboxTable.markApplied(tx, done);
     StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
@@ -86,16 +96,31 @@ public final class SqlApplier implements Applier {
     return new Round(now, turns.stream().map(Turn::run).toList(), done, stalls);
   }
 
+  private static void keepTyped(Transaction tx, List<Event> applied, FlowTypeTable.Lookup types) {
+    applied.forEach(event -> types.markUsed(event.kind()));
+    if (types.of(applied.getFirst().kind()).orElseThrow().merges()) {
+      ProjectionDataTable.merge(tx, applied);
+    }
+  }
+
   /** Decides how far a flow goes. */
-  private static Turn turn(Transaction tx, Projection start, int most, Set<Integer> supported) {
+  private static Turn turn(
+      Transaction tx,
+      Projection start,
+      int most,
+      Set<Integer> supported,
+      FlowTypeTable.Lookup types) {
     var waiting = InboxTable.toApply(tx, start.flowId(), start.lastSeq(), most);
+    List<Event> events = new ArrayList<>();
     List<Effect> effects = new ArrayList<>();
     var projection = start;
     Optional<Stop> stopped = Optional.empty();
     while (effects.size() < most && stopped.isEmpty()) {
       var left = waiting.subList(effects.size(), waiting.size());
-      switch (next(projection, left, supported)) {
+      var next = next(projection, left);
+      switch (projection.decide(next, !left.isEmpty(), supported, types::of)) {
         case Applied(var to, var effect) -> {
+          events.add(next.orElseThrow());
           effects.add(effect);
           projection = to;
         }
@@ -106,13 +131,14 @@ public final class SqlApplier implements Applier {
       }
     }
     var run = new ApplyRun(effects.size(), stopped.orElseGet(ApplyRun.Limit::new));
-    return new Turn(start, projection, waiting.subList(0, effects.size()), effects, run);
+    return new Turn(start, projection, waiting.subList(0, effects.size()), events, effects, run);
   }
 
-  private static StepOutcome next(
-      Projection projection, List<InboxEntry> waiting, Set<Integer> supported) {
-    var next = waiting.stream().findFirst().filter(entry -> entry.seq() == projection.nextSeq());
-    return projection.decide(next.map(InboxEntry::event), !waiting.isEmpty(), supported);
+  private static Optional<Event> next(Projection projection, List<InboxEntry> waiting) {
+    return waiting.stream()
+        .findFirst()
+        .filter(entry -> entry.seq() == projection.nextSeq())
+        .map(InboxEntry::event);
   }
 
   /** Says so where a flow did not stand still at this step, for this reason, before. */

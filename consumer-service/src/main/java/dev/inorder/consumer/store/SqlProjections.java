@@ -1,5 +1,6 @@
 package dev.inorder.consumer.store;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.consumer.Effect;
 import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.FlowProgress.Next;
@@ -8,12 +9,15 @@ import dev.inorder.consumer.Projection;
 import dev.inorder.consumer.Projections;
 import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome;
+import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,6 +26,7 @@ import java.util.stream.Stream;
 public final class SqlProjections implements Projections {
   private static final int PAGE = 500;
 
+  private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
 
   public SqlProjections(Database database) {
@@ -43,8 +48,7 @@ public final class SqlProjections implements Projections {
     return database.read(view -> EffectTable.list(view, flow, after, limit));
   }
 
-  private static List<FlowProgress> list(
-      Snapshot view, Filter filter, Optional<FlowId> after, int limit) {
+  private List<FlowProgress> list(Snapshot view, Filter filter, Optional<FlowId> after, int limit) {
     List<FlowProgress> found = new ArrayList<>();
     var behind = after;
     while (true) {
@@ -69,30 +73,33 @@ public final class SqlProjections implements Projections {
             switch (progress) {
               case BLOCKED -> InboxTable.blockedFlows(view, after, PAGE);
               case READY, GAP -> InboxTable.flowsToApply(view, after, PAGE);
-              case IDLE -> appliedFlows(view, after);
+              case IDLE -> appliedFlows(view, filter, after);
             })
-        .orElseGet(() -> allFlows(view, after));
+        .orElseGet(() -> allFlows(view, filter, after));
   }
 
-  private static List<FlowId> allFlows(Snapshot view, Optional<FlowId> after) {
+  private static List<FlowId> allFlows(Snapshot view, Filter filter, Optional<FlowId> after) {
     var waiting = InboxTable.flowsToApply(view, after, PAGE);
-    return Stream.concat(waiting.stream(), appliedFlows(view, after).stream())
+    return Stream.concat(waiting.stream(), appliedFlows(view, filter, after).stream())
         .distinct()
-        .sorted(Comparator.comparing(FlowId::value))
+        .sorted()
         .limit(PAGE)
         .toList();
   }
 
-  private static List<FlowId> appliedFlows(Snapshot view, Optional<FlowId> after) {
-    return ProjectionTable.list(view, after, PAGE).stream().map(Projection::flowId).toList();
+  private static List<FlowId> appliedFlows(Snapshot view, Filter filter, Optional<FlowId> after) {
+    return ProjectionTable.list(view, filter.type(), after, PAGE).stream()
+        .map(Projection::flowId)
+        .toList();
   }
 
   private static boolean isWanted(FlowProgress progress, Filter filter) {
     return filter.progress().map(progress.next().progress()::equals).orElse(true)
+        && (filter.type().isEmpty() || filter.type().equals(progress.projection().type()))
         && filter.state().map(progress.projection().standing().state()::equals).orElse(true);
   }
 
-  private static Optional<FlowProgress> find(Snapshot view, FlowId flow) {
+  private Optional<FlowProgress> find(Snapshot view, FlowId flow) {
     var known = ProjectionTable.find(view, flow);
     var projection = known.orElseGet(() -> Projection.unknown(flow));
     var first = InboxTable.toApply(view, flow, projection.lastSeq(), 1).stream().findFirst();
@@ -100,7 +107,19 @@ public final class SqlProjections implements Projections {
       return Optional.empty();
     }
     var next = first.map(entry -> next(projection, entry)).orElseGet(Next.Idle::new);
-    return Optional.of(new FlowProgress(projection, next, since(view, flow, next)));
+    return Optional.of(
+        new FlowProgress(
+            known.orElseGet(() -> beforeFirst(view, first.orElseThrow().event())),
+            next,
+            since(view, flow, next),
+            projection.type().flatMap(_ -> ProjectionDataTable.find(view, flow))));
+  }
+
+  /** A flow without an applied event is shown in the initial state of its waiting event's type. */
+  private Projection beforeFirst(Snapshot view, Event waiting) {
+    var type = waiting.kind().type();
+    var start = types.find(view, type).orElse(FlowType.BUILT_IN).shape().start();
+    return new Projection(waiting.flowId(), 0, start, History.START, type);
   }
 
   private static Optional<Instant> since(Snapshot view, FlowId flow, Next next) {

@@ -1,10 +1,12 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome.Blocked;
 import dev.inorder.consumer.StepOutcome.Gap;
 import dev.inorder.consumer.StepOutcome.Stalled;
 import dev.inorder.event.BlockReason;
+import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
@@ -79,10 +81,13 @@ final class StallTable {
     }
   }
 
-  /** Which schema a flow waits for, where it waits for one. */
+  /** Which schema of the built-in flow a flow waits for, where it waits for one. */
   private static Optional<Integer> awaitedSchema(Snapshot view, EventId event, BlockReason reason) {
     return reason == BlockReason.UNSUPPORTED_SCHEMA
-        ? InboxTable.find(view, event).map(entry -> entry.event().schema())
+        ? InboxTable.find(view, event)
+            .map(InboxEntry::event)
+            .filter(blocked -> blocked.kind().type().isEmpty())
+            .map(Event::schema)
         : Optional.empty();
   }
 

@@ -23,6 +23,7 @@ import dev.inorder.kit.sqlite.SqliteDatabase;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -137,7 +138,8 @@ class OperationsTest {
               InboxLimits.DEFAULT,
               List.of(),
               Optional.empty(),
-              Optional.empty());
+              Optional.empty(),
+              Map.of());
       assertThatThrownBy(
               () -> ConsumerService.start(settings, InstantSource.system(), KitTelemetry.silent()))
           .isInstanceOf(HttpServer.CannotListen.class)

@@ -96,7 +96,8 @@ final class RunningConsumer implements AutoCloseable {
         limits,
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Map.of());
   }
 
   Tables tables() {

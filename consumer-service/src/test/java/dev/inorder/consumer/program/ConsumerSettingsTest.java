@@ -35,7 +35,8 @@ class ConsumerSettingsTest {
                 new InboxLimits(1_000_000, 10_000),
                 List.of(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                Map.of()));
   }
 
   @Test
@@ -61,7 +62,8 @@ class ConsumerSettingsTest {
                 new InboxLimits(7, 5),
                 List.of(new SourceId(ONE), new SourceId(OTHER)),
                 Optional.of(Duration.ofDays(90)),
-                Optional.empty()));
+                Optional.empty(),
+                Map.of()));
   }
 
   @ParameterizedTest

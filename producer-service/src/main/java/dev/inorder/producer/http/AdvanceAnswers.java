@@ -1,9 +1,11 @@
 package dev.inorder.producer.http;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Event;
 import dev.inorder.event.Fault;
-import dev.inorder.event.FlowShape;
+import dev.inorder.event.Kind;
 import dev.inorder.event.Ledger;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Problem;
@@ -47,7 +49,7 @@ final class AdvanceAnswers {
           SeqTag.on(done(200, body(outcome, event, flow), reached), flow.seq());
       case Committed(var event, var flow, _) ->
           SeqTag.on(done(201, body(outcome, event, flow), reached), flow.seq())
-              .with("Location", "/outbox/" + event.eventId().value());
+              .with("Location", "/outbox/" + event.eventId().encoded());
     };
   }
 
@@ -96,16 +98,37 @@ final class AdvanceAnswers {
         var detail = "the flow has seq " + current + "; nothing was written";
         yield new Problem(412, word, "The flow is elsewhere", detail, members);
       }
-      case InvalidTransition(var from) -> {
-        var members = ProducerJson.object().put("from", from);
-        var legal = FlowShape.RESERVATION.stepsFrom(from);
-        var detail =
-            legal.isEmpty()
-                ? "no step leads on from %s; nothing was written".formatted(from)
-                : "only %s leads on from %s, and the amount stays; nothing was written"
-                    .formatted(legal.getFirst(), from);
-        yield new Problem(422, word, "The step is not legal", detail, members);
+      case AdvanceOutcome.Invalid(var faults) -> Bodies.invalid(faults);
+      case InvalidTransition illegal -> {
+        var members = ProducerJson.object().put("from", illegal.flow().standing().state());
+        if (illegal.kind().type().isPresent()) {
+          illegal.legal().stream().map(Kind::value).forEach(members.putArray("legal")::add);
+        }
+        yield new Problem(
+            422, word, "The step is not legal", why(illegal) + "; nothing was written", members);
       }
     };
+  }
+
+  private static String why(InvalidTransition illegal) {
+    var flow = illegal.flow();
+    var type = illegal.kind().type();
+    var from = flow.standing().state();
+    if (!flow.type().equals(type)) {
+      return "flow %s is of %s and cannot take %s; give each type its own ids, like %s:42"
+          .formatted(
+              flow.id(),
+              flow.type().map("type "::concat).orElse("the built-in type"),
+              illegal.kind(),
+              type.orElse("order"));
+    }
+    if (illegal.legal().isEmpty()) {
+      return "no step leads on from " + from;
+    }
+    var legal = illegal.legal().stream().map(Kind::value).collect(joining(", "));
+    return type.isPresent()
+        ? "%s is not legal in state %s; the legal events are %s"
+            .formatted(illegal.kind(), from, legal)
+        : "only %s leads on from %s, and the amount stays".formatted(legal, from);
   }
 }

@@ -1,16 +1,21 @@
 package dev.inorder.producer.http;
 
+import dev.inorder.event.Data;
 import dev.inorder.event.Event;
+import dev.inorder.event.EventFields;
+import dev.inorder.event.EventReader;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.FlowShape;
 import dev.inorder.event.Json;
+import dev.inorder.event.Kind;
 import dev.inorder.event.Limits;
-import dev.inorder.event.Payload;
 import dev.inorder.event.StrictJson;
 import dev.inorder.producer.Advance;
 import dev.inorder.producer.http.BesideBody.Said;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.FlowTypes;
+import dev.inorder.types.http.EventBodies;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +29,16 @@ final class AdvanceReader {
   private static final String EXPECTED_SEQ_RULE = "must be an integer from 0 to 9007199254740990";
   private static final int DEFAULT_SCHEMA = 1;
 
-  private AdvanceReader() {}
+  /**
+   * All built-in kinds share their schemas, so the payload is checked even if the kind is faulty.
+   */
+  private static final Kind ANY_BUILT_IN = new Kind("reserved");
+
+  private final FlowTypes types;
+
+  AdvanceReader(FlowTypes types) {
+    this.types = types;
+  }
 
   /** What one of many turned out to be. */
   sealed interface Reading {
@@ -40,23 +54,23 @@ final class AdvanceReader {
    * @param beside what the request says beside the body, which may then leave it out
    * @throws dev.inorder.kit.http.Refused if the body is not an advance
    */
-  static Advance read(FlowId flow, BesideBody beside, byte[] body) {
-    var fields = Fields.of(Bodies.parse(body), FIELDS);
+  Advance read(FlowId flow, BesideBody beside, byte[] body) {
+    var fields = Fields.of(Bodies.parse(EventBodies.check(body, "kind")), FIELDS);
     var advance = advance(Optional.of(flow), beside, fields);
     Bodies.requireNone(fields.faults());
     return advance.orElseThrow();
   }
 
   /** Reads the text of one of many advances. */
-  static Reading read(byte[] line, BesideBody beside) {
-    return switch (StrictJson.read(line)) {
+  Reading read(byte[] line, BesideBody beside) {
+    return switch (StrictJson.read(EventBodies.check(line, "kind"))) {
       case StrictJson.Reading.Read(var value) -> read(value, beside);
       case StrictJson.Reading.NotJson(var fault) -> new Reading.NotAnAdvance(List.of(fault));
     };
   }
 
   /** Reads one of many advances, each of which names its flow. */
-  static Reading read(Json value, BesideBody beside) {
+  Reading read(Json value, BesideBody beside) {
     var fields = Fields.of(value, FIELDS_OF_ONE_OF_MANY);
     return advance(fields.flowId("flow_id"), beside, fields)
         .<Reading>map(Reading.Read::new)
@@ -64,47 +78,84 @@ final class AdvanceReader {
   }
 
   /** Empty where any of the fields is at fault. */
-  private static Optional<Advance> advance(
-      Optional<FlowId> flow, BesideBody beside, Fields fields) {
-    var eventId = Said.orIn(fields, "event_id", beside.eventId(), fields::eventId);
+  private Optional<Advance> advance(Optional<FlowId> flow, BesideBody beside, Fields fields) {
+    var bounds = new EventFields(fields, "kind");
+    flow.ifPresent(id -> bounds.checkId("flow_id", id.value()));
+    beside.eventId().ifPresent(said -> bounds.checkId(said.where(), said.value().value()));
+    var eventId = Said.orIn(fields, "event_id", beside.eventId(), bounds::eventId);
+    var placement =
+        bounds.isTyped() && !fields.has("expected_seq") && beside.expectedSeq().isEmpty()
+            ? Advance.Placement.END
+            : Advance.Placement.EXPECTED;
     var expectedSeq =
-        Said.orIn(
-            fields,
-            "expected_seq",
-            beside.expectedSeq(),
-            name -> fields.whole(name, EXPECTED_SEQ_RULE, AdvanceReader::isExpectable));
+        placement == Advance.Placement.END ? Optional.of(0L) : expectedSeq(fields, beside);
     var kind = fields.kind("kind");
-    Optional<Integer> schema =
-        fields.has("schema") ? fields.schema("schema") : Optional.of(DEFAULT_SCHEMA);
-    var payload = fields.payload("payload");
-    var amount = schema.flatMap(number -> payload.flatMap(given -> amount(fields, number, given)));
+    var schema = fields.has("schema") ? fields.schema("schema") : Optional.of(DEFAULT_SCHEMA);
+    var payload =
+        bounds.isTyped() && !fields.has("payload")
+            ? Optional.of(Data.EMPTY)
+            : bounds.data("payload");
+    var valid =
+        (bounds.isTyped() ? kind : Optional.of(ANY_BUILT_IN))
+            .flatMap(known ->
+                schema.flatMap(
+                    version -> payload.flatMap(data -> validate(fields, known, version, data))));
     if (!fields.faults().isEmpty()) {
       return Optional.empty();
     }
-    var event =
-        new Event(
-            eventId.orElseThrow(),
-            flow.orElseThrow(),
-            expectedSeq.orElseThrow() + 1,
-            kind.orElseThrow(),
-            schema.orElseThrow(),
-            payload.orElseThrow());
-    return Optional.of(new Advance(event, amount.orElseThrow(), beside.trace()));
+    return event(
+            fields,
+            Event.of(
+                eventId.orElseThrow(),
+                flow.orElseThrow(),
+                expectedSeq.orElseThrow() + 1,
+                kind.orElseThrow(),
+                schema.orElseThrow(),
+                payload.orElseThrow()))
+        .flatMap(event ->
+            valid.map(checked ->
+                new Advance(event, placement, checked.type, checked.amount, beside.trace())));
   }
 
-  private static Optional<Long> amount(Fields fields, int schema, Payload payload) {
-    return switch (FlowShape.RESERVATION.read(schema, payload)) {
-      case FlowShape.Meaning.Amount(long value) -> Optional.of(value);
-      case FlowShape.Meaning.UnknownSchema() -> {
-        var known = FlowShape.RESERVATION.schemas();
-        fields.fault("schema", "must be one that this producer writes: " + known);
-        yield Optional.empty();
-      }
-      case FlowShape.Meaning.NotTheSchemas(var fault) -> {
-        fields.fault(fault);
+  private static Optional<Event> event(Fields fields, EventReader.Reading reading) {
+    return switch (reading) {
+      case EventReader.Reading.Read(var event) -> Optional.of(event);
+      case EventReader.Reading.NotAnEvent(var faults) -> {
+        faults.forEach(fields::fault);
         yield Optional.empty();
       }
     };
+  }
+
+  private static Optional<Long> expectedSeq(Fields fields, BesideBody beside) {
+    return Said.orIn(
+        fields,
+        "expected_seq",
+        beside.expectedSeq(),
+        name -> fields.whole(name, EXPECTED_SEQ_RULE, AdvanceReader::isExpectable));
+  }
+
+  private record Validated(FlowType type, long amount) {}
+
+  /** Runs outside the transaction, on a cached definition. Only a current one may refuse. */
+  private Optional<Validated> validate(Fields fields, Kind kind, int version, Data payload) {
+    var cached = kind.type().map(types::findCached).orElse(Optional.of(FlowType.BUILT_IN));
+    if (cached.isEmpty()) {
+      fields.fault(FlowType.unknown(kind));
+      return Optional.empty();
+    }
+    var result = cached.get().validate(kind, version, payload);
+    if (result instanceof FlowType.Validation.Valid(long amount)) {
+      return Optional.of(new Validated(cached.get(), amount));
+    }
+    if (kind.type()
+        .flatMap(types::find)
+        .filter(now -> !now.digest().equals(cached.get().digest()))
+        .isPresent()) {
+      return validate(fields, kind, version, payload);
+    }
+    result.faults().forEach(fields::fault);
+    return Optional.empty();
   }
 
   private static boolean isExpectable(long seq) {

@@ -15,6 +15,8 @@ import dev.inorder.producer.Advancing;
 import dev.inorder.producer.Watches;
 import dev.inorder.producer.http.AdvanceAnswers.Reached;
 import dev.inorder.producer.http.AdvanceReader.Reading;
+import dev.inorder.types.FlowTypes;
+import dev.inorder.types.http.EventBodies;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -33,10 +35,12 @@ public final class AdvanceRoutes {
   private static final String RECOVERED = "recovered";
 
   private final Advancing advancing;
+  private final AdvanceReader reader;
   private final Watches watches;
   private final InstantSource clock;
 
-  public AdvanceRoutes(Advancing advancing, Watches watches, InstantSource clock) {
+  public AdvanceRoutes(Advancing advancing, FlowTypes types, Watches watches, InstantSource clock) {
+    this.reader = new AdvanceReader(types);
     this.advancing = advancing;
     this.watches = watches;
     this.clock = clock;
@@ -54,7 +58,7 @@ public final class AdvanceRoutes {
     var longest = WaitQuery.longest(request);
     var beside = BesideBody.of(request, clock);
     var advance =
-        AdvanceReader.read(FlowRoutes.flowId(request), beside, request.json(Limits.BODY_BYTES));
+        reader.read(FlowRoutes.flowId(request), beside, request.json(Limits.TYPED_BODY_BYTES));
     var outcome = advancing.advance(List.of(advance)).getFirst();
     var event = outcome.onDisk();
     return awaited.isPresent() && event.isPresent()
@@ -79,9 +83,10 @@ public final class AdvanceRoutes {
     var elements = fields.elements("advances", 1, Limits.BATCH_EVENTS);
     Bodies.requireNone(fields.faults());
     var readings =
-        elements.orElseThrow().stream()
-            .map(element -> AdvanceReader.read(element, beside))
-            .toList();
+        EventBodies.readBatch(
+            elements.orElseThrow(),
+            element -> reader.read(element, beside),
+            reading -> reading instanceof Reading.Read(var advance) ? advance.event().bytes() : 0);
     var results = answer(readings, advancing(request));
     var body = ProducerJson.object();
     body.putArray("results").addAll(results.toList());
@@ -91,8 +96,7 @@ public final class AdvanceRoutes {
   private Route.Lines advanceLines(Request request) {
     var beside = BesideBody.ofMany(request);
     var advance = advancing(request);
-    return lines ->
-        answer(lines.stream().map(line -> AdvanceReader.read(line, beside)).toList(), advance);
+    return lines -> answer(lines.stream().map(line -> reader.read(line, beside)).toList(), advance);
   }
 
   /** How many steps are advanced: as any others, or as those that the consumer has already. */

@@ -1,7 +1,10 @@
 package dev.inorder.producer.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.inorder.event.EventId;
 import dev.inorder.event.Fields;
+import dev.inorder.event.StrictJson;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.Request;
 import java.time.InstantSource;
@@ -84,9 +87,15 @@ record BesideBody(
   /** A key may be quoted, as structured fields are, or not. */
   private static Said<EventId> key(String value) {
     boolean isQuoted = value.length() > 1 && value.startsWith("\"") && value.endsWith("\"");
-    return EventId.parse(isQuoted ? value.substring(1, value.length() - 1) : value)
+    var key = isQuoted ? value.substring(1, value.length() - 1) : value;
+    // A header arrives as one character per byte, and a repeated one joined by a comma.
+    return StrictJson.decode(key.getBytes(ISO_8859_1))
+        .filter(text -> !text.contains(isQuoted ? "\"" : ","))
+        .flatMap(EventId::parse)
         .map(id -> new Said<>(KEY, id))
-        .orElseThrow(() -> Request.invalid(KEY, EventId.RULE));
+        .orElseThrow(() ->
+            Request.invalid(
+                KEY, EventId.RULE + "; send it once, in UTF-8, quoted if it has a comma"));
   }
 
   private static Said<EventId> given(String word, InstantSource clock) {

@@ -1,7 +1,6 @@
 package dev.inorder.producer.http;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.event.FlowShape;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Paging;
 import dev.inorder.kit.http.ProblemCode;
@@ -15,22 +14,27 @@ import dev.inorder.producer.Flows;
 import dev.inorder.producer.Recovery;
 import dev.inorder.producer.Watches;
 import dev.inorder.producer.dispatch.Dispatch;
+import dev.inorder.types.FlowTypes;
+import dev.inorder.types.http.TypeFilters;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Flows: look at one, wait for it, list them. */
 public final class FlowRoutes {
-  private static final Set<String> LIST_PARAMETERS = Set.of("state", Paging.LIMIT, Paging.CURSOR);
+  private static final Set<String> LIST_PARAMETERS =
+      Set.of("state", "type", Paging.LIMIT, Paging.CURSOR);
 
   private final Flows flows;
+  private final FlowTypes types;
   private final Dispatch dispatch;
   private final Recovery recovery;
   private final Watches watches;
 
-  public FlowRoutes(Flows flows, Dispatch dispatch, Recovery recovery, Watches watches) {
+  public FlowRoutes(
+      Flows flows, FlowTypes types, Dispatch dispatch, Recovery recovery, Watches watches) {
     this.flows = flows;
+    this.types = types;
     this.dispatch = dispatch;
     this.recovery = recovery;
     this.watches = watches;
@@ -78,13 +82,9 @@ public final class FlowRoutes {
 
   private Answer list(Request request) {
     var query = request.query();
-    var state = Optional.ofNullable(query.get("state"));
-    var states = FlowShape.RESERVATION.states();
-    if (!states.containsAll(state.stream().toList())) {
-      throw Request.invalid("state", "must be one of " + String.join(", ", states));
-    }
+    var filter = new Flows.Filter(TypeFilters.type(request), TypeFilters.state(request, types));
     var paging = Paging.of("flows", query);
-    var found = flows.list(state, paging.after(FlowId::parse), paging.toRead());
+    var found = flows.list(filter, paging.after(FlowId::parse), paging.toRead());
     return paging.answer(found, ProducerJson::report, report -> report.flow().id().value());
   }
 

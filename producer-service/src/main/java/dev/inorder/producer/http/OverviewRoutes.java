@@ -16,6 +16,7 @@ import dev.inorder.producer.Overview.Totals;
 import dev.inorder.producer.Recovery;
 import dev.inorder.producer.Situation;
 import dev.inorder.producer.dispatch.Dispatch;
+import dev.inorder.types.http.TypeFilters;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.Set;
 
 /** The producer at a glance. */
 public final class OverviewRoutes {
-  private static final Set<String> PARAMETERS = Set.of("show", "starts_with", "limit");
+  private static final Set<String> PARAMETERS = Set.of("show", "starts_with", "limit", "type");
   private static final int DEFAULT_LIMIT = 50;
   private static final int LARGEST_LIMIT = 200;
 
@@ -88,10 +89,10 @@ public final class OverviewRoutes {
                     .orElseThrow(() -> Request.invalid("show", Word.rule(Show.class))))
             .orElse(Show.ALL);
     var beginning = request.query().getOrDefault("starts_with", "");
-    if (!beginning.isEmpty() && FlowId.parse(beginning).isEmpty()) {
+    if (!"..".startsWith(beginning) && FlowId.parse(beginning).isEmpty()) {
       throw Request.invalid("starts_with", FlowId.RULE);
     }
     int limit = request.whole("limit", 1, LARGEST_LIMIT).orElse(DEFAULT_LIMIT);
-    return new Selection(show, beginning, limit);
+    return new Selection(show, beginning, limit, TypeFilters.type(request));
   }
 }

@@ -30,11 +30,14 @@ final class ProducerJson {
   }
 
   static ObjectNode flow(Flow flow) {
-    return object()
-        .put("flow_id", flow.id().value())
-        .put("seq", flow.seq())
-        .put("state", flow.standing().state())
-        .put("amount", flow.standing().amount());
+    var body =
+        object()
+            .put("flow_id", flow.id().value())
+            .put("seq", flow.seq())
+            .put("state", flow.standing().state())
+            .put("amount", flow.standing().amount());
+    flow.type().ifPresent(type -> body.put("type", type));
+    return body;
   }
 
   /** A flow with its ledgers. */

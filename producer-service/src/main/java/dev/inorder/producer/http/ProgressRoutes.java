@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /** What relays bring back from the consumer: how far it has applied what was sent. */
 public final class ProgressRoutes {
-  private static final int CHANGES_BYTES = 512 * 1024;
+  private static final int CHANGES_BYTES = 2 * 1024 * 1024;
 
   private final AppliedLedger ledger;
   private final Recovery recovery;

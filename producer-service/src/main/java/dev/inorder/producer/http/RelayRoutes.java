@@ -33,7 +33,7 @@ public final class RelayRoutes {
   private static final int LONGEST_NAME = 100;
 
   /** Bytes of a report of as many receipts as there may be, with ids of any length. */
-  private static final int REPORT_BYTES = 512 * 1024;
+  private static final int REPORT_BYTES = 2 * 1024 * 1024;
 
   private static final int LONGEST_FAILURE = 500;
 

@@ -20,6 +20,8 @@ final class ProducerMigration {
           Table.byText("diverged", "flow_id"),
           Table.byNumber("epoch", "number"),
           Table.byNumber("audit", "position"),
+          Table.byText("flow_type", "type"),
+          Table.byText("flow_type_event", "kind"),
           Table.archive(),
           Table.byNumber("typed_archive", "position"));
 

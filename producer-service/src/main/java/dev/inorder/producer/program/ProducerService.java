@@ -40,6 +40,9 @@ import dev.inorder.producer.store.SqlEpochs;
 import dev.inorder.producer.store.SqlFlows;
 import dev.inorder.producer.store.SqlOutbox;
 import dev.inorder.producer.store.SqlOverview;
+import dev.inorder.types.FlowFiles;
+import dev.inorder.types.http.FlowTypeRoutes;
+import dev.inorder.types.store.SqlFlowTypes;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +110,8 @@ public final class ProducerService implements AutoCloseable {
 
   private static ProducerService start(
       ProducerSettings settings, InstantSource clock, KitTelemetry kit, Database database) {
+    var types = new SqlFlowTypes(database, clock, outcome -> kit.log().info(outcome.detail()));
+    FlowFiles.register(settings.flowTypes(), types);
     var flows =
         database.isShared() ? new SharedFlows(database, clock) : new SqlFlows(database, clock);
     var outbox = new SqlOutbox(database);
@@ -131,8 +136,9 @@ public final class ProducerService implements AutoCloseable {
     kit.show(() -> List.of(database));
     var routes =
         Stream.of(
-                new AdvanceRoutes(advancing, watches, clock).routes(),
-                new FlowRoutes(flows, dispatch, recovery, watches).routes(),
+                new AdvanceRoutes(advancing, types, watches, clock).routes(),
+                new FlowTypeRoutes(types).routes(),
+                new FlowRoutes(flows, types, dispatch, recovery, watches).routes(),
                 new OverviewRoutes(overview, dispatch, recovery, clock).routes(),
                 new TimelineRoutes(timeline).routes(),
                 new RelayRoutes(dispatch, recovery, source, afterCommit::reported).routes(),

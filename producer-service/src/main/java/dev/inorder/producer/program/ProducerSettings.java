@@ -4,7 +4,11 @@ import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.program.EntranceSettings;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.Storage;
+import dev.inorder.types.FlowFiles;
+import dev.inorder.types.FlowType;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,9 +17,15 @@ import java.util.Optional;
  * @param backlogLimit how many committed events may wait to be accepted
  * @param lease how long a relay may keep what it claimed
  * @param age from which on the events of finished flows are archived; without it they never are
+ * @param flowTypes the definitions to register at start, by file
  */
 public record ProducerSettings(
-    Entrance entrance, Storage database, int backlogLimit, Duration lease, Optional<Duration> age) {
+    Entrance entrance,
+    Storage database,
+    int backlogLimit,
+    Duration lease,
+    Optional<Duration> age,
+    Map<Path, FlowType> flowTypes) {
   private static final int LARGEST_BACKLOG = 999_999_999;
   private static final int LEAST_LEASE_MS = 1_000;
   private static final int LONGEST_LEASE_MS = 600_000;
@@ -32,6 +42,7 @@ public record ProducerSettings(
         settings.storage("PRODUCER_DB", "data/producer.db"),
         settings.integer("PRODUCER_BACKLOG_LIMIT", 10_000_000, 1, LARGEST_BACKLOG),
         Duration.ofMillis(lease),
-        settings.days("PRODUCER_KEEP_DAYS"));
+        settings.days("PRODUCER_KEEP_DAYS"),
+        FlowFiles.fromSetting(settings, "PRODUCER_FLOWS"));
   }
 }

@@ -44,7 +44,9 @@ final class ProducerTelemetry {
   }
 
   private void on(AdvanceOutcome outcome, List<Event> committed) {
-    advances.count(outcome.word());
+    if (outcome.word() instanceof AdvanceWord word) {
+      advances.count(word);
+    }
     switch (outcome) {
       case AdvanceOutcome.Committed(var event, _, var trace) -> {
         committed.add(event);

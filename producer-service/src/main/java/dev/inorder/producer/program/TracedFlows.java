@@ -1,5 +1,6 @@
 package dev.inorder.producer.program;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.tracing.Tracing;
@@ -26,7 +27,7 @@ record TracedFlows(Flows flows, Tracing tracing) implements Flows {
     List<Advance> traced = new ArrayList<>();
     for (int i = 0; i < spans.size(); i++) {
       var trace = spans.get(i).traceParent().map(TraceParent::new);
-      traced.add(new Advance(requests.get(i).event(), requests.get(i).amount(), trace));
+      traced.add(requests.get(i).withTrace(trace));
     }
     List<AdvanceOutcome> outcomes = List.of();
     try {
@@ -52,8 +53,8 @@ record TracedFlows(Flows flows, Tracing tracing) implements Flows {
   }
 
   @Override
-  public List<FlowReport> list(Optional<String> state, Optional<FlowId> after, int limit) {
-    return flows.list(state, after, limit);
+  public List<FlowReport> list(Filter filter, Optional<FlowId> after, int limit) {
+    return flows.list(filter, after, limit);
   }
 
   private Tracing.Span begin(Advance request, Instant now) {

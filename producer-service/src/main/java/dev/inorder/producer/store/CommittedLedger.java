@@ -9,6 +9,7 @@ import dev.inorder.producer.Advance;
 import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.Flow;
+import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,18 +25,22 @@ final class CommittedLedger {
   private final Map<FlowId, Flow> flows = new HashMap<>();
   private final Map<EventId, Event> events = new HashMap<>();
   private final List<Event> archived;
+  private final FlowTypeTable.Lookup types;
   private final List<Committed> added = new ArrayList<>();
 
-  private CommittedLedger(List<Flow> flows, List<Event> events, List<Event> archived) {
+  private CommittedLedger(
+      FlowTypeTable.Lookup types, List<Flow> flows, List<Event> events, List<Event> archived) {
+    this.types = types;
     flows.forEach(flow -> this.flows.put(flow.id(), flow));
     events.forEach(event -> this.events.put(event.eventId(), event));
     this.archived = archived;
   }
 
-  static CommittedLedger read(Snapshot view, List<Event> requested) {
+  static CommittedLedger read(Snapshot view, FlowTypeTable.Lookup types, List<Event> requested) {
     var flows = requested.stream().map(Event::flowId).distinct().toList();
     var events = requested.stream().map(Event::eventId).toList();
     return new CommittedLedger(
+        types,
         FlowTable.findAll(view, flows),
         OutboxTable.findEvents(view, events),
         OutboxArchive.findEvents(view, flows, events));
@@ -45,7 +50,8 @@ final class CommittedLedger {
   AdvanceOutcome decide(Advance request, int room) {
     var id = request.event().flowId();
     var flow = flows.getOrDefault(id, Flow.unknown(id));
-    var outcome = flow.decide(request, recorded(request.event()), room);
+    var outcome =
+        flow.decide(request, types.of(request.event().kind()), recorded(request.event()), room);
     if (outcome instanceof Committed committed) {
       flows.put(id, committed.flow());
       events.put(committed.event().eventId(), committed.event());
@@ -56,6 +62,7 @@ final class CommittedLedger {
 
   /** Moves the flows and appends to the outbox. */
   void write(Transaction tx, Instant now) {
+    added.forEach(step -> types.markUsed(step.event().kind()));
     FlowTable.move(tx, added.stream().map(Committed::flow).toList());
     OutboxTable.append(tx, added, now);
   }

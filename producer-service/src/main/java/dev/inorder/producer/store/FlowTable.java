@@ -10,6 +10,7 @@ import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Flow;
+import dev.inorder.producer.Flows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,25 +20,30 @@ import java.util.stream.IntStream;
 /** The table {@code flow}. */
 final class FlowTable {
   private static final String FIND =
-      "SELECT flow_id, seq, state, amount, history FROM flow WHERE flow_id = ?";
+      "SELECT flow_id, seq, state, amount, history, type FROM flow WHERE flow_id = ?";
   private static final String FIND_ALL =
       """
-      SELECT flow_id, seq, state, amount, history FROM flow
+      SELECT flow_id, seq, state, amount, history, type FROM flow
       WHERE flow_id IN (?)\
       """;
   private static final String LIST =
       """
-      SELECT flow_id, seq, state, amount, history FROM flow
+      SELECT flow_id, seq, state, amount, history, type FROM flow
       WHERE flow_id > ? ORDER BY flow_id LIMIT ?\
       """;
   private static final String LIST_IN_STATE =
       """
-      SELECT flow_id, seq, state, amount, history FROM flow
+      SELECT flow_id, seq, state, amount, history, type FROM flow
       WHERE state = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
       """;
+  private static final String LIST_OF_TYPE =
+"""
+SELECT flow_id, seq, state, amount, history, type FROM flow
+WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id LIMIT ?\
+""";
   private static final String MOVE =
       """
-      INSERT INTO flow (flow_id, seq, state, amount, history) VALUES (?, ?, ?, ?, ?)
+      INSERT INTO flow (flow_id, seq, state, amount, history, type) VALUES (?, ?, ?, ?, ?, ?)
       ON CONFLICT (flow_id) DO UPDATE
       SET seq = excluded.seq, state = excluded.state, history = excluded.history
       WHERE flow.seq = excluded.seq - 1\
@@ -83,7 +89,11 @@ final class FlowTable {
     return view.list(FIND_ALL, FlowTable::flow, flows.stream().map(FlowId::value).toList());
   }
 
-  static List<Flow> list(Snapshot view, Optional<String> state, String after, int limit) {
+  static List<Flow> list(Snapshot view, Flows.Filter filter, String after, int limit) {
+    var state = filter.state();
+    if (filter.type().isPresent()) {
+      return view.list(LIST_OF_TYPE, FlowTable::flow, filter.type(), state, after, limit);
+    }
     return state.isPresent()
         ? view.list(LIST_IN_STATE, FlowTable::flow, state.get(), after, limit)
         : view.list(LIST, FlowTable::flow, after, limit);
@@ -150,7 +160,8 @@ final class FlowTable {
         flow.seq(),
         standing.state(),
         standing.amount(),
-        flow.history().digest());
+        flow.history().digest(),
+        flow.type());
   }
 
   private static Flow flow(Row row) {
@@ -158,6 +169,7 @@ final class FlowTable {
         new FlowId(row.text(1)),
         row.integer(2),
         new Standing(row.text(3), row.integer(4)),
-        History.of(row.optionalText(5)));
+        History.of(row.optionalText(5)),
+        row.optionalText(6));
   }
 }

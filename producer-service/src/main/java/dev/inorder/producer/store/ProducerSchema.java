@@ -22,13 +22,17 @@ public final class ProducerSchema {
               "sqlite/007-history.sql",
               "sqlite/008-audit.sql",
               "sqlite/009-archive.sql",
+              "sqlite/010-flow-types.sql",
               "sqlite/012-typed-archive.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
           APPLICATION_ID,
           ProducerSchema.class,
-          List.of("postgres/001-producer.sql", "postgres/004-typed-archive.sql"));
+          List.of(
+              "postgres/001-producer.sql",
+              "postgres/002-flow-types.sql",
+              "postgres/004-typed-archive.sql"));
 
   private ProducerSchema() {}
 }

@@ -1,5 +1,6 @@
 package dev.inorder.producer.store;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.GroupCommit;
@@ -9,6 +10,7 @@ import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.FlowReport;
 import dev.inorder.producer.Flows;
 import dev.inorder.producer.Situation;
+import dev.inorder.types.store.FlowTypeTable;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,7 @@ public final class SharedFlows implements Flows {
   /** What one flow waits for, which another process may have, must not hold up the others. */
   private static final String DO_NOT_WAIT_LONG = "SET LOCAL lock_timeout = '100ms'";
 
+  private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
   private final InstantSource clock;
   private final Flows reports;
@@ -53,8 +56,8 @@ public final class SharedFlows implements Flows {
   }
 
   @Override
-  public List<FlowReport> list(Optional<String> state, Optional<FlowId> after, int limit) {
-    return reports.list(state, after, limit);
+  public List<FlowReport> list(Filter filter, Optional<FlowId> after, int limit) {
+    return reports.list(filter, after, limit);
   }
 
   private List<AdvanceOutcome> advanceAlone(Wish wish) {
@@ -70,7 +73,7 @@ public final class SharedFlows implements Flows {
 
   private List<List<AdvanceOutcome>> advance(Transaction tx, List<Wish> wishes) {
     var requests = wishes.stream().flatMap(wish -> wish.requests().stream());
-    var ledger = CommittedLedger.read(tx, requests.map(Advance::event).toList());
+    var ledger = CommittedLedger.read(tx, types.in(tx), requests.map(Advance::event).toList());
     var outcomes =
         wishes.stream()
             .map(wish -> SqlFlows.inTurn(wish.requests(), wish.room(), ledger::decide))

@@ -1,5 +1,6 @@
 package dev.inorder.producer.store;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
@@ -11,6 +12,7 @@ import dev.inorder.producer.Flow;
 import dev.inorder.producer.FlowReport;
 import dev.inorder.producer.Flows;
 import dev.inorder.producer.Situation;
+import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.function.BiFunction;
 
 /** The flows in producer.db. */
 public final class SqlFlows implements Flows {
+  private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
   private final InstantSource clock;
 
@@ -40,21 +43,22 @@ public final class SqlFlows implements Flows {
 
   @Override
   public Optional<Situation> situation(FlowId flow) {
-    return database.read(view -> situation(view, flow));
+    return database.read(view -> situation(view, types, flow));
   }
 
   @Override
-  public List<FlowReport> list(Optional<String> state, Optional<FlowId> after, int limit) {
+  public List<FlowReport> list(Filter filter, Optional<FlowId> after, int limit) {
     var behind = after.map(FlowId::value).orElse("");
     return database.read(view ->
-        FlowTable.list(view, state, behind, limit).stream()
+        FlowTable.list(view, filter, behind, limit).stream()
             .map(flow -> report(view, flow))
             .toList());
   }
 
   private List<AdvanceOutcome> advance(Transaction tx, List<Advance> requests, int room) {
     var now = clock.instant();
-    return inTurn(requests, room, (request, left) -> advance(tx, request, left, now));
+    var lookup = types.in(tx);
+    return inTurn(requests, room, (request, left) -> advance(tx, lookup, request, left, now));
   }
 
   /** Decides on each with the room that those before it have left. */
@@ -70,12 +74,14 @@ public final class SqlFlows implements Flows {
     return outcomes;
   }
 
-  private static AdvanceOutcome advance(Transaction tx, Advance request, int room, Instant now) {
+  private static AdvanceOutcome advance(
+      Transaction tx, FlowTypeTable.Lookup types, Advance request, int room, Instant now) {
     var event = request.event();
     var recorded = OutboxTable.findEvent(tx, event.eventId(), event.flowId());
     var flow = FlowTable.find(tx, event.flowId()).orElseGet(() -> Flow.unknown(event.flowId()));
-    var outcome = flow.decide(request, recorded, room);
+    var outcome = flow.decide(request, types.of(event.kind()), recorded, room);
     if (outcome instanceof Committed step) {
+      types.markUsed(event.kind());
       FlowTable.move(tx, step.flow());
       OutboxTable.append(tx, step, now);
     }
@@ -88,9 +94,13 @@ public final class SqlFlows implements Flows {
     return report.isKnown() ? Optional.of(report) : Optional.empty();
   }
 
-  static Optional<Situation> situation(Snapshot view, FlowId id) {
+  static Optional<Situation> situation(Snapshot view, FlowTypeTable types, FlowId id) {
     return find(view, id)
-        .map(report -> new Situation(report, OutboxTable.findStep(view, id, report.applied() + 1)));
+        .map(report ->
+            new Situation(
+                report,
+                types.find(view, report.flow().type()).orElseThrow().shape(),
+                OutboxTable.findStep(view, id, report.applied() + 1)));
   }
 
   private static FlowReport report(Snapshot view, Flow flow) {

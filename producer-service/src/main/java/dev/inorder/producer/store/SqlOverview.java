@@ -3,12 +3,14 @@ package dev.inorder.producer.store;
 import static java.util.Comparator.comparing;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Limits;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.producer.Overview;
+import dev.inorder.types.store.FlowTypeTable;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The overview of producer.db. Every query ends after a bounded number of rows, which an index
  * gives in the order that is needed. Those for flows take the beginning of their ids, the end of
- * that range, and how many to find.
+ * that range, how many to find, and a type or an empty text.
  */
 public final class SqlOverview implements Overview {
   /**
@@ -54,38 +56,50 @@ public final class SqlOverview implements Overview {
       SELECT flow_id, since FROM (
         SELECT flow_id, seq, since FROM quarantine WHERE holds = 1 ORDER BY since LIMIT 10000
       ) AS refused
-      WHERE flow_id >= ? AND flow_id < ? AND NOT EXISTS (
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = refused.flow_id))
+        AND NOT EXISTS (
         SELECT 1 FROM quarantine AS other
         WHERE other.holds = 1 AND other.flow_id = refused.flow_id AND other.seq < refused.seq
       )
-      LIMIT ?\
+      LIMIT ?3\
       """;
+
+  private static final String AFTER_EVERY_ID =
+      Character.toString(Character.MAX_CODE_POINT).repeat(Limits.TYPED_IDENTIFIER_CHARACTERS + 1);
 
   private static final String GAPS =
       """
       SELECT flow_id, since FROM (
         SELECT flow_id, since FROM stall WHERE event_id IS NULL ORDER BY since LIMIT 10000
       ) AS gap
-      WHERE flow_id >= ? AND flow_id < ? LIMIT ?\
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = gap.flow_id))
+      LIMIT ?3\
       """;
   private static final String BLOCKED =
       """
       SELECT flow_id, since FROM (
         SELECT flow_id, since FROM stall WHERE event_id IS NOT NULL ORDER BY since LIMIT 10000
       ) AS blocked
-      WHERE flow_id >= ? AND flow_id < ? LIMIT ?\
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = blocked.flow_id))
+      LIMIT ?3\
       """;
 
   private static final String AHEAD =
       """
       SELECT flow_id FROM (SELECT flow_id, applied FROM ahead LIMIT 10000) AS ahead
-      WHERE flow_id >= ? AND flow_id < ?
-      AND applied > coalesce((SELECT seq FROM flow WHERE flow.flow_id = ahead.flow_id), 0) LIMIT ?\
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = ahead.flow_id))
+      AND applied > coalesce((SELECT seq FROM flow WHERE flow.flow_id = ahead.flow_id), 0) LIMIT ?3\
       """;
 
   private static final String DIVERGED =
       """
-      SELECT flow_id FROM diverged WHERE flow_id >= ? AND flow_id < ? ORDER BY flow_id LIMIT ?\
+      SELECT flow_id FROM diverged WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = diverged.flow_id))
+      ORDER BY flow_id LIMIT ?3\
       """;
 
   private static final String RECENT =
@@ -93,22 +107,33 @@ public final class SqlOverview implements Overview {
       SELECT flow_id FROM (
         SELECT flow_id, position FROM outbox ORDER BY position DESC LIMIT 1000
       ) AS recent
-      WHERE flow_id >= ? AND flow_id < ? GROUP BY flow_id ORDER BY max(position) DESC LIMIT ?\
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = recent.flow_id))
+        GROUP BY flow_id ORDER BY max(position) DESC LIMIT ?3\
       """;
   private static final String BY_ID =
       "SELECT flow_id FROM flow WHERE flow_id >= ? AND flow_id < ? ORDER BY flow_id LIMIT ?";
 
+  private static final String OF_TYPE =
+"""
+SELECT flow_id FROM flow WHERE type = ?4 AND flow_id >= ?1 AND flow_id < ?2
+ORDER BY flow_id LIMIT ?3\
+""";
   private static final String LONGEST_TO_SEND =
       """
       SELECT flow_id FROM (
         SELECT flow_id, position FROM outbox WHERE accepted = 0 ORDER BY position LIMIT 1000
       ) AS first
-      WHERE flow_id >= ? AND flow_id < ? GROUP BY flow_id ORDER BY min(position) LIMIT ?\
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = first.flow_id))
+        GROUP BY flow_id ORDER BY min(position) LIMIT ?3\
       """;
   private static final String TO_SEND_BY_ID =
       """
       SELECT DISTINCT flow_id FROM outbox
-      WHERE accepted = 0 AND flow_id >= ? AND flow_id < ? ORDER BY flow_id LIMIT ?\
+      WHERE accepted = 0 AND flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = outbox.flow_id))
+      ORDER BY flow_id LIMIT ?3\
       """;
 
   /** An index for this would cost every event something, and what waits for long stands still. */
@@ -117,12 +142,15 @@ public final class SqlOverview implements Overview {
       SELECT flow_id FROM (
         SELECT flow_id, seq, accepted, position FROM outbox ORDER BY position DESC LIMIT 1000
       ) AS recent
-      WHERE flow_id >= ? AND flow_id < ? AND accepted = 1
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = recent.flow_id))
+        AND accepted = 1
       AND seq > (SELECT applied FROM flow WHERE flow.flow_id = recent.flow_id)
       AND seq > coalesce((SELECT applied FROM ahead WHERE ahead.flow_id = recent.flow_id), 0)
-      GROUP BY flow_id ORDER BY min(position) LIMIT ?\
+      GROUP BY flow_id ORDER BY min(position) LIMIT ?3\
       """;
 
+  private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
 
   public SqlOverview(Database database) {
@@ -139,7 +167,7 @@ public final class SqlOverview implements Overview {
       // One more than is shown tells whether there are more.
       var found = flows(view, selection).distinct().limit(selection.limit() + 1L).toList();
       var shown = found.subList(0, Math.min(selection.limit(), found.size()));
-      var flows = shown.stream().flatMap(flow -> SqlFlows.situation(view, flow).stream());
+      var flows = shown.stream().flatMap(flow -> SqlFlows.situation(view, types, flow).stream());
       return new Seen(totals(view), flows.toList(), found.size() > selection.limit());
     });
   }
@@ -180,7 +208,13 @@ public final class SqlOverview implements Overview {
       case ALL ->
           Stream.concat(
               stuck(view, selection, QUARANTINED, BLOCKED, GAPS),
-              inTurn(view, selection, AHEAD, DIVERGED, RECENT, BY_ID));
+              inTurn(
+                  view,
+                  selection,
+                  AHEAD,
+                  DIVERGED,
+                  RECENT,
+                  selection.type().isPresent() ? OF_TYPE : BY_ID));
       case ATTENTION ->
           Stream.concat(
               stuck(view, selection, QUARANTINED, BLOCKED, GAPS),
@@ -210,8 +244,13 @@ public final class SqlOverview implements Overview {
   private static <T> List<T> find(
       Snapshot view, Selection selection, String sql, Row.Reader<T> reader) {
     var beginning = selection.beginning();
-    // In the order of the ids "~" is behind every character that they have.
-    return view.list(sql, reader, beginning, beginning + "~", selection.limit() + 1);
+    return view.list(
+        sql,
+        reader,
+        beginning,
+        beginning + AFTER_EVERY_ID,
+        selection.limit() + 1,
+        selection.type().orElse(""));
   }
 
   private static Stuck stuck(Row row) {

@@ -216,7 +216,7 @@ class SqlOverviewTest {
   }
 
   private Seen look(Show show, String beginning, int limit) {
-    return new SqlOverview(database).look(new Selection(show, beginning, limit));
+    return new SqlOverview(database).look(new Selection(show, beginning, limit, Optional.empty()));
   }
 
   private static List<String> ids(Seen seen) {

@@ -70,7 +70,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   /** All events of a claim are from one outbox. */
   private static String query(ClaimedEvent event) {
     var source = event.origin().source().map(id -> "source=" + id);
-    var mark = event.origin().mark().map(last -> "mark=" + last);
+    var mark = event.origin().mark().map(last -> "mark=" + last.encoded());
     return Stream.of(source, mark).flatMap(Optional::stream).collect(joining("&"));
   }
 

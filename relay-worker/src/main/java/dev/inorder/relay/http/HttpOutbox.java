@@ -78,7 +78,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
    * @throws OtherSideFailed if the producer does not say, or what it says does not fit together
    */
   public Optional<ClaimedEvent> find(EventId id) {
-    var reply = producer.get("outbox/" + id, LONGEST_REQUEST);
+    var reply = producer.get("outbox/" + id.encoded(), LONGEST_REQUEST);
     if (reply.status() == 404 && saysNotFound(reply)) {
       return Optional.empty();
     }

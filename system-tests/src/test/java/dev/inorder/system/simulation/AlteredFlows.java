@@ -1,5 +1,6 @@
 package dev.inorder.system.simulation;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.producer.Advance;
@@ -36,8 +37,8 @@ record AlteredFlows(
   }
 
   @Override
-  public List<FlowReport> list(Optional<String> state, Optional<FlowId> after, int limit) {
-    return real().list(state, after, limit);
+  public List<FlowReport> list(Filter filter, Optional<FlowId> after, int limit) {
+    return real().list(filter, after, limit);
   }
 
   private Flows real() {

@@ -22,6 +22,7 @@ import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.AdvanceOutcome.Existing;
 import dev.inorder.producer.AdvanceOutcome.Stale;
 import dev.inorder.producer.Flow;
+import dev.inorder.types.FlowType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -208,11 +209,16 @@ class EveryInterleavingTest {
           var projection = Projection.unknown(EVENTS.get(i).flowId());
           for (int step = 0; isIn(applied, 1 << step); step++) {
             var event = Optional.of(EVENTS.get(first(i) + step));
-            projection = ((Applied) projection.decide(event, true, Set.of(1))).moved();
+            projection =
+                ((Applied)
+                        projection.decide(
+                            event, true, Set.of(1), _ -> Optional.of(FlowType.BUILT_IN)))
+                    .moved();
           }
           var here = Optional.of(EVENTS.get(i)).filter(_ -> isIn(inbox, place(i)));
           boolean isBeyond = inbox > applied;
-          return switch (projection.decide(here, isBeyond, Set.of(1))) {
+          return switch (projection.decide(
+              here, isBeyond, Set.of(1), _ -> Optional.of(FlowType.BUILT_IN))) {
             case Applied _ when here.isPresent() -> true;
             case Gap _ when here.isEmpty() && isBeyond -> false;
             case Idle _ when here.isEmpty() && !isBeyond -> false;

@@ -1,0 +1,44 @@
+package dev.inorder.check;
+
+import dev.inorder.event.Digest;
+import dev.inorder.event.Kind;
+import dev.inorder.kit.database.FrozenDatabase;
+import dev.inorder.types.FlowType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The flow types of one database, by which its events are judged. */
+record StoredTypes(Map<String, FlowType> byName) {
+  private static final String ALL = "SELECT type, digest, definition FROM flow_type";
+
+  private record TypeRow(String name, String digest, String definition) {}
+
+  static StoredTypes read(FrozenDatabase database, Report report) {
+    var types = new StoredTypes(new HashMap<>());
+    if (database.hasColumn("flow_type", "type")) {
+      try (var rows =
+          database.rows(ALL, row -> new TypeRow(row.text(1), row.text(2), row.text(3)))) {
+        for (; rows.present().isPresent(); rows.next()) {
+          types.add(rows.present().orElseThrow(), database.name(), report);
+        }
+      }
+    }
+    return types;
+  }
+
+  private void add(TypeRow row, String database, Report report) {
+    if (Digest.of(row.definition).value().equals(row.digest)) {
+      byName.put(row.name, FlowType.ofStored(row.definition));
+    } else {
+      report.add(
+          Fault.Kind.OTHER_BODY,
+          database,
+          "the definition of flow type " + row.name + " does not match its digest");
+    }
+  }
+
+  Optional<FlowType> of(Kind kind) {
+    return kind.type().isEmpty() ? Optional.of(FlowType.BUILT_IN) : kind.type().map(byName::get);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.consumer.FlowProgress;
+import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Transaction;
+import dev.inorder.types.MergedData;
+import java.util.List;
+import java.util.Optional;
+
+/** The table {@code projection_data}. */
+final class ProjectionDataTable {
+  private static final String FIND = "SELECT data FROM projection_data WHERE flow_id = ?";
+  private static final String PUT =
+"""
+INSERT INTO projection_data (flow_id, data) VALUES (?, ?)
+ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
+""";
+
+  private ProjectionDataTable() {}
+
+  static Optional<FlowProgress.Merged> find(Snapshot view, FlowId flow) {
+    return view.find(FIND, row -> new FlowProgress.Merged(row.optionalText(1)), flow.value());
+  }
+
+  /** Merges the payloads of a flow's next events. One flow's data is in memory at a time. */
+  static void merge(Transaction tx, List<Event> events) {
+    var first = events.getFirst();
+    var before =
+        first.seq() == 1 ? Optional.of("{}") : find(tx, first.flowId()).orElseThrow().json();
+    before
+        .map(MergedData::new)
+        .ifPresent(merged -> {
+          events.forEach(merged::add);
+          tx.changeOne(PUT, first.flowId().value(), merged.text());
+        });
+  }
+}
