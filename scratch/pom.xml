@@ -10,4 +10,11 @@
   </parent>
   <artifactId>scratch</artifactId>
   <name>Inorder: scratch servers for tests</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
+  </dependencies>
 </project>

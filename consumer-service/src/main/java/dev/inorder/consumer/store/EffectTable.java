@@ -30,7 +30,7 @@ final class EffectTable {
       SELECT position, event_id, flow_id, seq, kind, held, at FROM effect
       WHERE flow_id = ?1 AND position + 0 > ?2
       AND seq > coalesce((SELECT CASE WHEN flow_id = ?1 THEN seq END FROM effect WHERE position = ?2), 0)
-      ORDER BY seq LIMIT ?3\
+      ORDER BY seq LIMIT (SELECT ?3)\
       """;
 
   private static final String FIND_EVENT = "SELECT event_id FROM effect WHERE position = ?";

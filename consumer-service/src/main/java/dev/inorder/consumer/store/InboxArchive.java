@@ -9,8 +9,8 @@ import dev.inorder.kit.database.Snapshot;
 import java.util.List;
 
 /**
- * The table {@code archive} of consumer.db. Projections and effects stay where they are, so that
- * everything that was done can be read there for ever.
+ * The tables {@code archive} and {@code typed_archive} of consumer.db. Projections and effects stay
+ * where they are, so that everything that was done can be read there for ever.
  */
 public final class InboxArchive {
   private static final String LAST =
@@ -22,12 +22,12 @@ public final class InboxArchive {
   /** The last event of all stays: by its position the next one is numbered. */
   private static final String FINISHED =
       """
-      SELECT first.flow_id FROM inbox AS first JOIN projection USING (flow_id)
-      WHERE first.position > ? AND first.position <= ? AND first.seq = 1
-      AND projection.state IN (?)
+      SELECT first.flow_id, 0 FROM inbox AS first JOIN projection USING (flow_id)
+      WHERE first.position > ?1 AND first.position <= ?2 AND first.seq = 1
+      AND projection.type IS NULL AND projection.state IN (?4)
       AND NOT EXISTS (
         SELECT 1 FROM inbox AS step WHERE step.flow_id = first.flow_id
-        AND (step.state <> 'applied' OR step.received_at >= ?
+        AND (step.state <> 'applied' OR step.received_at >= ?3
           OR step.position = (SELECT max(position) FROM inbox))
       )\
       """;
@@ -53,6 +53,24 @@ public final class InboxArchive {
 
   private static final String REMOVE_FROM_INBOX = "DELETE FROM inbox WHERE flow_id IN (?)";
 
+  /** Applied events, whether or not their flow is finished. */
+  private static final String DUE_TYPED =
+      """
+      SELECT event_id, octet_length(body) FROM inbox
+      WHERE position > ?1 AND position <= ?2 AND position < (SELECT max(position) FROM inbox)
+      AND state = 'applied' AND received_at < ?3
+      AND (SELECT type FROM projection WHERE flow_id = inbox.flow_id) IS NOT NULL
+      ORDER BY position\
+      """;
+
+  private static final String ADD_TYPED =
+      """
+      INSERT INTO typed_archive (position, event_id, flow_id, seq, body, received_at)
+      SELECT position, event_id, flow_id, seq, body, received_at
+      FROM inbox WHERE event_id IN (?)\
+      """;
+  private static final String REMOVE_TYPED_FROM_INBOX = "DELETE FROM inbox WHERE event_id IN (?)";
+
   private static final String FIND_ALIKE =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
@@ -67,9 +85,9 @@ public final class InboxArchive {
   public static Archive of(Database database) {
     return new Archive(
         LAST,
-        FINISHED,
-        database.isShared() ? ADD_SHARED : ADD,
-        REMOVE_FROM_INBOX,
+        List.of(
+            new Archive.Rule(FINISHED, database.isShared() ? ADD_SHARED : ADD, REMOVE_FROM_INBOX),
+            new Archive.Rule(DUE_TYPED, ADD_TYPED, REMOVE_TYPED_FROM_INBOX)),
         FlowShape.RESERVATION.endStates());
   }
 

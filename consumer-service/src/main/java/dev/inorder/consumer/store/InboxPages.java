@@ -33,7 +33,7 @@ final class InboxPages {
       UNION ALL SELECT * FROM (
         SELECT position, event_id, octet_length(body) FROM inbox
         WHERE flow_id = ?1 AND seq + 0 > 16 AND state = ?2 AND position + 0 > ?3
-        ORDER BY position + 0 LIMIT ?4
+        ORDER BY position + 0 LIMIT (SELECT ?4)
       ) AS later\
       """;
   private static final String ARCHIVED_OF_FLOW =
@@ -42,7 +42,7 @@ final class InboxPages {
       WHERE flow_id = ?1 AND seq <= 16 AND position + 0 > ?2
       UNION ALL SELECT * FROM (
         SELECT position, event_id, octet_length(body) FROM typed_archive
-        WHERE flow_id = ?1 AND seq + 0 > 16 AND position + 0 > ?2 ORDER BY position + 0 LIMIT ?3
+        WHERE flow_id = ?1 AND seq + 0 > 16 AND position + 0 > ?2 ORDER BY position + 0 LIMIT (SELECT ?3)
       ) AS later\
       """;
   private static final String ENTRIES =

@@ -57,7 +57,7 @@ final class InboxTable {
   private static final String TO_APPLY =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
-      FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT ?\
+      FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT (SELECT ?)\
       """;
 
   private static final String WAITING = "SELECT accepted - applied FROM ledgers";

@@ -14,6 +14,7 @@ import dev.inorder.consumer.store.SqlInbox;
 import dev.inorder.consumer.store.SqlSchemas;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.Archive;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.postgres.PostgresDatabase;
@@ -48,7 +49,11 @@ class ConsumerMigrationTest {
         var other = open(file.beside(OTHER_SOURCE))) {
       receive(database, steps("A"));
       receive(database, List.of(step("B", 1), step("C", 2)));
-      var _ = database.write(tx -> InboxArchive.of(database).move(tx, List.of("A")));
+      var _ =
+          database.write(tx ->
+              InboxArchive.of(database)
+                  .move(
+                      tx, new Archive.Window(0, Long.MAX_VALUE, CLOCK.instant().plusSeconds(60))));
       receive(other, steps("A"));
       before = rows(database);
     }

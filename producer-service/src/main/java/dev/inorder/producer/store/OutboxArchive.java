@@ -12,8 +12,8 @@ import dev.inorder.kit.database.Transaction;
 import java.util.List;
 
 /**
- * The table {@code archive} of producer.db. A flow is in it with all its events or with none, and
- * they come back once the consumer needs them again.
+ * The tables {@code archive} (whole built-in flows) and {@code typed_archive} (single events) of
+ * producer.db. Events return to the outbox when the consumer needs them again.
  */
 public final class OutboxArchive {
   private static final String LAST =
@@ -25,9 +25,9 @@ public final class OutboxArchive {
   /** The last event of all stays: by its position the next one is numbered. */
   private static final String FINISHED =
       """
-      SELECT first.flow_id FROM outbox AS first JOIN flow USING (flow_id)
-      WHERE first.position > ? AND first.position <= ? AND first.seq = 1
-      AND flow.state IN (?)
+      SELECT first.flow_id, 0 FROM outbox AS first JOIN flow USING (flow_id)
+      WHERE first.position > ?1 AND first.position <= ?2 AND first.seq = 1
+      AND flow.type IS NULL AND flow.state IN (?4)
       AND flow.seq = coalesce(
         (SELECT applied FROM ahead WHERE flow_id = first.flow_id AND applied > flow.applied),
         flow.applied
@@ -35,7 +35,7 @@ public final class OutboxArchive {
       AND NOT EXISTS (SELECT 1 FROM diverged WHERE diverged.flow_id = first.flow_id)
       AND NOT EXISTS (
         SELECT 1 FROM outbox AS step WHERE step.flow_id = first.flow_id
-        AND (step.accepted = 0 OR step.committed_at >= ?
+        AND (step.accepted = 0 OR step.committed_at >= ?3
           OR step.position = (SELECT max(position) FROM outbox)
           OR EXISTS (SELECT 1 FROM redelivery WHERE redelivery.event_id = step.event_id))
       )\
@@ -61,6 +61,33 @@ public final class OutboxArchive {
       """;
 
   private static final String REMOVE_FROM_OUTBOX = "DELETE FROM outbox WHERE flow_id IN (?)";
+
+  /** Events that other tables refer to stay, without holding back the rest of their flow. */
+  private static final String DUE_TYPED =
+      """
+      SELECT event_id, bytes FROM (
+        SELECT position, event_id, flow_id, seq, octet_length(body) AS bytes FROM outbox
+        WHERE position > ?1 AND position <= ?2 AND position < (SELECT max(position) FROM outbox)
+        AND accepted = 1 AND committed_at < ?3
+      ) AS step
+      WHERE (
+        SELECT type IS NOT NULL AND (step.seq <= applied
+          OR step.seq <= (SELECT applied FROM ahead WHERE flow_id = step.flow_id))
+        FROM flow WHERE flow_id = step.flow_id
+      )
+      AND NOT EXISTS (SELECT 1 FROM diverged WHERE flow_id = step.flow_id)
+      AND NOT EXISTS (SELECT 1 FROM redelivery WHERE event_id = step.event_id)
+      AND NOT EXISTS (SELECT 1 FROM quarantine WHERE event_id = step.event_id)
+      ORDER BY position\
+      """;
+
+  private static final String ADD_TYPED =
+      """
+      INSERT INTO typed_archive (position, event_id, flow_id, seq, body, committed_at, accepted_at)
+      SELECT position, event_id, flow_id, seq, body, committed_at, accepted_at
+      FROM outbox WHERE event_id IN (?)\
+      """;
+  private static final String REMOVE_TYPED_FROM_OUTBOX = "DELETE FROM outbox WHERE event_id IN (?)";
 
   /** Nothing of a flow comes back if another one has used an event_id of it since. */
   private static final String BRING_BACK =
@@ -98,9 +125,9 @@ public final class OutboxArchive {
   public static Archive of(Database database) {
     return new Archive(
         LAST,
-        FINISHED,
-        database.isShared() ? ADD_SHARED : ADD,
-        REMOVE_FROM_OUTBOX,
+        List.of(
+            new Archive.Rule(FINISHED, database.isShared() ? ADD_SHARED : ADD, REMOVE_FROM_OUTBOX),
+            new Archive.Rule(DUE_TYPED, ADD_TYPED, REMOVE_TYPED_FROM_OUTBOX)),
         FlowShape.RESERVATION.endStates());
   }
 

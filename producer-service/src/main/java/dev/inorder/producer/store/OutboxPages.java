@@ -45,12 +45,12 @@ final class OutboxPages {
   private static final String ALL_OF_FLOW =
       """
       SELECT position, event_id, octet_length(body) FROM outbox
-      WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT ?4\
+      WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT (SELECT ?4)\
       """;
   private static final String TO_SEND_OF_FLOW =
       """
       SELECT position, event_id, octet_length(body) FROM outbox
-      WHERE accepted = 0 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT ?4\
+      WHERE accepted = 0 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT (SELECT ?4)\
       """;
   private static final String ACCEPTED_OF_FLOW =
       """
@@ -59,14 +59,14 @@ final class OutboxPages {
       UNION ALL SELECT * FROM (
         SELECT position, event_id, octet_length(body) FROM outbox
         WHERE accepted = 1 AND flow_id = ?1 AND seq + 0 >= ?2 + 1 AND seq + 0 > 16
-        AND position + 0 > ?3 ORDER BY seq + 0 LIMIT ?4
+        AND position + 0 > ?3 ORDER BY seq + 0 LIMIT (SELECT ?4)
       ) AS later\
       """;
   private static final String QUARANTINED_OF_FLOW =
       """
       SELECT position, event_id, octet_length(body) FROM outbox
       WHERE event_id IN (SELECT event_id FROM quarantine WHERE holds = 1 AND flow_id = ?1)
-      AND position + 0 > ?3 ORDER BY seq LIMIT ?4\
+      AND position + 0 > ?3 ORDER BY position + 0 LIMIT ?4\
       """;
   private static final String ARCHIVED_OF_FLOW =
       """
@@ -74,7 +74,7 @@ final class OutboxPages {
       WHERE flow_id = ?1 AND position + 0 > ?3
       UNION ALL SELECT * FROM (
         SELECT position, event_id, octet_length(body) FROM typed_archive
-        WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT ?4
+        WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT (SELECT ?4)
       ) AS typed\
       """;
 

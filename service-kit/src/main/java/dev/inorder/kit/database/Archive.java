@@ -5,19 +5,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A table for what is finished in another one, the ledger. Whatever belongs together is a group,
- * and is in the one or in the other with all its rows.
+ * The SQL that moves old rows from a ledger (outbox or inbox) to its archive tables.
  *
  * @param last finds, behind a position of the ledger and so many rows further, a row's position and
  *     the milliseconds since 1970 when it came
- * @param finished finds groups by their names: those that begin behind one position and not behind
- *     another, are in one of the end states, and of which nobody needs a row that is older than a
- *     time, and none is younger
- * @param add adds groups to the archive
- * @param remove removes the rows of groups from the ledger
+ * @param endStates those of the built-in flow
  */
-public record Archive(
-    String last, String finished, String add, String remove, List<String> endStates) {
+public record Archive(String last, List<Rule> rules, List<String> endStates) {
+
+  /**
+   * Archives one kind of unit: a whole built-in flow, or one event of a typed flow.
+   *
+   * @param due finds the id and size of each unit that starts after position ?1 and up to ?2, and
+   *     is older than ?3; ?4 is the end states
+   * @param add copies the units with the given ids to the archive
+   * @param remove deletes them from the ledger
+   */
+  public record Rule(String due, String add, String remove) {}
+
+  /** The rows after one position and up to another that are older than a time. */
+  public record Window(long after, long last, Instant before) {}
+
+  private record Unit(String id, long bytes) {}
 
   /** The position of a row, and when it came. */
   public record Place(long position, Instant at) {}
@@ -28,14 +37,29 @@ public record Archive(
         last, row -> new Place(row.integer(1), row.time(2).orElseThrow()), after, rows - 1);
   }
 
-  /** The groups that begin in a part of the ledger and can be moved. */
-  public List<String> finished(Snapshot view, long after, long last, Instant before) {
-    return view.list(finished, row -> row.text(1), after, last, endStates, before.toEpochMilli());
+  public boolean hasDue(Snapshot view, Window window) {
+    return rules.stream().anyMatch(rule -> !due(view, rule, window).isEmpty());
   }
 
-  /** Moves groups; how many rows those had. */
-  public int move(Transaction tx, List<String> groups) {
-    tx.change(add, groups);
-    return tx.change(remove, groups);
+  /** Moves what is due, within a {@link ByteBudget}, and returns the number of rows. */
+  public int move(Transaction tx, Window window) {
+    var budget = new ByteBudget();
+    int moved = 0;
+    for (var rule : rules) {
+      var ids = budget.take(due(tx, rule, window), Unit::bytes).stream().map(Unit::id).toList();
+      tx.change(rule.add, ids);
+      moved += tx.change(rule.remove, ids);
+    }
+    return moved;
+  }
+
+  private List<Unit> due(Snapshot view, Rule rule, Window window) {
+    return view.list(
+        rule.due,
+        row -> new Unit(row.text(1), row.integer(2)),
+        window.after,
+        window.last,
+        window.before.toEpochMilli(),
+        endStates);
   }
 }

@@ -10,6 +10,9 @@ import java.util.Optional;
  * times. Arguments are texts, integers and flags; an optional one is null where it is empty. A
  * collection of texts is for {@code IN (?)}; as any other it becomes a JSON array, for {@code
  * json_each}.
+ *
+ * <p>{@code LIMIT (SELECT ?)} hides a limit from PostgreSQL, which then reads an index in order. If
+ * it expected fewer rows than a visible limit, it would read and sort all that match.
  */
 public interface Snapshot {
 

@@ -5,8 +5,8 @@ import dev.inorder.kit.database.Archive.Place;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseEvent;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -81,20 +81,24 @@ public final class Archiving implements AutoCloseable {
     long start = System.nanoTime();
     var before = clock.instant().minus(age);
     var last = database.read(view -> archive.last(view, looked, ROWS));
-    move(last.map(Place::position).orElse(Long.MAX_VALUE), before);
+    boolean isDone =
+        move(new Archive.Window(looked, last.map(Place::position).orElse(Long.MAX_VALUE), before));
     database.shrink();
-    var next = last.filter(place -> place.at().isBefore(before)).map(Place::position);
+    var next =
+        isDone
+            ? last.filter(place -> place.at().isBefore(before)).map(Place::position)
+            : Optional.of(looked);
     looked = next.orElse(0L);
     return next.isPresent() ? Duration.ofNanos((System.nanoTime() - start) * REST) : ROUND;
   }
 
-  /** Looks by reading first, since mostly there is nothing to write. */
-  private void move(long last, Instant before) {
-    if (!database.read(view -> archive.finished(view, looked, last, before)).isEmpty()) {
-      int moved =
-          database.write(tx -> archive.move(tx, archive.finished(tx, looked, last, before)));
-      events.accept(new DatabaseEvent.Archived(moved));
+  /** Reads first, since mostly there is nothing to write. False if the byte budget left some. */
+  private boolean move(Archive.Window window) {
+    if (!database.read(view -> archive.hasDue(view, window))) {
+      return true;
     }
+    events.accept(new DatabaseEvent.Archived(database.write(tx -> archive.move(tx, window))));
+    return !database.read(view -> archive.hasDue(view, window));
   }
 
   private void failed(Throwable cause) {

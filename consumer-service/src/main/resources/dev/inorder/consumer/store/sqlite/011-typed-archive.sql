@@ -11,18 +11,19 @@ CREATE TABLE typed_archive (
 ) STRICT;
 
 -- The table archive keeps the built-in flows. The view archived shows both.
+-- With equal column types in both parts, SQLite reads typed_archive in index order instead of sorting its bodies.
 CREATE VIEW builtin_archived AS
 SELECT
-  value ->> 0 AS position,
-  value ->> 2 AS event_id,
+  CAST(value ->> 0 AS INTEGER) AS position,
+  CAST(value ->> 2 AS TEXT) AS event_id,
   flow_id,
-  value ->> 3 AS seq,
-  json_object('event_id', value ->> 2, 'flow_id', flow_id, 'kind', value ->> 4, 'payload', json(value -> 5),
-    'schema', value ->> 6, 'seq', value ->> 3) AS body,
+  CAST(value ->> 3 AS INTEGER) AS seq,
+  CAST(json_object('event_id', value ->> 2, 'flow_id', flow_id, 'kind', value ->> 4, 'payload', json(value -> 5),
+    'schema', value ->> 6, 'seq', value ->> 3) AS TEXT) AS body,
   NULL AS traceparent,
   'applied' AS state,
   NULL AS reason,
-  value ->> 1 AS received_at
+  CAST(value ->> 1 AS INTEGER) AS received_at
 FROM archive, json_each(archive.steps);
 
 CREATE VIEW typed_archived AS

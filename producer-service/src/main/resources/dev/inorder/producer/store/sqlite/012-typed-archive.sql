@@ -12,18 +12,19 @@ CREATE TABLE typed_archive (
 ) STRICT;
 
 -- The table archive keeps the built-in flows. The view archived shows both.
+-- With equal column types in both parts, SQLite reads typed_archive in index order instead of sorting its bodies.
 CREATE VIEW builtin_archived AS
 SELECT
-  value ->> 0 AS position,
-  value ->> 3 AS event_id,
+  CAST(value ->> 0 AS INTEGER) AS position,
+  CAST(value ->> 3 AS TEXT) AS event_id,
   flow_id,
-  value ->> 4 AS seq,
-  json_object('event_id', value ->> 3, 'flow_id', flow_id, 'kind', value ->> 5, 'payload', json(value -> 6),
-    'schema', value ->> 7, 'seq', value ->> 4) AS body,
+  CAST(value ->> 4 AS INTEGER) AS seq,
+  CAST(json_object('event_id', value ->> 3, 'flow_id', flow_id, 'kind', value ->> 5, 'payload', json(value -> 6),
+    'schema', value ->> 7, 'seq', value ->> 4) AS TEXT) AS body,
   NULL AS traceparent,
   1 AS accepted,
-  value ->> 1 AS committed_at,
-  (value ->> 1) + (value ->> 2) AS accepted_at
+  CAST(value ->> 1 AS INTEGER) AS committed_at,
+  CAST((value ->> 1) + (value ->> 2) AS INTEGER) AS accepted_at
 FROM archive, json_each(archive.steps);
 
 CREATE VIEW typed_archived AS
