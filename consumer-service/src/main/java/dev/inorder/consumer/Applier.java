@@ -16,7 +16,7 @@ public interface Applier {
    * Does the same for several flows, each named once, and may do it for all in one transaction.
    * Where it fails, some of the runs may be kept; each of them whole.
    *
-   * @return a run for each flow, in their order
+   * @return a run for each of the leading flows, at least one; a byte budget may leave out the rest
    */
   default List<ApplyRun> apply(List<FlowId> flows, int most) {
     return flows.stream().map(flow -> apply(flow, most)).toList();

@@ -109,6 +109,7 @@ public final class ApplyLoop implements AutoCloseable {
   private void takeTurns(List<FlowId> flows) {
     try {
       var runs = applier.apply(flows, STEPS_IN_A_TURN);
+      putBack(flows.subList(runs.size(), flows.size()));
       most = Math.min(2 * most, FLOWS_IN_A_ROUND);
       addWoken(
           IntStream.range(0, runs.size())

@@ -17,6 +17,11 @@ public record FlowProgress(
   /** The merged payloads as JSON; empty once they have exceeded the size limit. */
   public record Merged(Optional<String> json) {}
 
+  /** The merged JSON, or an empty text where there is none. */
+  public String dataText() {
+    return data.flatMap(Merged::json).orElse("");
+  }
+
   /** How the next step stands. */
   public sealed interface Next {
     Progress progress();

@@ -24,7 +24,9 @@ public interface Inbox {
 
   Optional<InboxEntry> find(EventId event);
 
-  /** Entries in the order in which they came, behind a position. */
+  /**
+   * Entries in the order in which they came, behind a position, until one exceeds the byte budget.
+   */
   List<InboxEntry> list(Filter filter, long after, int limit);
 
   /** Flows with something to apply, in the order of their ids, behind one or from the first. */

@@ -11,7 +11,10 @@ public interface Projections {
   /** A flow of which anything was received. */
   Optional<FlowProgress> find(FlowId flow);
 
-  /** Flows in the order of their ids, behind one or from the first. */
+  /**
+   * Flows in the order of their ids, behind one or from the first, until the data of one exceeds
+   * the byte budget.
+   */
   List<FlowProgress> list(Filter filter, Optional<FlowId> after, int limit);
 
   /** Effects in the order in which they were done, behind a position. */

@@ -56,7 +56,8 @@ public final class ProjectionRoutes {
             TypeFilters.type(request));
     var paging = Paging.of("projection", query);
     var found = projections.list(filter, paging.after(FlowId::parse), paging.toRead());
-    return paging.answer(found, ConsumerJson::progress, ProjectionRoutes::key);
+    return paging.answer(
+        found, ConsumerJson::progress, ProjectionRoutes::key, FlowProgress::dataText);
   }
 
   private Answer effects(Request request) {

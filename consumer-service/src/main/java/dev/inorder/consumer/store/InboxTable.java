@@ -56,7 +56,9 @@ final class InboxTable {
 
   private static final String TO_APPLY =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
+      SELECT position, event_id, flow_id, seq,
+        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
+        traceparent, state, reason, received_at
       FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT (SELECT ?)\
       """;
 
@@ -161,8 +163,8 @@ final class InboxTable {
   }
 
   /** The events of a flow, behind a seq, that are not applied, in their order. */
-  static List<InboxEntry> toApply(Snapshot view, FlowId flow, long after, int limit) {
-    return view.list(TO_APPLY, InboxTable::entry, flow.value(), after, limit);
+  static List<LazyEntry> toApply(Snapshot view, FlowId flow, long after, int limit) {
+    return view.list(TO_APPLY, LazyEntry::read, flow.value(), after, limit);
   }
 
   /** How many events are not yet applied. */

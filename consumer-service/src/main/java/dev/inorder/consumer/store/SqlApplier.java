@@ -17,6 +17,7 @@ import dev.inorder.consumer.StepOutcome.Blocked;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.types.store.FlowTypeTable;
@@ -31,6 +32,9 @@ import java.util.function.Consumer;
 
 /** Applies what is in the inbox of consumer.db. */
 public final class SqlApplier implements Applier {
+  /** A flow's turn ends after this many bytes, so that other flows get a part of the round. */
+  private static final int BYTES_PER_TURN = ByteBudget.BYTES / 4;
+
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
   private final InstantSource clock;
@@ -68,7 +72,8 @@ public final class SqlApplier implements Applier {
       List<InboxEntry> done,
       List<Event> events,
       List<Effect> effects,
-      ApplyRun run) {
+      ApplyRun run,
+      long bytes) {
     boolean hasMoved() {
       return !done.isEmpty();
     }
@@ -77,14 +82,8 @@ public final class SqlApplier implements Applier {
   /** All flows are read and written at once where that can be, since a server is far. */
   private Round apply(Transaction tx, List<FlowId> flows, int most) {
     var now = clock.instant();
-    var supported = SchemaSupportTable.supported(tx);
     var lookup = types.in(tx);
-    var known = ProjectionTable.findAll(tx, flows);
-    var turns =
-        flows.stream()
-            .map(flow -> known.getOrDefault(flow, Projection.unknown(flow)))
-            .map(start -> turn(tx, start, most, supported, lookup))
-            .toList();
+    var turns = turns(tx, flows, most, lookup);
     var moved = turns.stream().filter(Turn::hasMoved).toList();
     var done = moved.stream().flatMap(turn -> turn.done.stream()).toList();
     ProjectionTable.move(tx, moved.stream().collect(toMap(Turn::from, Turn::to)));
@@ -94,6 +93,24 @@ public final class SqlApplier implements Applier {
     StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
     var stalls = turns.stream().flatMap(turn -> keepStall(tx, turn, now).stream()).toList();
     return new Round(now, turns.stream().map(Turn::run).toList(), done, stalls);
+  }
+
+  /** The turns of the leading flows, until their events and merged data exceed the byte budget. */
+  private static List<Turn> turns(
+      Transaction tx, List<FlowId> flows, int most, FlowTypeTable.Lookup types) {
+    var supported = SchemaSupportTable.supported(tx);
+    var known = ProjectionTable.findAll(tx, flows);
+    var dataBytes = ProjectionDataTable.sizes(tx, known.values());
+    var budget = new ByteBudget();
+    List<Turn> turns = new ArrayList<>();
+    while (turns.size() < flows.size() && !budget.isExceeded()) {
+      var flow = flows.get(turns.size());
+      var turn =
+          turn(tx, known.getOrDefault(flow, Projection.unknown(flow)), most, supported, types);
+      budget.spend(turn.bytes + dataBytes.getOrDefault(flow, 0L));
+      turns.add(turn);
+    }
+    return turns;
   }
 
   private static void keepTyped(Transaction tx, List<Event> applied, FlowTypeTable.Lookup types) {
@@ -111,15 +128,20 @@ public final class SqlApplier implements Applier {
       Set<Integer> supported,
       FlowTypeTable.Lookup types) {
     var waiting = InboxTable.toApply(tx, start.flowId(), start.lastSeq(), most);
+    List<InboxEntry> done = new ArrayList<>();
     List<Event> events = new ArrayList<>();
     List<Effect> effects = new ArrayList<>();
     var projection = start;
     Optional<Stop> stopped = Optional.empty();
-    while (effects.size() < most && stopped.isEmpty()) {
+    long bytes = 0;
+    while (effects.size() < most && bytes < BYTES_PER_TURN && stopped.isEmpty()) {
       var left = waiting.subList(effects.size(), waiting.size());
-      var next = next(projection, left);
+      var entry = next(projection, left).map(lazy -> lazy.load(tx));
+      var next = entry.map(InboxEntry::event);
+      bytes += entry.map(read -> ByteBudget.sizeOf(read.body())).orElse(0);
       switch (projection.decide(next, !left.isEmpty(), supported, types::of)) {
         case Applied(var to, var effect) -> {
+          done.add(entry.orElseThrow());
           events.add(next.orElseThrow());
           effects.add(effect);
           projection = to;
@@ -131,14 +153,13 @@ public final class SqlApplier implements Applier {
       }
     }
     var run = new ApplyRun(effects.size(), stopped.orElseGet(ApplyRun.Limit::new));
-    return new Turn(start, projection, waiting.subList(0, effects.size()), events, effects, run);
+    return new Turn(start, projection, done, events, effects, run, bytes);
   }
 
-  private static Optional<Event> next(Projection projection, List<InboxEntry> waiting) {
+  private static Optional<LazyEntry> next(Projection projection, List<LazyEntry> waiting) {
     return waiting.stream()
         .findFirst()
-        .filter(entry -> entry.seq() == projection.nextSeq())
-        .map(InboxEntry::event);
+        .filter(entry -> entry.header().seq() == projection.nextSeq());
   }
 
   /** Says so where a flow did not stand still at this step, for this reason, before. */
@@ -161,10 +182,10 @@ public final class SqlApplier implements Applier {
         : Optional.empty();
   }
 
-  private static void markBlocked(Transaction tx, List<InboxEntry> left, Stop stop) {
+  private static void markBlocked(Transaction tx, List<LazyEntry> left, Stop stop) {
     if (stop instanceof Blocked(_, _, var reason)
-        && !left.getFirst().reason().equals(Optional.of(reason))) {
-      InboxTable.markBlocked(tx, left.getFirst(), reason);
+        && !left.getFirst().header().reason().equals(Optional.of(reason))) {
+      InboxTable.markBlocked(tx, left.getFirst().header(), reason);
     }
   }
 }

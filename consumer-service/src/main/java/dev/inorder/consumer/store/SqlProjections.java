@@ -1,6 +1,5 @@
 package dev.inorder.consumer.store;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.consumer.Effect;
 import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.FlowProgress.Next;
@@ -12,6 +11,7 @@ import dev.inorder.consumer.StepOutcome;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
+import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.types.FlowType;
@@ -35,12 +35,19 @@ public final class SqlProjections implements Projections {
 
   @Override
   public Optional<FlowProgress> find(FlowId flow) {
-    return database.read(view -> find(view, flow));
+    return database.read(view -> find(view, flow).map(found -> withData(view, found)));
   }
 
   @Override
   public List<FlowProgress> list(Filter filter, Optional<FlowId> after, int limit) {
-    return database.read(view -> list(view, filter, after, limit));
+    return database.read(view -> {
+      var flows = list(view, filter, after, limit);
+      var sizes =
+          ProjectionDataTable.sizes(view, flows.stream().map(FlowProgress::projection).toList());
+      var page =
+          new ByteBudget().take(flows, flow -> sizes.getOrDefault(flow.projection().flowId(), 0L));
+      return page.stream().map(flow -> withData(view, flow)).toList();
+    });
   }
 
   @Override
@@ -106,13 +113,19 @@ public final class SqlProjections implements Projections {
     if (known.isEmpty() && first.isEmpty()) {
       return Optional.empty();
     }
-    var next = first.map(entry -> next(projection, entry)).orElseGet(Next.Idle::new);
+    var next = first.map(entry -> next(projection, entry.header())).orElseGet(Next.Idle::new);
     return Optional.of(
         new FlowProgress(
-            known.orElseGet(() -> beforeFirst(view, first.orElseThrow().event())),
+            known.orElseGet(() -> beforeFirst(view, first.orElseThrow().load(view).event())),
             next,
             since(view, flow, next),
-            projection.type().flatMap(_ -> ProjectionDataTable.find(view, flow))));
+            Optional.empty()));
+  }
+
+  private static FlowProgress withData(Snapshot view, FlowProgress flow) {
+    var projection = flow.projection();
+    var data = projection.type().flatMap(_ -> ProjectionDataTable.find(view, projection.flowId()));
+    return new FlowProgress(projection, flow.next(), flow.since(), data);
   }
 
   /** A flow without an applied event is shown in the initial state of its waiting event's type. */

@@ -2,6 +2,7 @@ package dev.inorder.consumer.program;
 
 import static dev.inorder.consumer.Samples.step;
 import static dev.inorder.consumer.Samples.steps;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,8 +13,11 @@ import dev.inorder.consumer.store.InboxArchive;
 import dev.inorder.consumer.store.SqlApplier;
 import dev.inorder.consumer.store.SqlInbox;
 import dev.inorder.consumer.store.SqlSchemas;
+import dev.inorder.event.Data;
 import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Kind;
 import dev.inorder.kit.database.Archive;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseUnusable;
@@ -21,6 +25,8 @@ import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.kit.sqlite.SqliteDatabase;
 import dev.inorder.scratch.PostgresServer;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.store.SqlFlowTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +76,37 @@ class ConsumerMigrationTest {
       assertThat(database.others()).containsExactly(OTHER_SOURCE);
       receive(database, List.of(step("C", 1)));
       assertThat(rows(database)).hasSizeGreaterThan(before.size()).containsAll(before);
+    }
+  }
+
+  @Test
+  void archivedTypedEventsOfMoreThanOnePageArriveUnchanged() {
+    var file = new Storage.LocalFile(folder.resolve("consumer.db"));
+    var data = Data.of("{\"n\":1.50,\"s\":\"\\u0000%s\"}".formatted("é".repeat(125_000)));
+    var events =
+        IntStream.rangeClosed(1, 20)
+            .mapToObj(seq ->
+                new Event(
+                    new EventId("😀" + seq),
+                    new FlowId("订单/7"),
+                    seq,
+                    new Kind("log.line"),
+                    1,
+                    data));
+    var all = new Archive.Window(0, Long.MAX_VALUE, CLOCK.instant().plusSeconds(3_600));
+    List<String> before;
+    try (var database = open(file)) {
+      new SqlFlowTypes(database, CLOCK, _ -> {})
+          .register(FlowType.parse("type: log".getBytes(UTF_8)));
+      receive(database, events.toList());
+      before = rows(database);
+      var archive = InboxArchive.of(database);
+      int moved = database.write(tx -> archive.move(tx, all) + archive.move(tx, all));
+      assertThat(moved).isEqualTo(19);
+    }
+    ConsumerMigration.OF_FILES.run(file, server, _ -> {});
+    try (var database = open(server)) {
+      assertThat(rows(database)).isEqualTo(before);
     }
   }
 

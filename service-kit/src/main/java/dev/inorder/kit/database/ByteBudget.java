@@ -18,9 +18,9 @@ public final class ByteBudget {
     spent += bytes;
   }
 
-  /** Counts a text as SQL's {@code octet_length} does. */
-  public void spend(String text) {
-    spend(text.getBytes(UTF_8).length);
+  /** The size of a text as SQL's {@code octet_length} counts it. */
+  public static int sizeOf(String text) {
+    return text.getBytes(UTF_8).length;
   }
 
   public boolean isExceeded() {

@@ -72,7 +72,7 @@ public record Paging(String list, int limit, Optional<String> after) {
   public <T> Answer answer(
       List<T> read, Function<T, JsonNode> json, Function<T, String> key, Function<T, String> text) {
     var budget = new ByteBudget();
-    read.stream().map(text).forEach(budget::spend);
+    read.stream().map(text).mapToLong(ByteBudget::sizeOf).forEach(budget::spend);
     int fitting = budget.isExceeded() ? Math.max(1, read.size() - 1) : read.size();
     var shown = read.subList(0, Math.min(limit, fitting));
     var page = JsonNodeFactory.instance.objectNode();
