@@ -47,21 +47,19 @@ final class OutboxPages {
       SELECT position, event_id, octet_length(body) FROM outbox
       WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT (SELECT ?4)\
       """;
-  private static final String TO_SEND_OF_FLOW =
+
+  /** The first 16 events, then a range of the index {@code outbox_page}. */
+  private static final String BY_ACCEPTED_OF_FLOW =
       """
       SELECT position, event_id, octet_length(body) FROM outbox
-      WHERE accepted = 0 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT (SELECT ?4)\
-      """;
-  private static final String ACCEPTED_OF_FLOW =
-      """
-      SELECT position, event_id, octet_length(body) FROM outbox
-      WHERE accepted = 1 AND flow_id = ?1 AND seq <= 16 AND position + 0 > ?3
+      WHERE flow_id = ?1 AND seq <= 16 AND accepted + 0 = ?5 AND position + 0 > ?3
       UNION ALL SELECT * FROM (
         SELECT position, event_id, octet_length(body) FROM outbox
-        WHERE accepted = 1 AND flow_id = ?1 AND seq + 0 >= ?2 + 1 AND seq + 0 > 16
+        WHERE flow_id = ?1 AND accepted + 0 = ?5 AND seq + 0 > ?2 + 0 AND seq + 0 > 16
         AND position + 0 > ?3 ORDER BY seq + 0 LIMIT (SELECT ?4)
       ) AS later\
       """;
+
   private static final String QUARANTINED_OF_FLOW =
       """
       SELECT position, event_id, octet_length(body) FROM outbox
@@ -106,8 +104,9 @@ final class OutboxPages {
     var flow = filter.flow().orElseThrow().value();
     long seq =
         view.find(CURSOR, row -> row.text(1).equals(flow) ? row.integer(2) : 0, after).orElse(0L);
+    boolean accepted = filter.which() == Which.ACCEPTED;
     return queriesOfFlow(filter.which()).stream()
-        .flatMap(sql -> view.list(sql, PageKey::read, flow, seq, after, limit).stream())
+        .flatMap(sql -> view.list(sql, PageKey::read, flow, seq, after, limit, accepted).stream())
         .toList();
   }
 
@@ -123,8 +122,8 @@ final class OutboxPages {
   private static List<String> queriesOfFlow(Which which) {
     return switch (which) {
       case ALL -> List.of(ALL_OF_FLOW, ARCHIVED_OF_FLOW);
-      case ACCEPTED -> List.of(ACCEPTED_OF_FLOW, ARCHIVED_OF_FLOW);
-      case TO_SEND -> List.of(TO_SEND_OF_FLOW);
+      case ACCEPTED -> List.of(BY_ACCEPTED_OF_FLOW, ARCHIVED_OF_FLOW);
+      case TO_SEND -> List.of(BY_ACCEPTED_OF_FLOW);
       case QUARANTINED -> List.of(QUARANTINED_OF_FLOW);
     };
   }

@@ -37,7 +37,7 @@ CREATE VIEW archived AS SELECT * FROM builtin_archived UNION ALL SELECT * FROM t
 
 -- For paging through a long flow. The first 16 events of each flow are left out, so short flows write no entries.
 -- "+ 0" ties index and paging query to each other: the planner can pair neither with anything else.
-CREATE INDEX outbox_accepted_page ON outbox (flow_id, (seq + 0)) WHERE accepted = 1 AND seq + 0 > 16;
+CREATE INDEX outbox_page ON outbox (flow_id, (accepted + 0), (seq + 0)) WHERE seq + 0 > 16;
 
 -- The next seq to refill of the flow refill_after; null if that flow is done.
 ALTER TABLE consumer_position ADD COLUMN refill_seq INTEGER;
