@@ -25,6 +25,11 @@
       <groupId>dev.inorder</groupId>
       <artifactId>event-contract</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>scratch</artifactId>
+      <scope>compile</scope>
+    </dependency>
     <!-- What the limits of the machine are measured with: the same libraries, without the product. -->
     <dependency>
       <groupId>org.xerial</groupId>

@@ -37,12 +37,16 @@ final class Bench {
    */
   Result run(List<Workload> workloads, Optional<Path> file) throws IOException {
     var result = Result.ofThisMachine();
-    var progress = new Progress(workloads.size() + 2);
-    keep(result, Result.LIMITS, progress.during(Result.LIMITS, this::limits));
-    keep(
-        result,
-        Result.STARTS,
-        progress.during(Result.STARTS, () -> Starts.measure(home, scale < 1 ? 1 : 5)));
+    // The typed workloads are compared with each other, not with the machine's limits.
+    boolean needsLimits = workloads.isEmpty() || !TypedWorkloads.ALL.containsAll(workloads);
+    var progress = new Progress(workloads.size() + (needsLimits ? 2 : 0));
+    if (needsLimits) {
+      keep(result, Result.LIMITS, progress.during(Result.LIMITS, this::limits));
+      keep(
+          result,
+          Result.STARTS,
+          progress.during(Result.STARTS, () -> Starts.measure(home, scale < 1 ? 1 : 5)));
+    }
     for (var workload : workloads) {
       keep(result, workload.name(), progress.during(workload.name(), () -> run(workload)));
       if (file.isPresent()) {
@@ -65,7 +69,7 @@ final class Bench {
       if (isProfiled) {
         Profile.print(stand, out);
       }
-      return figures.put("disk_bytes_per_event", stand.settle() / (double) stand.requireOrder());
+      return figures.putAll(stand.finish());
     }
   }
 

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,6 +57,16 @@ public final class BenchCommand {
               paramLabel = "FILE",
               description = "Measure nothing; print the tables of a file that was kept.")
           Optional<Path> kept,
+      @Option(
+              names = "--against",
+              paramLabel = "FOLDER",
+              description = "Only compare throughput with another built checkout, alternating.")
+          Optional<Path> baseline,
+      @Option(
+              names = "--scale",
+              paramLabel = "FACTOR",
+              description = "Multiply the size of the workloads: 0.001 to 10.")
+          Optional<Double> factor,
       @Option(names = "--profile", description = "Name the methods that take the most time.")
           boolean isProfiled)
       throws IOException {
@@ -63,13 +74,22 @@ public final class BenchCommand {
       System.out.print(Tables.of(Result.read(kept.get())));
       return 0;
     }
+    double scale = factor.orElse(isQuick ? QUICK : 1);
+    if (!(scale >= 0.001 && scale <= 10)) {
+      throw new ParameterException(new CommandLine(this), "--scale must be 0.001 to 10");
+    }
+    if (baseline.isPresent()) {
+      Comparison.run(home, baseline.get().toAbsolutePath(), scale, System.out);
+      return 0;
+    }
     var chosen =
-        Workload.ALL.stream()
+        Stream.concat(Workload.ALL.stream(), TypedWorkloads.ALL.stream())
             .filter(workload -> workload.isQuick() || !isQuick)
             .filter(
                 workload -> only.map(wanted -> wanted.matcher(workload.name()).find()).orElse(true))
+            .filter(TypedWorkloads::canRun)
             .toList();
-    var bench = new Bench(home, isQuick ? QUICK : 1, isProfiled, System.out);
+    var bench = new Bench(home, scale, isProfiled, System.out);
     var result = bench.run(chosen, json);
     System.out.println();
     System.out.print(Tables.of(result));

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -29,12 +30,19 @@ final class Clients {
   private final URI producer;
   private final int connections;
   private final FlowIds ids;
+  private final Function<Step, String> body;
   private final Recorder answers = new Recorder(3);
 
   Clients(URI producer, int connections, FlowIds ids) {
+    this(producer, connections, ids, Step::advance);
+  }
+
+  /** Clients whose single advances have another request body. */
+  Clients(URI producer, int connections, FlowIds ids, Function<Step, String> body) {
     this.producer = producer;
     this.connections = connections;
     this.ids = ids;
+    this.body = body;
   }
 
   /** Advances so many flows to their end, one step a request; returns once all is committed. */
@@ -80,7 +88,7 @@ final class Clients {
         client -> {
           for (var step : Step.of(ids.next(), AMOUNT)) {
             long begin = System.nanoTime();
-            client.post(step.advancePath(), step.advance()).require(201);
+            client.post(step.advancePath(), body.apply(step)).require(201);
             answers.recordValue(System.nanoTime() - begin);
           }
         });

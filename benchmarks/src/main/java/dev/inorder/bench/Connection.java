@@ -57,6 +57,10 @@ final class Connection implements AutoCloseable {
     return send("GET", path, "");
   }
 
+  Reply put(String path, String json) {
+    return send("PUT", path, json);
+  }
+
   Reply post(String path, String json) {
     return send("POST", path, json);
   }

@@ -2,12 +2,13 @@ package dev.inorder.bench;
 
 import dev.inorder.check.LedgerCheck;
 import dev.inorder.check.Report;
-import dev.inorder.kit.program.Storage.LocalFile;
+import dev.inorder.kit.program.Storage;
 import dev.inorder.launcher.RunningService;
 import dev.inorder.launcher.ScratchFolder;
 import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Stack;
 import dev.inorder.launcher.Surroundings;
+import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -15,9 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /** The three programs on a scratch folder, as a workload meets them. */
 final class Stand implements AutoCloseable {
@@ -28,6 +32,7 @@ final class Stand implements AutoCloseable {
   private final ScratchFolder folder;
   private final Stack stack;
   private final Deque<String> log = new ArrayDeque<>();
+  private Optional<PostgresServer> postgres = Optional.empty();
   private boolean isClosed;
 
   private Stand(ScratchFolder folder, Surroundings surroundings) {
@@ -87,8 +92,24 @@ final class Stand implements AutoCloseable {
     start(service, Map.of());
   }
 
-  private void start(Service service, Map<String, String> settings) {
-    stack.start(service, settings);
+  /** Restarts the services on empty databases of a scratch PostgreSQL server. */
+  void switchToPostgres() {
+    List.of(Service.RELAY, Service.CONSUMER, Service.PRODUCER).forEach(this::stop);
+    postgres = Optional.of(PostgresServer.with());
+    List.of(Service.PRODUCER, Service.CONSUMER, Service.RELAY).forEach(this::start);
+  }
+
+  private String database(Service service) {
+    return postgres
+        .map(server -> server.url() + "&currentSchema=" + service.word())
+        .orElseGet(() -> stack.database(service).toString());
+  }
+
+  void start(Service service, Map<String, String> settings) {
+    var all = new HashMap<>(settings);
+    all.put("PRODUCER_DB", database(Service.PRODUCER));
+    all.put("CONSUMER_DB", database(Service.CONSUMER));
+    stack.start(service, all);
     url(service);
   }
 
@@ -136,18 +157,23 @@ final class Stand implements AutoCloseable {
    */
   void awaitApplied(long steps) {
     try (var effects = effects()) {
-      long last = -1;
-      long lastChange = System.nanoTime();
-      for (long now = effects.last(); now < steps; now = effects.last()) {
-        if (now != last) {
-          last = now;
-          lastChange = System.nanoTime();
-        } else if (System.nanoTime() - lastChange > LONGEST_SILENCE_NANOS) {
-          throw new IllegalStateException(
-              "%d of %d steps are applied, and no more follow; %s".formatted(now, steps, log()));
-        }
-        LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+      await(effects::last, steps, LOOK_AGAIN_NANOS);
+    }
+  }
+
+  /** Polls a count until it reaches a target; fails if it does not change for a minute. */
+  void await(LongSupplier count, long target, long intervalNanos) {
+    long last = -1;
+    long lastChange = System.nanoTime();
+    for (long now = count.getAsLong(); now < target; now = count.getAsLong()) {
+      if (now != last) {
+        last = now;
+        lastChange = System.nanoTime();
+      } else if (System.nanoTime() - lastChange > LONGEST_SILENCE_NANOS) {
+        throw new IllegalStateException(
+            "stalled at %d of %d events; %s".formatted(now, target, log()));
       }
+      LockSupport.parkNanos(intervalNanos);
     }
   }
 
@@ -156,10 +182,14 @@ final class Stand implements AutoCloseable {
     return size(Path.of(stack.database(service) + "-wal"));
   }
 
-  /** Stops all three, which moves everything into the databases; returns their bytes. */
-  long settle() {
+  /** Stops all three and checks the ledgers; returns the disk use, which is known for SQLite. */
+  Figures finish() {
     stack.close();
-    return size(stack.database(Service.PRODUCER)) + size(stack.database(Service.CONSUMER));
+    long bytes = size(stack.database(Service.PRODUCER)) + size(stack.database(Service.CONSUMER));
+    double perEvent = bytes / (double) requireOrder();
+    return postgres.isPresent()
+        ? new Figures()
+        : new Figures().put("disk_bytes_per_event", perEvent);
   }
 
   /**
@@ -168,11 +198,11 @@ final class Stand implements AutoCloseable {
    *
    * @throws IllegalStateException if anything was lost, done twice or out of order
    */
-  long requireOrder() {
+  private long requireOrder() {
     var report =
         LedgerCheck.of(
-            new LocalFile(stack.database(Service.PRODUCER)),
-            new LocalFile(stack.database(Service.CONSUMER)),
+            Storage.of(database(Service.PRODUCER)),
+            Storage.of(database(Service.CONSUMER)),
             List.of());
     if (!report.isInOrder()) {
       throw new IllegalStateException(String.join("\n", report.lines()));
@@ -187,6 +217,7 @@ final class Stand implements AutoCloseable {
     }
     isClosed = true;
     stack.close();
+    postgres.ifPresent(PostgresServer::close);
     folder.close();
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A figure that is to be reached on two cores, made of those of a run.
@@ -16,7 +17,7 @@ record Target(
   private static final String SINGLES_64 = Workload.SINGLES.formatted(64);
   private static final String DRAIN_MOST = Workload.DRAIN.formatted(1_000_000);
 
-  static final List<Target> ALL =
+  private static final List<Target> BUILT_IN =
       List.of(
           ratio(
               "single advances at 64 connections, share of the limit",
@@ -84,6 +85,10 @@ record Target(
           start("consumer"),
           start("relay"));
 
+  static final List<Target> ALL =
+      Stream.concat(BUILT_IN.stream(), Stream.of("SQLite", "PostgreSQL").flatMap(Target::longFlow))
+          .toList();
+
   /** Whether a value is as good as a bound. */
   boolean reaches(double value, double bound) {
     return least > aim ? value <= bound : value >= bound;
@@ -95,6 +100,17 @@ record Target(
         figure(Workload.PACED.formatted(perSecond), "committed_to_applied_" + percentile + "_ms"),
         least,
         aim);
+  }
+
+  private static Stream<Target> longFlow(String engine) {
+    var workload = TypedWorkloads.LONG_FLOW.formatted(engine);
+    return LongFlow.STAGES.stream()
+        .map(stage ->
+            new Target(
+                "%s, cost per event of %s at ten times the length".formatted(workload, stage),
+                figure(workload, stage + "_ratio"),
+                1.5,
+                1.0));
   }
 
   private static Target start(String program) {

@@ -100,6 +100,8 @@ enum Known {
               "--only=PATTERN",
               "--json=FILE",
               "--show=FILE",
+              "--against=FOLDER",
+              "--scale=FACTOR",
               "--profile");
       case LOAD ->
           Elsewhere.command(
