@@ -2,7 +2,9 @@ package dev.inorder.producer;
 
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
 import dev.inorder.event.Fault;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.event.TraceParent;
 import dev.inorder.event.Word;
@@ -36,7 +38,11 @@ public sealed interface AdvanceOutcome {
   }
 
   /** The id belongs to another event. */
-  record Conflict(Event recorded) implements Refusal {
+  record Conflict(EventId eventId, FlowId flowId, long seq) implements Refusal {
+    public Conflict(Event recorded) {
+      this(recorded.eventId(), recorded.flowId(), recorded.seq());
+    }
+
     @Override
     public AdvanceWord word() {
       return AdvanceWord.CONFLICT;

@@ -9,6 +9,9 @@ public interface AppliedLedger {
 
   Position position();
 
+  /** Whether there are typed flows, and the consumer has not announced that it accepts them. */
+  boolean awaitsCapability();
+
   /**
    * Up to where the consumer's changes are kept.
    *
@@ -37,6 +40,7 @@ public interface AppliedLedger {
    * @param lostEvents how many events that are
    * @param diverged flows of which the consumer is found to have applied other steps
    * @param areRetold whether the consumer began anew, and has told nothing new yet
+   * @param isCapabilityChanged whether it began or ceased to accept typed events
    */
   record Kept(
       Position position,
@@ -44,5 +48,6 @@ public interface AppliedLedger {
       Set<FlowId> lost,
       int lostEvents,
       Set<FlowId> diverged,
-      boolean areRetold) {}
+      boolean areRetold,
+      boolean isCapabilityChanged) {}
 }

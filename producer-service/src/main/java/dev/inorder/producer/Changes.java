@@ -20,6 +20,7 @@ import java.util.Set;
  * @param fromStart whether the consumer begins anew, since the position was none of its database:
  *     what it said before is void
  * @param latest the latest mark that it has of this outbox, if it has one
+ * @param acceptsTypedEvents whether it announces the capability {@code typed_events}
  */
 public record Changes(
     Map<FlowId, Applied> applied,
@@ -27,14 +28,15 @@ public record Changes(
     boolean hasMore,
     String next,
     boolean fromStart,
-    Optional<Mark> latest) {
+    Optional<Mark> latest,
+    boolean acceptsTypedEvents) {
 
   /** Up to which seq a flow is applied, and what its steps were. */
   public record Applied(long seq, History history) {}
 
   /** Nothing changed at this position. */
   public static Changes none(String position) {
-    return new Changes(Map.of(), Map.of(), true, position, false, Optional.empty());
+    return new Changes(Map.of(), Map.of(), true, position, false, Optional.empty(), false);
   }
 
   /** Up to which seq each flow is applied. */

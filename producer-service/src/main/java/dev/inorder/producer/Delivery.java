@@ -11,6 +11,11 @@ import java.util.Optional;
  *     consumer's answer is not here yet
  * @param silentSince since when no relay has asked for events, where that is long ago
  * @param failure why the consumer could not be reached, as the last relay to fail said
+ * @param isHeld whether the flow is typed and the consumer has not announced that it accepts that
  */
 public record Delivery(
-    int attempts, boolean onTheRoad, Optional<Instant> silentSince, Optional<String> failure) {}
+    int attempts,
+    boolean onTheRoad,
+    Optional<Instant> silentSince,
+    Optional<String> failure,
+    boolean isHeld) {}

@@ -52,7 +52,7 @@ public record Explanation(
       return report
           .quarantined()
           .map(refused -> refused(refused, seq))
-          .orElseGet(() -> toDeliver(next, seq, delivery));
+          .orElseGet(() -> delivery.isHeld() ? held(next, seq) : toDeliver(next, seq, delivery));
     }
     return report.stall().orElse(null) instanceof Stall.Blocked blocked
         ? blocked(blocked, next, report.flow().type())
@@ -142,6 +142,18 @@ public record Explanation(
         "Find out which side is right; then POST /outbox/%s/redeliver."
             .formatted(refused.eventId().encoded()),
         "It is sent again. If it is refused again, the flow stays where it is.");
+  }
+
+  private static Explanation held(NextStep next, long seq) {
+    return new Explanation(
+        Holder.OPERATOR,
+        seq,
+        next.committedAt(),
+        "Step %d (%s) is committed and held: the consumer has not announced the capability typed_events."
+            .formatted(seq, next.eventId()),
+        "Run a relay that reaches the consumer. If one does, upgrade the consumer to a version"
+            + " with flow types.",
+        "The held events are delivered automatically.");
   }
 
   private static Explanation toDeliver(NextStep next, long seq, Delivery delivery) {

@@ -57,6 +57,17 @@ public final class LocalDispatch implements Dispatch {
   }
 
   @Override
+  public void capabilityChanged() {
+    lock.lock();
+    try {
+      walk.recheckHold();
+    } finally {
+      lock.unlock();
+    }
+    happened.raise();
+  }
+
+  @Override
   public Claim claim(int most, Duration patience) throws InterruptedException {
     long seen = happened.last();
     var batch = claimNow(most);
@@ -108,9 +119,11 @@ public final class LocalDispatch implements Dispatch {
 
   @Override
   public Delivery delivery(FlowId flow) {
+    boolean isHeld = outbox.holdsTypedEvents() && outbox.typedFlows(Set.of(flow)).contains(flow);
     lock.lock();
     try {
-      return new Delivery(turns.attempts(flow), turns.isOnTheRoad(flow), silentSince(), failure);
+      return new Delivery(
+          turns.attempts(flow), turns.isOnTheRoad(flow), silentSince(), failure, isHeld);
     } finally {
       lock.unlock();
     }

@@ -1,5 +1,7 @@
 package dev.inorder.producer.dispatch;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.Outbox;
 import dev.inorder.producer.OutboxEntry;
@@ -36,13 +38,26 @@ final class Walk {
   private long claims;
   private boolean wasApart;
 
+  /** Once false, the hold on typed events costs a claim nothing. */
+  private boolean mayHold = true;
+
   Walk(Outbox outbox, Turns turns) {
     this.outbox = outbox;
     this.turns = turns;
   }
 
+  /** Has the next claim read whether typed events are held. */
+  void recheckHold() {
+    mayHold = true;
+  }
+
   /** Takes as much as there is room for. */
   void fill(Batch batch) {
+    if (mayHold && !outbox.holdsTypedEvents()) {
+      // Held flows were skipped and not remembered.
+      position = 0;
+      mayHold = false;
+    }
     wasApart = !wasApart && takeApart(batch);
     if (wasApart) {
       return;
@@ -96,7 +111,7 @@ final class Walk {
   private void take(Batch batch, FlowId flow, int upTo) {
     int share = Math.min(Dispatch.SHARE, batch.roomUpTo(upTo));
     var entries = outbox.toSend(flow, share);
-    if (entries.isEmpty()) {
+    if (entries.isEmpty() || held(entries).contains(flow)) {
       turns.free(flow);
       turns.succeed(flow);
       return;
@@ -130,12 +145,13 @@ final class Walk {
 
   /** Returns the flows that were passed over. */
   private Set<FlowId> takeForward(Batch batch, List<OutboxEntry> ahead) {
+    var held = held(ahead);
     Set<FlowId> passed = new HashSet<>();
     for (var entry : ahead) {
       if (batch.isFull()) {
         break;
       }
-      if (!offer(batch, entry)) {
+      if (held.contains(entry.flowId()) || !offer(batch, entry)) {
         passed.add(entry.flowId());
       }
       position = entry.position();
@@ -158,6 +174,13 @@ final class Walk {
       turns.passOver(entry.flowId());
     }
     return true;
+  }
+
+  /** Judged as of the start of the claim, so that no flow is released between two of its events. */
+  private Set<FlowId> held(List<OutboxEntry> entries) {
+    return mayHold
+        ? outbox.typedFlows(entries.stream().map(OutboxEntry::flowId).collect(toSet()))
+        : Set.of();
   }
 
   private OutboxEntry withBody(OutboxEntry entry) {

@@ -52,6 +52,7 @@ final class ChangesReader {
         fields.has("mark")
             ? fields.spelled("mark", Mark.RULE, Mark::parse)
             : Optional.<Mark>empty();
+    boolean acceptsTypedEvents = announces(fields, "typed_events");
     note(fields, "");
     Bodies.requireNone(faults);
     Map<FlowId, Applied> appliedFlows = new HashMap<>();
@@ -60,7 +61,21 @@ final class ChangesReader {
     each(stalls.orElseThrow(), "/stalls/", each -> stall(each, stalledFlows));
     Bodies.requireNone(faults);
     return new Changes(
-        appliedFlows, stalledFlows, hasMore, next.orElseThrow(), fromStart.orElseThrow(), latest);
+        appliedFlows,
+        stalledFlows,
+        hasMore,
+        next.orElseThrow(),
+        fromStart.orElseThrow(),
+        latest,
+        acceptsTypedEvents);
+  }
+
+  private static boolean announces(Fields fields, String capability) {
+    return fields.has("capabilities")
+        && fields
+            .elements("capabilities", 0, MOST)
+            .orElse(List.of())
+            .contains(new Json.Text(capability));
   }
 
   /** Reads each element, and notes what is wrong with it at its place. */

@@ -49,13 +49,16 @@ public final class ProgressRoutes {
 
   private Answer position() {
     var position = ledger.position();
-    boolean isAwaited = position.isRefilling() || !recovery.isCompared();
-    return Answer.json(
-        200,
+    // An upgraded consumer may be idle, and relays post an unchanged position only if it is
+    // awaited.
+    // The response to that post does not say so again, or they would never wait for changes.
+    boolean isHolding = ledger.awaitsCapability();
+    var body =
         ProducerJson.object()
             .put("position", position.text())
             .put("source", source.value())
-            .put("awaited", isAwaited));
+            .put("awaited", isHolding || position.isRefilling() || !recovery.isCompared());
+    return Answer.json(200, isHolding ? body.put("holds_typed_events", true) : body);
   }
 
   private Answer keep(Request request) {

@@ -52,6 +52,9 @@ final class AfterCommit implements AutoCloseable {
   void heard(AppliedLedger.Kept kept) {
     telemetry.on(kept);
     backlog.comeBack(kept.lostEvents());
+    if (kept.isCapabilityChanged()) {
+      dispatch.capabilityChanged();
+    }
     if (!kept.lost().isEmpty()) {
       dispatch.sendAgain(kept.lost());
     }

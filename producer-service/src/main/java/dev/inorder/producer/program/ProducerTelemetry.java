@@ -52,12 +52,10 @@ final class ProducerTelemetry {
         committed.add(event);
         committed(event, trace);
       }
-      case AdvanceOutcome.Conflict(var event) ->
-          about(log.atWarn(), event, Optional.empty())
-              .log(
-                  "conflict: another event was asked for as {} of {}",
-                  event.eventId(),
-                  event.flowId());
+      case AdvanceOutcome.Conflict(var event, var flow, long seq) ->
+          LogMembers.of(log.atWarn(), flow.value(), event.value(), Optional.empty())
+              .addKeyValue("seq", seq)
+              .log("conflict: another event was asked for as {} of {}", event, flow);
       case AdvanceOutcome.Existing _, AdvanceOutcome.Refusal _ -> {}
     }
   }

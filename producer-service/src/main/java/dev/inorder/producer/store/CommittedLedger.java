@@ -23,27 +23,20 @@ import java.util.Optional;
  */
 final class CommittedLedger {
   private final Map<FlowId, Flow> flows = new HashMap<>();
-  private final Map<EventId, Event> events = new HashMap<>();
+  private final Map<EventId, RecordedEvent> events = new HashMap<>();
   private final List<Event> archived;
+  private final Snapshot view;
   private final FlowTypeTable.Lookup types;
   private final List<Committed> added = new ArrayList<>();
 
-  private CommittedLedger(
-      FlowTypeTable.Lookup types, List<Flow> flows, List<Event> events, List<Event> archived) {
+  CommittedLedger(Snapshot view, FlowTypeTable.Lookup types, List<Event> requested) {
+    var flowIds = requested.stream().map(Event::flowId).distinct().toList();
+    var eventIds = requested.stream().map(Event::eventId).toList();
+    this.view = view;
     this.types = types;
-    flows.forEach(flow -> this.flows.put(flow.id(), flow));
-    events.forEach(event -> this.events.put(event.eventId(), event));
-    this.archived = archived;
-  }
-
-  static CommittedLedger read(Snapshot view, FlowTypeTable.Lookup types, List<Event> requested) {
-    var flows = requested.stream().map(Event::flowId).distinct().toList();
-    var events = requested.stream().map(Event::eventId).toList();
-    return new CommittedLedger(
-        types,
-        FlowTable.findAll(view, flows),
-        OutboxTable.findEvents(view, events),
-        OutboxArchive.findEvents(view, flows, events));
+    FlowTable.findAll(view, flowIds).forEach(flow -> flows.put(flow.id(), flow));
+    RecordedEvent.findAll(view, eventIds).forEach(event -> events.put(event.id(), event));
+    this.archived = OutboxArchive.findEvents(view, flowIds, eventIds);
   }
 
   /** Decides on a request, and has what follows see its step where it is committed. */
@@ -51,10 +44,12 @@ final class CommittedLedger {
     var id = request.event().flowId();
     var flow = flows.getOrDefault(id, Flow.unknown(id));
     var outcome =
-        flow.decide(request, types.of(request.event().kind()), recorded(request.event()), room);
+        RecordedEvent.decide(
+            recorded(request.event()),
+            known -> flow.decide(request, types.of(request.event().kind()), known, room));
     if (outcome instanceof Committed committed) {
       flows.put(id, committed.flow());
-      events.put(committed.event().eventId(), committed.event());
+      events.put(committed.event().eventId(), RecordedEvent.of(committed.event()));
       added.add(committed);
     }
     return outcome;
@@ -68,11 +63,13 @@ final class CommittedLedger {
   }
 
   /** The archive first: since then another flow may have used the id. */
-  private Optional<Event> recorded(Event requested) {
+  private Optional<RecordedEvent> recorded(Event requested) {
     return archived.stream()
         .filter(event -> event.eventId().equals(requested.eventId()))
         .filter(event -> event.flowId().equals(requested.flowId()))
         .findFirst()
-        .or(() -> Optional.ofNullable(events.get(requested.eventId())));
+        .map(RecordedEvent::of)
+        .or(() -> Optional.ofNullable(events.get(requested.eventId())))
+        .map(recorded -> recorded.loadFor(view, requested));
   }
 }

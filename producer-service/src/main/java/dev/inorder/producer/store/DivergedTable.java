@@ -18,15 +18,19 @@ final class DivergedTable {
   private static final String FIND = "SELECT seq, since FROM diverged WHERE flow_id = ?";
 
   /**
-   * Finds flows only where this table has to change. One that has moved on since is compared when
-   * the consumer has caught up.
+   * Finds flows only where this table has to change. A typed flow that has moved on is compared by
+   * the digest in its outbox row; a built-in one when the consumer has caught up.
    */
   private static final String COMPARE =
       """
       SELECT flow_id, seq, differs FROM (
         SELECT flow_id, seq, (
-          SELECT flow.history <> told.history FROM flow
-          WHERE flow.flow_id = told.flow_id AND flow.seq = told.seq
+          SELECT told.history <> CASE
+            WHEN flow.seq = told.seq THEN flow.history
+            WHEN flow.type IS NOT NULL THEN
+              (SELECT history FROM outbox WHERE flow_id = told.flow_id AND seq = told.seq)
+          END
+          FROM flow WHERE flow.flow_id = told.flow_id
         ) AS differs
         FROM (
           SELECT json_extract(value, '$[0]') AS flow_id,

@@ -43,7 +43,7 @@ final class FlowHeads {
       ) AS flows LEFT JOIN LATERAL (
         SELECT position, queue, ready_at FROM outbox
         WHERE accepted = 0 AND flow_id = flows.flow_id
-        AND NOT EXISTS (SELECT 1 FROM quarantine WHERE holds = 1 AND flow_id = flows.flow_id)
+        AND NOT EXISTS (SELECT 1 FROM paused_flow WHERE flow_id = flows.flow_id)
         ORDER BY seq LIMIT 1
       ) AS head ON head.queue = ?1 AND head.ready_at <= ?2\
       """;
@@ -61,7 +61,7 @@ final class FlowHeads {
         ) AS next
       )
       SELECT position FROM head WHERE queue = ? AND ready_at <= ?
-      AND NOT EXISTS (SELECT 1 FROM quarantine WHERE holds = 1 AND flow_id = head.flow_id OFFSET 0)
+      AND NOT EXISTS (SELECT 1 FROM paused_flow WHERE flow_id = head.flow_id OFFSET 0)
       LIMIT ?\
       """;
 

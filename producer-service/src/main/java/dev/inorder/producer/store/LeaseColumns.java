@@ -45,7 +45,7 @@ final class LeaseColumns {
           WHERE position = CAST(offered.value AS bigint) OFFSET 0 FOR UPDATE SKIP LOCKED
         ) AS head
         WHERE head.accepted = 0 AND head.queue = ?2 AND head.ready_at <= ?3
-        AND NOT EXISTS (SELECT 1 FROM quarantine WHERE holds = 1 AND flow_id = head.flow_id OFFSET 0)
+        AND NOT EXISTS (SELECT 1 FROM paused_flow WHERE flow_id = head.flow_id OFFSET 0)
         LIMIT ?4
       ), sized AS (
         SELECT position, sum(bytes) OVER (ROWS UNBOUNDED PRECEDING) - bytes AS bytes_before

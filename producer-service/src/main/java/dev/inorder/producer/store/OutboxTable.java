@@ -4,7 +4,6 @@ import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.event.Digest;
-import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
@@ -24,24 +23,10 @@ import java.util.Set;
 
 /** The table {@code outbox}. */
 final class OutboxTable {
-  /** The archive first: since then another flow may have used the id. */
-  private static final String FIND_BODY =
-      """
-      SELECT body FROM builtin_archived WHERE flow_id = ?2 AND event_id = ?1
-      UNION ALL SELECT body FROM typed_archive WHERE event_id = ?1
-      UNION ALL SELECT body FROM outbox WHERE event_id = ?1\
-      """;
-
-  private static final String FIND_BODIES =
-      """
-      SELECT body FROM outbox WHERE event_id IN (?1)
-      UNION ALL SELECT body FROM typed_archive WHERE event_id IN (?1)\
-      """;
-
   private static final String APPEND =
       """
-      INSERT INTO outbox (event_id, flow_id, seq, body, traceparent, committed_at)
-      VALUES (?, ?, ?, ?, ?, ?)\
+      INSERT INTO outbox (event_id, flow_id, seq, body, traceparent, committed_at, history)
+      VALUES (?, ?, ?, ?, ?, ?, ?)\
       """;
   private static final String ACCEPT =
       "UPDATE outbox SET accepted = 1, accepted_at = ? WHERE position = ?";
@@ -107,19 +92,6 @@ final class OutboxTable {
 
   private OutboxTable() {}
 
-  /** The event that has an id, unless it is archived and of another flow. */
-  static Optional<Event> findEvent(Snapshot view, EventId event, FlowId flow) {
-    return view.find(FIND_BODY, row -> row.text(1), event.value(), flow.value())
-        .map(EventReader::readStored);
-  }
-
-  static List<Event> findEvents(Snapshot view, List<EventId> events) {
-    return view.list(
-        FIND_BODIES,
-        row -> EventReader.readStored(row.text(1)),
-        events.stream().map(EventId::value).toList());
-  }
-
   static Optional<OutboxEntry> find(Snapshot view, EventId event) {
     return view.find(FIND, OutboxTable::entry, event.value());
   }
@@ -147,7 +119,9 @@ final class OutboxTable {
         event.seq(),
         event.body(),
         step.trace().map(TraceParent::value),
-        now.toEpochMilli());
+        now.toEpochMilli(),
+        // A built-in flow ends after three events, so the consumer always reaches its head.
+        step.flow().type().flatMap(_ -> step.flow().history().digest()));
   }
 
   /**

@@ -23,6 +23,7 @@ public final class ProducerSchema {
               "sqlite/008-audit.sql",
               "sqlite/009-archive.sql",
               "sqlite/010-flow-types.sql",
+              "sqlite/011-typed-delivery.sql",
               "sqlite/012-typed-archive.sql"));
 
   public static final Schema POSTGRES =
@@ -32,6 +33,7 @@ public final class ProducerSchema {
           List.of(
               "postgres/001-producer.sql",
               "postgres/002-flow-types.sql",
+              "postgres/003-typed-delivery.sql",
               "postgres/004-typed-archive.sql"));
 
   private ProducerSchema() {}

@@ -70,6 +70,11 @@ public final class SharedDispatch implements Dispatch {
   }
 
   @Override
+  public void capabilityChanged() {
+    happened.raise();
+  }
+
+  @Override
   public Claim claim(int most, Duration patience) throws InterruptedException {
     note();
     long seen = happened.last();
@@ -127,7 +132,9 @@ public final class SharedDispatch implements Dispatch {
           LeaseColumns.attempts(view, flow),
           LeaseColumns.isOnTheRoad(view, flow, now),
           RelayTable.askedAt(view).filter(this::isSilent),
-          RelayTable.failure(view));
+          RelayTable.failure(view),
+          TypedEventHold.isOn(view)
+              && TypedEventHold.typedFlows(view, List.of(flow)).contains(flow));
     });
   }
 

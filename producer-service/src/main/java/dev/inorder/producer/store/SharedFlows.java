@@ -73,7 +73,7 @@ public final class SharedFlows implements Flows {
 
   private List<List<AdvanceOutcome>> advance(Transaction tx, List<Wish> wishes) {
     var requests = wishes.stream().flatMap(wish -> wish.requests().stream());
-    var ledger = CommittedLedger.read(tx, types.in(tx), requests.map(Advance::event).toList());
+    var ledger = new CommittedLedger(tx, types.in(tx), requests.map(Advance::event).toList());
     var outcomes =
         wishes.stream()
             .map(wish -> SqlFlows.inTurn(wish.requests(), wish.room(), ledger::decide))

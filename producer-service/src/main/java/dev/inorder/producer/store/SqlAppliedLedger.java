@@ -25,12 +25,17 @@ public final class SqlAppliedLedger implements AppliedLedger {
   }
 
   @Override
+  public boolean awaitsCapability() {
+    return database.read(TypedEventHold::affectsAnyFlow);
+  }
+
+  @Override
   public Kept keep(String after, Changes changes, Instant now) {
     return database.write(tx -> {
       var position = position(tx);
       return position.text().equals(after)
           ? keep(tx, changes, now)
-          : new Kept(position, Changes.none(position.text()), Set.of(), 0, Set.of(), false);
+          : new Kept(position, Changes.none(position.text()), Set.of(), 0, Set.of(), false, false);
     });
   }
 
@@ -63,7 +68,14 @@ public final class SqlAppliedLedger implements AppliedLedger {
           StallTable.keep(tx, flow, resendIfLost(refill, flow, stall));
         });
     ConsumerPositionTable.refillAfter(tx).ifPresent(refill::continueAfter);
-    return new Kept(position(tx), changes, refill.flows(), refill.events(), diverged, areRetold);
+    return new Kept(
+        position(tx),
+        changes,
+        refill.flows(),
+        refill.events(),
+        diverged,
+        areRetold,
+        TypedEventHold.update(tx, changes));
   }
 
   /** Notes up to which step flows are applied; what they stood still at before is over. */

@@ -77,9 +77,11 @@ public final class SqlFlows implements Flows {
   private static AdvanceOutcome advance(
       Transaction tx, FlowTypeTable.Lookup types, Advance request, int room, Instant now) {
     var event = request.event();
-    var recorded = OutboxTable.findEvent(tx, event.eventId(), event.flowId());
+    var recorded = RecordedEvent.find(tx, event);
     var flow = FlowTable.find(tx, event.flowId()).orElseGet(() -> Flow.unknown(event.flowId()));
-    var outcome = flow.decide(request, types.of(event.kind()), recorded, room);
+    var outcome =
+        RecordedEvent.decide(
+            recorded, known -> flow.decide(request, types.of(event.kind()), known, room));
     if (outcome instanceof Committed step) {
       types.markUsed(event.kind());
       FlowTable.move(tx, step.flow());

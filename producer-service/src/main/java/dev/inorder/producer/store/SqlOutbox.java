@@ -52,6 +52,16 @@ public final class SqlOutbox implements Outbox {
   }
 
   @Override
+  public boolean holdsTypedEvents() {
+    return database.read(TypedEventHold::isOn);
+  }
+
+  @Override
+  public Set<FlowId> typedFlows(Set<FlowId> flows) {
+    return database.read(view -> TypedEventHold.typedFlows(view, flows));
+  }
+
+  @Override
   public List<FlowId> quarantinedFlows() {
     return database.read(QuarantineTable::flows);
   }

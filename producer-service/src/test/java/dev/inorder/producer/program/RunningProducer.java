@@ -76,7 +76,7 @@ final class RunningProducer implements AutoCloseable {
   static ProducerSettings settings(Path database, int port, Map<String, String> variables) {
     var all = new HashMap<>(variables);
     all.put("PRODUCER_PORT", Integer.toString(port));
-    all.put("PRODUCER_DB", database.toString());
+    all.putIfAbsent("PRODUCER_DB", database.toString());
     return ProducerSettings.from(new Settings(all));
   }
 

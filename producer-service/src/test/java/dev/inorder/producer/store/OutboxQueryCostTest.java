@@ -11,6 +11,7 @@ import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.producer.Outbox;
 import dev.inorder.producer.Outbox.Which;
 import dev.inorder.producer.OutboxEntry;
+import dev.inorder.producer.Samples;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
 import dev.inorder.scratch.QueryCost;
@@ -106,8 +107,13 @@ class OutboxQueryCostTest {
 
   private void checkLookups(long seq) throws SQLException {
     var id = new EventId("e" + seq);
-    check("retry of " + id, () -> assertThat(OutboxTable.findEvent(tx, id, FLOW)).isPresent());
-    check("batch with " + id, () -> assertThat(OutboxTable.findEvents(tx, List.of(id))).hasSize(1));
+    check(
+        "retry of " + id,
+        () ->
+            assertThat(
+                    RecordedEvent.find(tx, Samples.event(id.value(), FLOW.value(), 1, "reserved")))
+                .isPresent());
+    check("batch with " + id, () -> assertThat(RecordedEvent.findAll(tx, List.of(id))).hasSize(1));
     check("step " + seq, () -> assertThat(OutboxTable.findStep(tx, FLOW, seq)).isPresent());
     check(
         "resending " + seq,

@@ -155,7 +155,7 @@ class TypedOutboxTest {
 
   /** Reports an emptied consumer and returns how many events each transaction resent. */
   private List<Integer> refill() {
-    var kept = report(new Changes(Map.of(), Map.of(), false, "new", true, Optional.empty()));
+    var kept = report(new Changes(Map.of(), Map.of(), false, "new", true, Optional.empty(), true));
     List<Integer> resent = new ArrayList<>(List.of(kept.lostEvents()));
     while (kept.position().isRefilling()) {
       kept = report(Changes.none("new"));
@@ -170,7 +170,7 @@ class TypedOutboxTest {
     accept(events);
     var progress =
         Map.of(events.getFirst().flowId(), new Changes.Applied(applied, History.UNKNOWN));
-    report(new Changes(progress, Map.of(), false, "old", false, Optional.empty()));
+    report(new Changes(progress, Map.of(), false, "old", false, Optional.empty(), true));
   }
 
   private void accept(List<Event> events) {

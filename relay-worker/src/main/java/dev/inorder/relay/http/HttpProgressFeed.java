@@ -55,6 +55,15 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
     return new Position(next, since.source(), isAwaited(reply));
   }
 
+  /** Whether the producer holds typed events until it is given the consumer's progress. */
+  public boolean holdsTypedEvents() {
+    return producer
+        .get(PATH, HttpOutbox.LONGEST_REQUEST)
+        .body()
+        .flatMap(body -> Fields.ofAnswer(body).flag("holds_typed_events"))
+        .orElse(false);
+  }
+
   private static boolean isAwaited(Reply reply) {
     return Fields.ofAnswer(reply.json()).flag("awaited").orElse(false);
   }

@@ -1,12 +1,14 @@
 package dev.inorder.relay.program;
 
 import dev.inorder.event.EventId;
+import dev.inorder.relay.Changes;
 import dev.inorder.relay.ClaimedEvent;
 import dev.inorder.relay.Courier;
 import dev.inorder.relay.OtherSideFailed;
 import dev.inorder.relay.Report;
 import dev.inorder.relay.http.HttpInbox;
 import dev.inorder.relay.http.HttpOutbox;
+import dev.inorder.relay.http.HttpProgressFeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +21,11 @@ final class OneRound {
 
   private final HttpOutbox outbox;
   private final Courier courier;
+  private final HttpProgressFeed feed;
 
   OneRound(RelaySettings settings) {
     this.outbox = new HttpOutbox(settings.producer());
+    this.feed = new HttpProgressFeed(settings.producer(), settings.consumer());
     this.courier = new Courier(new HttpInbox(settings.consumer()), System::nanoTime);
   }
 
@@ -41,7 +45,26 @@ final class OneRound {
     }
   }
 
+  /** With no relay running, the producer learns the consumer's capabilities only from here. */
   private Result deliverNext() {
+    var result = claimAndDeliver();
+    if (result.word() != RoundWord.IDLE || !feed.holdsTypedEvents()) {
+      return result;
+    }
+    var since = feed.position();
+    Changes changes;
+    try {
+      changes = feed.changes(since, Duration.ZERO);
+    } catch (OtherSideFailed e) {
+      return new Result(RoundWord.UNREACHABLE, List.of("the consumer fails: " + e.getMessage()));
+    }
+    feed.keep(since, changes);
+    return feed.holdsTypedEvents()
+        ? new Result(RoundWord.IDLE, List.of("typed events are held: upgrade the consumer"))
+        : claimAndDeliver();
+  }
+
+  private Result claimAndDeliver() {
     var claim = outbox.claim(1, Duration.ZERO);
     return claim.events().stream()
         .findFirst()

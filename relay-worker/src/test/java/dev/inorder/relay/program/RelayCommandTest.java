@@ -127,6 +127,37 @@ class RelayCommandTest {
   }
 
   @Test
+  void heldTypedEventsAreDeliveredAfterForwardingTheCapability() {
+    var progress = "{\"next\":\"\",\"capabilities\":[\"typed_events\"]}";
+    outbox.waiting.clear();
+    ScriptedServer.Script holding =
+        asked -> {
+          if (asked.body().equals(progress)) {
+            outbox.waiting.add(B1);
+          }
+          return asked.path().startsWith("/progress")
+              ? Answer.json(
+                  200,
+                  "{\"position\":\"\",\"holds_typed_events\":%s}"
+                      .formatted(outbox.waiting.isEmpty()))
+              : outbox.answer(asked);
+        };
+    try (var producer = new ScriptedServer(holding)) {
+      run(producer, _ -> Answer.problem(503, "{}"), "--once");
+      run(producer, _ -> Answer.json(200, "{\"next\":\"\"}"), "--once");
+      run(
+          producer,
+          asked ->
+              asked.path().startsWith("/progress")
+                  ? Answer.json(200, progress)
+                  : results("accepted", B1),
+          "--once");
+    }
+    assertThat(out.toString(UTF_8).lines()).containsExactly("unreachable", "idle", "accepted");
+    assertThat(err.toString(UTF_8)).contains("the consumer fails", "typed events are held");
+  }
+
+  @Test
   void noTwoWordsHaveOneExitCode() {
     assertThat(RoundWord.values()).extracting(RoundWord::exitCode).doesNotHaveDuplicates();
   }

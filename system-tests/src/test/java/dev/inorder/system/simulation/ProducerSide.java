@@ -24,6 +24,8 @@ final class ProducerSide implements AutoCloseable {
     this.clock = clock;
     this.random = random;
     this.database = open();
+    // The simulation carries no progress, so the consumer's capability is given.
+    var _ = database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
     this.flows = parts.flows(database);
     this.claims = parts.claims(parts.outbox(database), clock, random);
   }

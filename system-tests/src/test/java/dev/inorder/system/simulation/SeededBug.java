@@ -8,6 +8,7 @@ import dev.inorder.consumer.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.ReceiveOutcome.SequenceConflict;
 import dev.inorder.consumer.StepOutcome;
 import dev.inorder.event.Event;
+import dev.inorder.event.EventReader;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.Json;
 import dev.inorder.event.RelayWord;
@@ -91,8 +92,10 @@ enum SeededBug implements Parts {
       return new AlteredFlows(
           producer,
           (request, outcome) ->
-              outcome instanceof Conflict(var recorded)
-                  ? new Existing(recorded, Flow.unknown(recorded.flowId()))
+              outcome instanceof Conflict(var id, var flow, _)
+                  ? new Existing(
+                      EventReader.readStored(outbox(producer).find(id).orElseThrow().body()),
+                      Flow.unknown(flow))
                   : outcome);
     }
   },

@@ -1,0 +1,94 @@
+package dev.inorder.producer.store;
+
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
+import dev.inorder.event.EventReader;
+import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.Row;
+import dev.inorder.kit.database.Snapshot;
+import dev.inorder.producer.AdvanceOutcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The committed event whose id a request uses. A large body is read only if the request is long
+ * enough to be its retry, so a batch of small requests cannot load a thousand large events.
+ *
+ * @param event empty if the body was not read
+ */
+record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Event> event) {
+  /** The built-in archive first: since then another flow may have used the id. */
+  private static final String FIND =
+      """
+      SELECT event_id, flow_id, seq, octet_length(body), body
+      FROM builtin_archived WHERE flow_id = ?2 AND event_id = ?1
+      UNION ALL
+      SELECT event_id, flow_id, seq, octet_length(body),
+        CASE WHEN octet_length(body) <= ?3 THEN body END
+      FROM typed_archive WHERE event_id = ?1
+      UNION ALL
+      SELECT event_id, flow_id, seq, octet_length(body),
+        CASE WHEN octet_length(body) <= ?3 THEN body END
+      FROM outbox WHERE event_id = ?1\
+      """;
+
+  private static final String FIND_ALL =
+      """
+      SELECT event_id, flow_id, seq, octet_length(body),
+        CASE WHEN octet_length(body) <= ?2 THEN body END
+      FROM outbox WHERE event_id IN (?1)
+      UNION ALL
+      SELECT event_id, flow_id, seq, octet_length(body),
+        CASE WHEN octet_length(body) <= ?2 THEN body END
+      FROM typed_archive WHERE event_id IN (?1)\
+      """;
+
+  /** A retry without expected_seq differs from its event by at most the digits of seq. */
+  private static final int SEQ_DIGITS = 16;
+
+  /** The event with the requested id, unless it is an archived one of another built-in flow. */
+  static Optional<RecordedEvent> find(Snapshot view, Event requested) {
+    return view.find(
+        FIND,
+        RecordedEvent::read,
+        requested.eventId().value(),
+        requested.flowId().value(),
+        requested.bytes() + SEQ_DIGITS);
+  }
+
+  /** Does not search the archive of built-in flows. */
+  static List<RecordedEvent> findAll(Snapshot view, List<EventId> events) {
+    var ids = events.stream().map(EventId::value).toList();
+    return view.list(FIND_ALL, RecordedEvent::read, ids, OutboxTable.INLINE_BYTES);
+  }
+
+  static RecordedEvent of(Event event) {
+    return new RecordedEvent(
+        event.eventId(), event.flowId(), event.seq(), event.bytes(), Optional.of(event));
+  }
+
+  /** Reads the body that {@link #findAll} omitted, if the request could be its retry. */
+  RecordedEvent loadFor(Snapshot view, Event requested) {
+    return event.isEmpty() && bytes <= requested.bytes() + SEQ_DIGITS
+        ? find(view, requested).orElseThrow()
+        : this;
+  }
+
+  /** Applies the advance rule, unless the sizes already show a conflict. */
+  static AdvanceOutcome decide(
+      Optional<RecordedEvent> recorded, Function<Optional<Event>, AdvanceOutcome> rule) {
+    return recorded.isPresent() && recorded.get().event.isEmpty()
+        ? new AdvanceOutcome.Conflict(recorded.get().id, recorded.get().flow, recorded.get().seq)
+        : rule.apply(recorded.flatMap(RecordedEvent::event));
+  }
+
+  private static RecordedEvent read(Row row) {
+    return new RecordedEvent(
+        new EventId(row.text(1)),
+        new FlowId(row.text(2)),
+        row.integer(3),
+        row.integer(4),
+        row.optionalText(5).map(EventReader::readStored));
+  }
+}
