@@ -75,12 +75,15 @@ class LedgerCheckTest {
   @Test
   void archivedEventsAreCheckedLikeTheOthers() throws Exception {
     try (var database = Databases.open(databases.producer(), ProducerSchema.SQLITE)) {
-      int moved = database.write(tx -> OutboxArchive.of(database).move(tx, List.of("A")));
+      int moved =
+          database.write(
+              tx -> OutboxArchive.of(database).rules().getFirst().move(tx, List.of("A")));
       assertThat(moved).isEqualTo(3);
     }
     assertThat(databases.check().isInOrder()).isTrue();
     try (var database = Databases.open(databases.consumer(), ConsumerSchema.SQLITE)) {
-      int moved = database.write(tx -> InboxArchive.of(database).move(tx, List.of("A")));
+      int moved =
+          database.write(tx -> InboxArchive.of(database).rules().getFirst().move(tx, List.of("A")));
       assertThat(moved).isEqualTo(3);
     }
     assertThat(databases.check().isInOrder()).isTrue();

@@ -21,7 +21,13 @@ public record Archive(String last, List<Rule> rules, List<String> endStates) {
    * @param add copies the units with the given ids to the archive
    * @param remove deletes them from the ledger
    */
-  public record Rule(String due, String add, String remove) {}
+  public record Rule(String due, String add, String remove) {
+    /** Moves units and returns the number of rows. */
+    public int move(Transaction tx, List<String> ids) {
+      tx.change(add, ids);
+      return tx.change(remove, ids);
+    }
+  }
 
   /** The rows after one position and up to another that are older than a time. */
   public record Window(long after, long last, Instant before) {}
@@ -47,8 +53,7 @@ public record Archive(String last, List<Rule> rules, List<String> endStates) {
     int moved = 0;
     for (var rule : rules) {
       var ids = budget.take(due(tx, rule, window), Unit::bytes).stream().map(Unit::id).toList();
-      tx.change(rule.add, ids);
-      moved += tx.change(rule.remove, ids);
+      moved += rule.move(tx, ids);
     }
     return moved;
   }
