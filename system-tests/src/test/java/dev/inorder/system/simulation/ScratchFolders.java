@@ -26,6 +26,10 @@ record ScratchFolders(Path template, Path scratch) implements AutoCloseable {
 
   @Override
   public void close() {
+    if (equals(NONE)) {
+      // The setup failed, and the empty path is the working directory.
+      return;
+    }
     new ScratchFolder(template, System.out).close();
     new ScratchFolder(scratch, System.out).close();
   }
