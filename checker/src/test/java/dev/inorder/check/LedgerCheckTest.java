@@ -184,7 +184,7 @@ class LedgerCheckTest {
           UPDATE projection SET last_seq = 2 WHERE flow_id = 'A'                        | PROJECTION_UNLIKE_EFFECTS A
           UPDATE projection SET state = 'confirmed' WHERE flow_id = 'A'                 | PROJECTION_UNLIKE_EFFECTS A
           DELETE FROM projection WHERE flow_id = 'A'                                    | PROJECTION_UNLIKE_EFFECTS A
-          INSERT INTO projection VALUES ('C', 1, 'reserved', 3, 3, NULL)                | PROJECTION_UNLIKE_EFFECTS C
+          INSERT INTO projection VALUES ('C', 1, 'reserved', 3, 3, NULL, NULL)                | PROJECTION_UNLIKE_EFFECTS C
           UPDATE projection SET history = 'sha256:0' WHERE flow_id = 'A'                | PROJECTION_UNLIKE_EFFECTS A
           """)
   void aFaultOfTheConsumerIsFound(String planted, String found) throws Exception {

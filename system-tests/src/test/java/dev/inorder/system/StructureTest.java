@@ -44,6 +44,16 @@ class StructureTest {
           .should()
           .notDependOnEachOther();
 
+  @ArchTest
+  static final ArchRule flowTypesDependOnlyOnContractAndKit =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.inorder.types..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("dev.inorder..")
+                  .and(not(resideInAnyPackage("dev.inorder.types..", CONTRACT, KIT))));
+
   /** What checks does not share the faults of what it checks. */
   @ArchTest
   static final ArchRule theCheckerKnowsNoneOfThePrograms =

@@ -47,7 +47,7 @@ public final class ConsumerService implements AutoCloseable {
                   lanes.routes(),
                   new FlowTypeRoutes(lanes).routes(),
                   new SourceRoutes(lanes::origins, lanes::add).routes(),
-                  new ApiRoutes(ConsumerService.class, Event.class).routes(),
+                  new ApiRoutes(ConsumerService.class, Event.class, FlowTypeRoutes.class).routes(),
                   new OperationsRoutes(kit.registry(), lanes::fault).routes())
               .flatMap(List::stream)
               .map(new Sealing(settings.secrets(), clock)::protect)

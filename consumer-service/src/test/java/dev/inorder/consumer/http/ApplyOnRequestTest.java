@@ -165,7 +165,7 @@ class ApplyOnRequestTest {
 
   @Test
   void whatIsNoFlowIdIsRefused() {
-    assertThat(consumer.post("/projection/-A/apply"))
+    assertThat(consumer.post("/projection/%C2%85/apply"))
         .isEqualTo(Reply.problemAt(400, "invalid_request", "/flow_id"));
   }
 

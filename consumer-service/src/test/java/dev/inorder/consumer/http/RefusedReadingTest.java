@@ -75,10 +75,10 @@ class RefusedReadingTest {
     "/inbox, state=new, state",
     "/inbox, state=APPLIED, state",
     "/inbox, flow_id=, flow_id",
-    "/inbox, flow_id=-A, flow_id",
+    "/inbox, flow_id=.., flow_id",
     "/inbox, flow_id=A%00, flow_id",
     "/inbox, progress=gap, progress",
-    "/effects, flow_id=%20A, flow_id",
+    "/effects, flow_id=%09A, flow_id",
     "/effects, flow_id=A%0A, flow_id",
     "/effects, state=applied, state",
     "/schemas, schema=1, schema",
@@ -99,7 +99,7 @@ class RefusedReadingTest {
   @CsvSource({
     "/projection, effects 1",
     "/projection, 'projection '",
-    "/projection, projection -A",
+    "/projection, projection ..",
     "/projection, projectionA",
     "/inbox, projection A",
     "/inbox, inbox A",
@@ -114,7 +114,7 @@ class RefusedReadingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-A", "%20", "A%20", "%C3%84", "A%00", "A%0D%0AB", "A;B", "A'--", "%F0"})
+  @ValueSource(strings = {"%C2%85", "%2E", "A%00", "A%0D%0AB", "%F0"})
   void whatIsNoIdIsRefused(String id) {
     for (var path : new String[] {"/projection/", "/inbox/"}) {
       var reply = consumer.get(path + id);

@@ -56,6 +56,11 @@ final class AdvanceReader {
    */
   Advance read(FlowId flow, BesideBody beside, byte[] body) {
     var fields = Fields.of(Bodies.parse(EventBodies.check(body, "kind")), FIELDS);
+    beside
+        .eventId()
+        .filter(
+            said -> !new EventFields(fields, "kind").checkId(said.where(), said.value().value()))
+        .ifPresent(_ -> Bodies.requireNone(fields.faults()));
     var advance = advance(Optional.of(flow), beside, fields);
     Bodies.requireNone(fields.faults());
     return advance.orElseThrow();
@@ -81,7 +86,6 @@ final class AdvanceReader {
   private Optional<Advance> advance(Optional<FlowId> flow, BesideBody beside, Fields fields) {
     var bounds = new EventFields(fields, "kind");
     flow.ifPresent(id -> bounds.checkId("flow_id", id.value()));
-    beside.eventId().ifPresent(said -> bounds.checkId(said.where(), said.value().value()));
     var eventId = Said.orIn(fields, "event_id", beside.eventId(), bounds::eventId);
     var placement =
         bounds.isTyped() && !fields.has("expected_seq") && beside.expectedSeq().isEmpty()

@@ -145,7 +145,7 @@ public final class ProducerService implements AutoCloseable {
                 new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard).routes(),
                 new EpochRoutes(recovery, source).routes(),
                 new OutboxRoutes(outbox, redelivering).routes(),
-                new ApiRoutes(ProducerService.class, Event.class).routes(),
+                new ApiRoutes(ProducerService.class, Event.class, FlowTypeRoutes.class).routes(),
                 new OperationsRoutes(kit.registry(), database::fault, () -> details(dispatch))
                     .routes())
             .flatMap(List::stream)

@@ -220,10 +220,10 @@ class AdvanceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-A", "A%20B", "A~", "%C3%A9", "..", "A;v=1", "A+B", "A@B"})
-  void aFlowIdThatIsNoneIsRefused(String id) {
+  void builtInKindRefusesAWideFlowId(String id) {
     unchanged(() -> producer.post("/flows/" + id + "/advance", step(flow, 1)))
         .isInvalidAt("/flow_id");
-    producer.get("/flows/" + id).isInvalidAt("/flow_id");
+    assertThat(producer.get("/flows/" + id).status()).isEqualTo(id.equals("..") ? 400 : 404);
   }
 
   @Test

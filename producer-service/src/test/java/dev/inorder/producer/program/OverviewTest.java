@@ -69,8 +69,8 @@ class OverviewTest {
   @ParameterizedTest
   @CsvSource({
     "show=everything, /show",
-    "starts_with=-A, /starts_with",
-    "starts_with=A%20, /starts_with",
+    "type=a.b, /type",
+    "starts_with=A%0A, /starts_with",
     "limit=0, /limit",
     "limit=201, /limit",
     "flow_id=A, /flow_id"

@@ -138,8 +138,8 @@ class ReadingTest {
 
   @Test
   void anIdThatIsNoneIsRefused() {
-    producer.get("/outbox/-x").isInvalidAt("/event_id");
-    producer.get("/flows/-x").isInvalidAt("/flow_id");
+    producer.get("/outbox/%C2%85").isInvalidAt("/event_id");
+    producer.get("/flows/%C2%85").isInvalidAt("/flow_id");
   }
 
   @ParameterizedTest
@@ -224,7 +224,7 @@ class ReadingTest {
     "/outbox?accepted=1, /accepted",
     "/outbox?accepted=TRUE, /accepted",
     "/outbox?flow_id=, /flow_id",
-    "/outbox?flow_id=-A, /flow_id",
+    "/outbox?flow_id=.., /flow_id",
     "/outbox?limit=-1, /limit",
     "/outbox?cursor=%20, /cursor",
     "/outbox?state=reserved, /state",

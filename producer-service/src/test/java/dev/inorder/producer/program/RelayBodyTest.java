@@ -1,5 +1,6 @@
 package dev.inorder.producer.program;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ class RelayBodyTest {
 
   @Test
   void aReportIsBoundedInItsSizeAndAlwaysLargeEnough() {
-    var longest = "x".repeat(128);
+    var longest = "😀".repeat(255);
     var receipt =
         "{\"event_id\":\"%s\",\"result\":\"duplicate\",\"digest\":\"sha256:%s\"}"
             .formatted(longest, "0".repeat(64));
@@ -104,7 +105,8 @@ class RelayBodyTest {
             + "]}";
     assertThat(producer.post(RECEIPTS, report).json().path("kept").asInt(-1)).isZero();
     producer
-        .postWhenAskedFor(RECEIPTS, report + " ".repeat(512 * 1024 + 1 - report.length()))
+        .postWhenAskedFor(
+            RECEIPTS, report + " ".repeat(2 * 1024 * 1024 + 1 - report.getBytes(UTF_8).length))
         .isProblem(413, "payload_too_large");
   }
 }

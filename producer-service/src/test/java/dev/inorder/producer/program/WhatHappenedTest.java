@@ -96,7 +96,7 @@ class WhatHappenedTest {
     "/timeline?limit=0, /limit",
     "/timeline?limit=501, /limit",
     "/timeline?wait_ms=30001, /wait_ms",
-    "/acts?flow_id=!, /flow_id",
+    "/acts?flow_id=.., /flow_id",
     "/acts?cursor=b3V0Ym94IDE, /cursor"
   })
   void whatCannotBeAskedForIsRefused(String path, String pointer) {

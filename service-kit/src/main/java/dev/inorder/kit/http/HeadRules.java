@@ -1,5 +1,6 @@
 package dev.inorder.kit.http;
 
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -15,6 +16,7 @@ import org.eclipse.jetty.server.Request;
  */
 final class HeadRules implements HttpConfiguration.Customizer {
   static final int MOST_HEADERS = 100;
+  private static final Pattern ENCODED_CONTROL = Pattern.compile("%([01][0-9A-Fa-f]|7[Ff])");
 
   @Override
   public Request customize(Request request, HttpFields.Mutable responseHeaders) {
@@ -27,6 +29,10 @@ final class HeadRules implements HttpConfiguration.Customizer {
     var scheme = request.getConnectionMetaData().isSecure() ? "https" : "http";
     if (!scheme.equalsIgnoreCase(request.getHttpURI().getScheme())) {
       throw refusal("only " + scheme + " is served here");
+    }
+    var path = request.getHttpURI().getPath();
+    if (path != null && ENCODED_CONTROL.matcher(path).find()) {
+      throw refusal("the path must not contain a control character");
     }
     boolean hasType = false;
     for (var header : headers) {

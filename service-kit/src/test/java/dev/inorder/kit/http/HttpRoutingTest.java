@@ -121,8 +121,6 @@ class HttpRoutingTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "/things/a%2Fb",
-        "/things/a%2fb",
         "/things/%2e%2e",
         "/things/%2E",
         "/things/%2e%2e/held",
@@ -137,15 +135,19 @@ class HttpRoutingTest {
         "/things/%zz",
         "/things/%",
         "/things/%u0041",
-        "/things/a%5cb",
         "/things/a\\b",
         "/things/\u0001",
         "/things/\u00e9",
-        "/things/a#b",
-        "/things/%25"
+        "/things/a#b"
       })
   void aPathOfTwoMeaningsIsRefused(String path) throws IOException {
     ask("GET", path).isProblem(400, "invalid_request");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a%2Fb, a/b", "a%5cb, a\\\\b", "%25, %", "a+%2B%252B, a++%2B"})
+  void pathSegmentIsDecodedOnce(String encoded, String json) throws IOException {
+    assertThat(ask("GET", "/things/" + encoded).body()).isEqualTo("{\"id\":\"" + json + "\"}");
   }
 
   @Test

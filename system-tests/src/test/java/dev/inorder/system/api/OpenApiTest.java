@@ -26,7 +26,7 @@ class OpenApiTest {
   @Test
   void theProducerIsWhatItSays() throws Exception {
     var database = folder.resolve("producer.db");
-    try (var producer = Served.producer(database, 4, Served.KNOWN);
+    try (var producer = Served.producer(database, 5, Served.KNOWN);
         var inspection = new Inspection(producer)) {
       inspect(producer, inspection, "producer.requests");
       breakDown(database, inspection);
