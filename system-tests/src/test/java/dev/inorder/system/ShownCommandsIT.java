@@ -27,8 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ShownCommandsIT {
   private static final Pattern BLOCK = Pattern.compile("(?s)```console\n(.*?)\n```");
+  private static final Pattern FLOW_FILE = Pattern.compile("(?s)```yaml\n# flows/(\\S+)\n(.*?)```");
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
-  private static final Pattern FLOW = Pattern.compile("\"flow_id\":\"\\w+\"");
+  private static final Pattern FLOW = Pattern.compile("\"flow_id\":\"[\\w:]+\"");
   private static final int LONGEST_SECONDS = 60;
 
   @TempDir Path folder;
@@ -53,9 +54,14 @@ class ShownCommandsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/tutorial.md"})
+  @ValueSource(strings = {"README.md", "docs/tutorial.md", "docs/flow-types.md"})
   void eachPrintsWhatIsShown(String page) throws Exception {
-    var all = shown(Files.readString(StackTest.HOME.resolve(page)));
+    var text = Files.readString(StackTest.HOME.resolve(page));
+    for (var file : FLOW_FILE.matcher(text).results().toList()) {
+      Files.writeString(
+          Files.createDirectories(folder.resolve("flows")).resolve(file.group(1)), file.group(2));
+    }
+    var all = shown(text);
     assertThat(all).isNotEmpty();
     for (var shown : all) {
       if (shown.command().startsWith("./inorder up")) {
