@@ -99,7 +99,7 @@ FROM projection ORDER BY flow_id\
   static Ledger<ProjectionRow> projections(FrozenDatabase database) {
     var rows =
         database.rows(
-            database.hasColumn("projection", "type")
+            database.hasColumn("projection_data", "data")
                 ? TYPED_PROJECTION
                 : database.hasColumn("projection", "history") ? PROJECTION : PROJECTION_OF_BEFORE,
             row ->

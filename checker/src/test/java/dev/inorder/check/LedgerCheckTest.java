@@ -69,6 +69,7 @@ class LedgerCheckTest {
   void flowsThatAreOlderThanTheirHistoryAreInOrder() throws Exception {
     Databases.change(databases.producer(), "UPDATE flow SET history = NULL");
     Databases.change(databases.consumer(), "ALTER TABLE projection DROP COLUMN history");
+    Databases.change(databases.consumer(), "DROP TABLE projection_data");
     assertThat(databases.check().isInOrder()).isTrue();
   }
 
@@ -150,7 +151,7 @@ class LedgerCheckTest {
           UPDATE flow SET amount = 4 WHERE flow_id = 'C'                                | FLOW_UNLIKE_OUTBOX C
           UPDATE flow SET state = 'released' WHERE flow_id = 'C'                        | FLOW_UNLIKE_OUTBOX C
           DELETE FROM flow WHERE flow_id = 'A'                                          | FLOW_UNLIKE_OUTBOX A
-          INSERT INTO flow VALUES ('D', 1, 'reserved', 3, 0, NULL, NULL)                | FLOW_UNLIKE_OUTBOX D
+          INSERT INTO flow VALUES ('D', 1, 'reserved', 3, 0, NULL, NULL, NULL)                | FLOW_UNLIKE_OUTBOX D
           UPDATE flow SET history = 'sha256:0' WHERE flow_id = 'C'                      | FLOW_UNLIKE_OUTBOX C
           UPDATE flow SET applied = 2 WHERE flow_id = 'B'                               | TOLD_AND_NOT_DONE B
           UPDATE flow SET applied = 1 WHERE flow_id = 'C'                               | TOLD_AND_NOT_DONE C

@@ -164,8 +164,16 @@ public final class FlowType {
         : Optional.empty();
   }
 
-  Set<Kind> kindsWithSchema() {
-    return schemas.keySet();
+  /** The kinds that have a schema here, and none in an earlier definition. */
+  public List<Kind> firstSchemasSince(FlowType earlier) {
+    return schemas.keySet().stream().filter(kind -> !earlier.schemas.containsKey(kind)).toList();
+  }
+
+  /** The same type without the schemas of some kinds. */
+  public FlowType withoutSchemas(List<Kind> kinds) {
+    var tree = JsonTrees.read(json);
+    tree.withObjectProperty("events").remove(kinds.stream().map(Kind::name).toList());
+    return ofStored(JsonTrees.write(tree));
   }
 
   /** Each statement of the definition by its description, for comparing two definitions. */

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import dev.inorder.event.Kind;
 import dev.inorder.event.Word;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -53,8 +53,12 @@ public record Registration(Result result, String detail) {
         : of(Result.UPDATED, next, "was updated");
   }
 
-  /** Decides on a change to a type with events, all of which must stay valid. */
-  public static Registration ofUsed(FlowType stored, FlowType next, Predicate<Kind> hasEvents) {
+  /**
+   * Decides on a change to a type with events, all of which must stay valid.
+   *
+   * @param late the kinds that have events and get their first schema
+   */
+  public static Registration ofUsed(FlowType stored, FlowType next, List<Kind> late) {
     var lost =
         stored.rules().entrySet().stream()
             .filter(rule -> !next.rules().entrySet().contains(rule))
@@ -67,8 +71,7 @@ public record Registration(Result result, String detail) {
               + list(lost.stream().map(Map.Entry::getKey)));
     }
     var narrowed =
-        next.kindsWithSchema().stream()
-            .filter(kind -> !stored.kindsWithSchema().contains(kind) && hasEvents.test(kind))
+        late.stream()
             .map(kind ->
                 "event %s gets its first schema, but has events that were never validated"
                     .formatted(kind.name()));

@@ -145,7 +145,13 @@ events: | projection: merge~events: | INCOMPATIBLE | projection
   void usedTypeAllowsOnlyAdditions(
       String before, String after, Registration.Result result, String detail) {
     var next = parse(DOOR.replace(before, after.replace('~', '\n')));
-    var outcome = Registration.ofUsed(parse(DOOR), next, kind -> !kind.name().equals("removed"));
+    var outcome =
+        Registration.ofUsed(
+            parse(DOOR),
+            next,
+            next.firstSchemasSince(parse(DOOR)).stream()
+                .filter(kind -> !kind.name().equals("removed"))
+                .toList());
     assertThat(outcome.result()).isEqualTo(result);
     assertThat(outcome.detail()).contains(detail);
     assertThat(Registration.ofUnused(parse(DOOR), next).isRefused()).isFalse();

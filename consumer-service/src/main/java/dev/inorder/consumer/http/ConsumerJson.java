@@ -93,8 +93,10 @@ final class ConsumerJson {
       body.put("more", true);
     }
     page.latest().ifPresent(mark -> body.put("mark", mark.toString()));
+
+    body.put("next", page.next()).put("from_start", page.isFromStart());
     body.putArray("capabilities").add("typed_events");
-    return body.put("next", page.next()).put("from_start", page.isFromStart());
+    return body;
   }
 
   private static ObjectNode stall(Stall stall) {

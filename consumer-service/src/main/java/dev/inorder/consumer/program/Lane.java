@@ -116,6 +116,7 @@ record Lane(
     var types =
         new SqlFlowTypes(
             database,
+            SqlFlowTypes.LateSchemas.OMIT,
             clock,
             outcome -> {
               kit.log().info(outcome.detail());

@@ -87,15 +87,15 @@ final class Lanes implements FlowTypes, AutoCloseable {
   @Override
   public synchronized Registration register(FlowType type) {
     openOthers();
-    var objection =
-        others.values().stream()
-            .map(lane -> lane.types().dryRun(type))
-            .filter(other -> other.isRefused() || other.result() == Registration.Result.SUBSET)
-            .max(Comparator.comparing(Registration::isRefused));
-    var outcome = objection.orElseGet(() -> first.types().register(type));
-    find(type.name())
-        .ifPresent(stored -> others.values().forEach(lane -> lane.types().register(stored)));
-    return outcome;
+    return all()
+        .map(lane -> lane.types().dryRun(type))
+        .filter(outcome -> outcome.isRefused() || outcome.result() == Registration.Result.SUBSET)
+        .max(Comparator.comparing(Registration::isRefused))
+        .orElseGet(() ->
+            all()
+                .map(lane -> lane.types().register(type))
+                .max(Comparator.comparing(Registration::isRefused))
+                .orElseThrow());
   }
 
   /** What each lane has, which of them answers being said by a parameter. */

@@ -66,6 +66,14 @@ class SealingTest {
     assertThat(consumer.get("/sources").items("sources", "source")).containsOnly("");
   }
 
+  @Test
+  void binaryCloudEventIsRefusedBecauseItsHeadersAreUnsigned() {
+    var request =
+        consumer.json("/inbox").header("ce-specversion", "1.0").POST(ofString(EVENT.body()));
+    seal(EVENT.body(), NOW, OLD).headers().forEach(request::header);
+    assertRefused(Reply.of(consumer.send(request.build())));
+  }
+
   private static void assertRefused(Reply reply) {
     assertThat(reply.status()).isEqualTo(401);
     assertThat(reply.word()).isEqualTo("unauthorized");

@@ -96,7 +96,7 @@ class ConsumerMigrationTest {
     var all = new Archive.Window(0, Long.MAX_VALUE, CLOCK.instant().plusSeconds(3_600));
     List<String> before;
     try (var database = open(file)) {
-      new SqlFlowTypes(database, CLOCK, _ -> {})
+      new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, _ -> {})
           .register(FlowType.parse("type: log".getBytes(UTF_8)));
       receive(database, events.toList());
       before = rows(database);

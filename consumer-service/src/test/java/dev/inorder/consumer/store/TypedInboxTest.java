@@ -74,7 +74,7 @@ class TypedInboxTest {
     database = new SqlStores(engine, folder).database();
     inbox = new SqlInbox(database, InboxLimits.DEFAULT, CLOCK);
     applier = new SqlApplier(database, CLOCK, rounds::add);
-    new SqlFlowTypes(database, CLOCK, _ -> {}).register(TYPE);
+    new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, _ -> {}).register(TYPE);
   }
 
   @AfterEach

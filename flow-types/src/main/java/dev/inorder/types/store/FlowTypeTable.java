@@ -72,10 +72,17 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
     }
     return view.find(IS_TYPE_USED, _ -> true, next.name()).isEmpty()
         ? Registration.ofUnused(stored.get(), next)
-        : Registration.ofUsed(
-            stored.get(),
-            next,
-            kind -> view.find(IS_KIND_USED, _ -> true, kind.value()).isPresent());
+        : Registration.ofUsed(stored.get(), next, lateSchemas(view, next));
+  }
+
+  /** The kinds that have events and would get their first schema. */
+  List<Kind> lateSchemas(Snapshot view, FlowType next) {
+    return find(view, Optional.of(next.name()))
+        .map(next::firstSchemasSince)
+        .orElse(List.of())
+        .stream()
+        .filter(kind -> view.find(IS_KIND_USED, _ -> true, kind.value()).isPresent())
+        .toList();
   }
 
   static void put(Transaction tx, FlowType type) {

@@ -1,7 +1,9 @@
 package dev.inorder.types.store;
 
+import dev.inorder.event.Kind;
 import dev.inorder.kit.database.AuditTable;
 import dev.inorder.kit.database.Database;
+import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
@@ -17,14 +19,28 @@ public final class SqlFlowTypes implements FlowTypes {
   private final Database database;
   private final InstantSource clock;
   private final Consumer<Registration> outcomes;
+  private final LateSchemas late;
+
+  /** What becomes of the first schema of a kind that already has events. */
+  public enum LateSchemas {
+    /** For the producer, whose committed events must stay valid. */
+    REFUSE,
+
+    /**
+     * For the consumer, which may have applied the kind's first events before the definition came.
+     */
+    OMIT
+  }
 
   /**
    * Creates the store.
    *
    * @param outcomes told of each registration after its commit
    */
-  public SqlFlowTypes(Database database, InstantSource clock, Consumer<Registration> outcomes) {
+  public SqlFlowTypes(
+      Database database, LateSchemas late, InstantSource clock, Consumer<Registration> outcomes) {
     this.database = database;
+    this.late = late;
     this.clock = clock;
     this.outcomes = outcomes;
   }
@@ -46,7 +62,7 @@ public final class SqlFlowTypes implements FlowTypes {
 
   /** What {@link #register} would return now. */
   public Registration dryRun(FlowType type) {
-    return database.read(view -> table.decide(view, type));
+    return database.read(view -> plan(view, type).outcome);
   }
 
   @Override
@@ -56,8 +72,10 @@ public final class SqlFlowTypes implements FlowTypes {
     return outcome;
   }
 
-  private Registration register(Transaction tx, FlowType type) {
-    var outcome = table.decide(tx, type);
+  private Registration register(Transaction tx, FlowType given) {
+    var plan = plan(tx, given);
+    var type = plan.type;
+    var outcome = plan.outcome;
     if (outcome.isWritten()) {
       FlowTypeTable.put(tx, type);
       var subject = "flow type " + type.name() + " " + type.digest();
@@ -65,5 +83,20 @@ public final class SqlFlowTypes implements FlowTypes {
           tx, clock.instant(), new AuditTable.Entry("register_flow_type", subject, "", ""));
     }
     return outcome;
+  }
+
+  private record Plan(FlowType type, Registration outcome) {}
+
+  private Plan plan(Snapshot view, FlowType given) {
+    List<Kind> omitted = late == LateSchemas.OMIT ? table.lateSchemas(view, given) : List.of();
+    if (omitted.isEmpty()) {
+      return new Plan(given, table.decide(view, given));
+    }
+    var type = given.withoutSchemas(omitted);
+    var outcome = table.decide(view, type);
+    var note =
+        "; the schemas of %s are left to the producer, since such events were applied without one"
+            .formatted(omitted);
+    return new Plan(type, new Registration(outcome.result(), outcome.detail() + note));
   }
 }

@@ -110,7 +110,12 @@ public final class ProducerService implements AutoCloseable {
 
   private static ProducerService start(
       ProducerSettings settings, InstantSource clock, KitTelemetry kit, Database database) {
-    var types = new SqlFlowTypes(database, clock, outcome -> kit.log().info(outcome.detail()));
+    var types =
+        new SqlFlowTypes(
+            database,
+            SqlFlowTypes.LateSchemas.REFUSE,
+            clock,
+            outcome -> kit.log().info(outcome.detail()));
     FlowFiles.register(settings.flowTypes(), types);
     var flows =
         database.isShared() ? new SharedFlows(database, clock) : new SqlFlows(database, clock);

@@ -76,7 +76,7 @@ class TypedOutboxTest {
     database = StoreFolder.open(engine, folder);
     outbox = new SqlOutbox(database);
     flows = database.isShared() ? new SharedFlows(database, CLOCK) : new SqlFlows(database, CLOCK);
-    new SqlFlowTypes(database, CLOCK, _ -> {}).register(TYPE);
+    new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, _ -> {}).register(TYPE);
   }
 
   @AfterEach

@@ -190,6 +190,22 @@ projection: merge
   }
 
   @Test
+  void firstSchemaMayReachTheConsumerAfterItsEvents() {
+    var checked = "type: door\nevents: { knocked: { 1: {} } }";
+    register(consumer, "type: door");
+    register(producer, checked);
+    keep(Served.relay(producer.port(), consumer.port()));
+    advance("D", "1", "door.knocked", "");
+    advance("D", "2", "door.rang", "");
+    awaitText(consumer, "/projection/D", "\"last_seq\":2");
+    assertThat(register(consumer, checked)).startsWith("200").contains("left to the producer");
+    assertThat(register(producer, checked.replace("{ knocked", "{ rang: { 1: {} }, knocked")))
+        .startsWith("409")
+        .contains("rang gets its first schema");
+    assertThat(check()).isEmpty();
+  }
+
+  @Test
   void largeEventsPassAloneInBatchesAndAsLines() {
     var large =
         "{\"flow_id\":\"L\",\"event_id\":\"%s\",\"kind\":\"%s\",\"payload\":{\"a\":\""
