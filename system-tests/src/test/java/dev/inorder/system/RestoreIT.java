@@ -9,9 +9,6 @@ import dev.inorder.event.EventId;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Step;
-import dev.inorder.launcher.command.InorderCommand;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,16 +64,7 @@ class RestoreIT extends StackTest {
     backup.restoreProducer(stack.database(Service.PRODUCER));
     stack.start(Service.PRODUCER);
     await().until(() -> refusals.contains("restored"));
-    var resumed = new StringWriter();
-    int exitCode =
-        InorderCommand.execute(
-            new PrintWriter(resumed, true),
-            new PrintWriter(resumed, true),
-            "resume",
-            "--producer=" + producer().url(),
-            "--consumer=" + consumer().url());
-    assertThat(exitCode).as(resumed.toString()).isZero();
-    assertThat(resumed.toString())
+    assertThat(resume())
         .containsPattern("[1-9][0-9]* steps that the consumer had are committed again")
         .contains("The producer goes on, in epoch ");
     finish();

@@ -1,10 +1,15 @@
 package dev.inorder.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Stack;
 import dev.inorder.launcher.Step;
 import dev.inorder.launcher.Surroundings;
+import dev.inorder.launcher.command.InorderCommand;
 import dev.inorder.system.experiment.Programs;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +54,19 @@ public abstract class StackTest implements Programs {
 
   Client.Reply advance(Step step) {
     return producer().post(step.advancePath(), step.advance());
+  }
+
+  /** Runs {@code inorder resume} and returns its output. */
+  String resume() {
+    return runCommand("resume", "--producer=" + producer().url(), "--consumer=" + consumer().url());
+  }
+
+  /** Runs a command in this JVM, requires exit code 0 and returns the output. */
+  static String runCommand(String... arguments) {
+    var output = new StringWriter();
+    var writer = new PrintWriter(output, true);
+    assertThat(InorderCommand.execute(writer, writer, arguments)).as(output::toString).isZero();
+    return output.toString();
   }
 
   /**

@@ -1,0 +1,33 @@
+package dev.inorder.relay.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Test;
+
+/** During an upgrade, relays of both versions read each other's records. */
+class ReleasedRecordTest {
+  /** The key, the value, then one header per line. */
+  private static final Path RECORD =
+      Path.of("src/test/resources/dev/inorder/relay/kafka/released-record.txt");
+
+  @Test
+  void releasedRecordIsReadAndWrittenBackUnchanged() throws IOException {
+    var lines = Files.readAllLines(RECORD);
+    var released = new ConsumerRecord<>("inorder", 0, 0, lines.get(0), lines.get(1));
+    for (var line : lines.subList(2, lines.size())) {
+      var header = line.split("=", 2);
+      released.headers().add(header[0], header[1].getBytes(UTF_8));
+    }
+
+    var written = EventRecord.of(EventRecord.read(released).orElseThrow(), "inorder");
+
+    assertThat(written.key()).isEqualTo(released.key());
+    assertThat(written.value()).isEqualTo(released.value());
+    assertThat(written.headers()).containsAll(released.headers());
+  }
+}
