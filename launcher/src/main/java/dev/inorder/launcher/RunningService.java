@@ -1,5 +1,6 @@
 package dev.inorder.launcher;
 
+import dev.inorder.kit.database.Schema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -23,12 +25,16 @@ public final class RunningService implements AutoCloseable {
   private final Service service;
   private final Process process;
   private final CompletableFuture<URI> url =
-      new CompletableFuture<URI>().orTimeout(LONGEST_START.toSeconds(), TimeUnit.SECONDS);
+      new CompletableFuture<URI>()
+          .orTimeout(Schema.MIGRATION_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   private final CompletableFuture<?> reading;
+  private volatile boolean isMigrating;
 
   private RunningService(Service service, Process process, Consumer<String> log) {
     this.service = service;
     this.process = process;
+    CompletableFuture.delayedExecutor(LONGEST_START.toSeconds(), TimeUnit.SECONDS)
+        .execute(this::timeOutStart);
     // Reading a pipe holds the thread below a virtual one, and three of those can be all there are.
     this.reading =
         CompletableFuture.runAsync(
@@ -103,6 +109,13 @@ public final class RunningService implements AutoCloseable {
     stop();
   }
 
+  /** Stopping a long migration would roll it back, on every attempt. */
+  private void timeOutStart() {
+    if (!isMigrating) {
+      url.completeExceptionally(new TimeoutException());
+    }
+  }
+
   private void awaitEnd() {
     process.onExit().completeOnTimeout(process, LONGEST_STOP.toSeconds(), TimeUnit.SECONDS).join();
     process.toHandle().destroyForcibly();
@@ -116,6 +129,9 @@ public final class RunningService implements AutoCloseable {
         .lines()
         .forEach(line -> {
           log.accept(line);
+          if (line.contains("migrating the database")) {
+            isMigrating = true;
+          }
           var serving = SERVING.matcher(line);
           if (serving.find()) {
             url.complete(URI.create(serving.group(1) + "://127.0.0.1" + serving.group(2)));
