@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.launcher.Service;
-import dev.inorder.launcher.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,9 +29,6 @@ class CrashIT extends StackTest {
   private static final int MANY_ROUNDS = 30;
   private static final int FLOWS = 20;
   private static final int CLIENTS = 4;
-
-  /** How much a client is told for good while it advances a flow. */
-  private static final int TOLD = 4;
 
   /** About as long as a program takes to start. */
   private static final Duration START = Duration.ofSeconds(1);
@@ -92,6 +88,7 @@ class CrashIT extends StackTest {
 
   private void runRounds(int number, Runnable end) throws Exception {
     stack.startAll();
+    SampleFlow.registerTypes(producer(), consumer());
     for (int i = 0; i < number; i++) {
       round(end);
     }
@@ -106,9 +103,9 @@ class CrashIT extends StackTest {
   }
 
   private void round(Runnable end) throws Exception {
-    var flows =
-        IntStream.range(0, FLOWS).mapToObj(flow -> "R" + rounds + "-" + flow + "-").toList();
-    int moment = client.told().size() + random.nextInt(TOLD * FLOWS);
+    var flows = SampleFlow.range(FLOWS * rounds, FLOWS * (rounds + 1));
+    // Each flow also gets one refusal.
+    long moment = client.told().size() + random.nextLong(SampleFlow.eventsOf(flows) + FLOWS);
     rounds++;
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var clients =
@@ -126,14 +123,15 @@ class CrashIT extends StackTest {
       }
     }
     await().until(() -> producerTables().count("outbox WHERE accepted = 0") == 0);
-    await().until(() -> consumerTables().count("effect") == 3L * FLOWS * rounds);
+    await().until(() -> consumerTables().count("effect") == events());
     countEveryTable();
+    assertThat(flows).allSatisfy(flow -> flow.assertApplied(consumer()));
     flows.stream()
-        .flatMap(flow -> Step.of(flow, AMOUNT).stream())
+        .flatMap(flow -> flow.requests().stream())
         .forEach(step -> assertThat(client.ask(step)).isEqualTo(AdvanceWord.EXISTING));
   }
 
-  private void advance(List<String> flows, int first) {
+  private void advance(List<SampleFlow> flows, int first) {
     for (int flow = first; flow < flows.size(); flow += CLIENTS) {
       client.advance(flows.get(flow));
     }
@@ -143,19 +141,23 @@ class CrashIT extends StackTest {
     return client.state() == Future.State.FAILED;
   }
 
+  private long events() {
+    return SampleFlow.eventsOf(SampleFlow.range(0, FLOWS * rounds));
+  }
+
   private void countEveryTable() {
     int flows = FLOWS * rounds;
     assertThat(producerTables().count("flow")).isEqualTo(flows);
-    assertThat(producerTables().count("flow WHERE seq = 3 AND state = 'released'"))
-        .isEqualTo(flows);
-    assertThat(producerTables().count("outbox")).isEqualTo(3L * flows);
+    assertThat(producerTables().rows("SELECT flow_id, seq, state, type FROM flow ORDER BY 1"))
+        .isEqualTo(
+            consumerTables()
+                .rows("SELECT flow_id, last_seq, state, type FROM projection ORDER BY 1"));
+    assertThat(producerTables().count("outbox")).isEqualTo(events());
     assertThat(producerTables().count("quarantine")).isZero();
-    assertThat(consumerTables().count("inbox WHERE state = 'applied'")).isEqualTo(3L * flows);
-    assertThat(consumerTables().count("inbox")).isEqualTo(3L * flows);
+    assertThat(consumerTables().count("inbox WHERE state = 'applied'")).isEqualTo(events());
+    assertThat(consumerTables().count("inbox")).isEqualTo(events());
     assertThat(consumerTables().count("projection")).isEqualTo(flows);
-    assertThat(consumerTables().count("projection WHERE last_seq = 3 AND held = 0"))
-        .isEqualTo(flows);
-    assertThat(consumerTables().count("effect")).isEqualTo(3L * flows);
+    assertThat(consumerTables().count("effect")).isEqualTo(events());
     assertThat(faults()).isEmpty();
   }
 }

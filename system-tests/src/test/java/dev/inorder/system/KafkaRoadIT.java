@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.Service;
-import dev.inorder.launcher.Step;
 import dev.inorder.launcher.Surroundings;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +32,7 @@ class KafkaRoadIT extends StackTest {
   private static KafkaBroker broker;
 
   private final String topic = "events-" + UUID.randomUUID();
-  private final List<String> flows = new ArrayList<>();
+  private final List<SampleFlow> flows = new ArrayList<>();
 
   @BeforeAll
   static void startBroker() {
@@ -71,25 +69,25 @@ class KafkaRoadIT extends StackTest {
     var databases = databases(engine);
     stack.start(Service.PRODUCER, databases);
     stack.start(Service.CONSUMER, databases);
+    SampleFlow.registerTypes(producer(), consumer());
     stack.start(Service.RELAY);
     try (var meddler = new TopicMeddler(broker.address(), topic)) {
-      commit("first");
-      await().until(() -> isWhole("first0"));
+      var first = commit().getFirst();
+      await().until(() -> isWhole(first));
 
       meddler.growTo(7);
       stack.startAnotherRelay().url();
-      commit("relay-killed");
-      await().until(() -> accepted("relay-killed0") > 0);
+      var inFlight = commit().getFirst();
+      await().until(() -> accepted(inFlight) > 0);
       stack.kill(Service.RELAY);
       meddler.repeatBackwards();
 
-      commit("broker-killed");
+      commit();
       broker.kill();
-      commit("broker-down");
+      commit();
       broker.start();
       stack.kill(Service.CONSUMER);
-      commit("consumer-down");
-      var last = "consumer-down" + (FLOWS - 1);
+      var last = commit().getLast();
       await()
           .until(() ->
               explain(last)
@@ -102,11 +100,10 @@ class KafkaRoadIT extends StackTest {
       await().until(() -> flows.stream().allMatch(this::isWhole));
       await().until(() -> meddler.left() == 0);
     }
-    assertThat(flows)
-        .allSatisfy(flow -> assertThat(effects(flow)).isEqualTo("reserved confirmed released"));
+    assertThat(flows).allSatisfy(flow -> flow.assertApplied(consumer()));
     if (engine == Engine.SQLITE) {
       assertThat(faults()).isEmpty();
-      assertThat(consumerTables().count("effect")).isEqualTo(3L * flows.size());
+      assertThat(consumerTables().count("effect")).isEqualTo(SampleFlow.eventsOf(flows));
     }
   }
 
@@ -114,11 +111,12 @@ class KafkaRoadIT extends StackTest {
   void aRelayThatDoesNotReachTheConsumerLeavesTheTopicToOneThatDoes() {
     stack.start(Service.PRODUCER);
     stack.start(Service.CONSUMER);
+    SampleFlow.registerTypes(producer(), consumer());
     // That of somebody else, who answers, and never with what is asked for.
     var producer = stack.process(Service.PRODUCER).url().toString();
     stack.start(Service.RELAY, Map.of("RELAY_CONSUMER_URL", producer));
     stack.startAnotherRelay().url();
-    commit("shared");
+    commit();
     await().atMost(Duration.ofMinutes(2)).until(() -> flows.stream().allMatch(this::isWhole));
   }
 
@@ -132,41 +130,34 @@ class KafkaRoadIT extends StackTest {
   }
 
   /** Commits many flows at once, all their steps. */
-  private void commit(String name) {
+  private List<SampleFlow> commit() {
+    var added = SampleFlow.range(flows.size(), flows.size() + FLOWS);
+    flows.addAll(added);
     var advances = new StringJoiner(",", "{\"advances\":[", "]}");
-    IntStream.range(0, FLOWS)
-        .mapToObj(i -> name + i)
-        .forEach(flow -> {
-          flows.add(flow);
-          Step.of(flow, AMOUNT)
-              .forEach(step ->
-                  advances.add(
-                      step.advance().replaceFirst("\\{", "{\"flow_id\":\"%s\",".formatted(flow))));
-        });
+    added.forEach(flow -> flow.requests().forEach(request -> advances.add(request.batchItem())));
     var results = producer().post("/flows/advance", advances.toString()).body().path("results");
-    assertThat(results).hasSize(3 * FLOWS).allMatch(result -> result.path("status").asInt() == 201);
+    assertThat(results)
+        .hasSize(Math.toIntExact(SampleFlow.eventsOf(added)))
+        .allMatch(result -> result.path("status").asInt() == 201);
+    return added;
   }
 
-  private boolean isWhole(String flow) {
-    var ledgers = producer().get("/flows/" + flow).body().path("ledgers");
-    return ledgers.path("accepted").asInt() == 3 && ledgers.path("applied").asInt() == 3;
+  private boolean isWhole(SampleFlow flow) {
+    var ledgers = producer().get("/flows/" + flow.id().encoded()).body().path("ledgers");
+    return ledgers.path("accepted").asInt() == flow.length()
+        && ledgers.path("applied").asInt() == flow.length();
   }
 
-  private int accepted(String flow) {
-    return producer().get("/flows/" + flow).body().path("ledgers").path("accepted").asInt();
-  }
-
-  private String effects(String flow) {
-    var kinds = new StringJoiner(" ");
-    consumer()
-        .get("/effects?flow_id=" + flow)
+  private int accepted(SampleFlow flow) {
+    return producer()
+        .get("/flows/" + flow.id().encoded())
         .body()
-        .path("items")
-        .forEach(effect -> kinds.add(effect.path("kind").asText()));
-    return kinds.toString();
+        .path("ledgers")
+        .path("accepted")
+        .asInt();
   }
 
-  private JsonNode explain(String flow) {
-    return producer().get("/flows/" + flow + "/explain").body();
+  private JsonNode explain(SampleFlow flow) {
+    return producer().get("/flows/" + flow.id().encoded() + "/explain").body();
   }
 }

@@ -45,6 +45,7 @@ class ManyOfEachIT {
       crowd.start(service);
       crowd.start(service);
     }
+    SampleFlow.registerTypes(crowd.client(Service.PRODUCER), crowd.client(Service.CONSUMER));
   }
 
   @AfterEach
@@ -110,12 +111,14 @@ class ManyOfEachIT {
 
   private void advance(AtomicInteger next, int end) {
     for (int flow = next.getAndIncrement(); flow < end; flow = next.getAndIncrement()) {
-      client.advance("F" + flow + "-");
+      client.advance(SampleFlow.numbered(flow));
     }
   }
 
   private void requireOrder() {
-    await().until(() -> check().counted(Report.Count.APPLIED) == 3L * flows.get());
+    var all = SampleFlow.range(0, flows.get());
+    await().until(() -> check().counted(Report.Count.APPLIED) == SampleFlow.eventsOf(all));
+    assertThat(all).allSatisfy(flow -> flow.assertApplied(crowd.client(Service.CONSUMER)));
     assertThat(check().faults()).isEmpty();
   }
 

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 /** Several relays share one outbox. */
 @Tag("proof")
 class ManyRelaysIT extends StackTest {
-  private static final int STEPS = 3;
   private static final int CLIENTS = 32;
   private static final int EVENTS = Integer.getInteger("inorder.events", 6_000);
   private static final Map<String, String> SHORT_LEASE = Map.of("PRODUCER_LEASE_MS", "2000");
@@ -71,7 +70,13 @@ class ManyRelaysIT extends StackTest {
     stack = new Stack(Surroundings.closed(HOME, emptied(STORM)), (_, line) -> log.add(line));
     startServices();
     IntStream.range(0, 3).forEach(_ -> startRelay());
-    int flows = EVENTS / STEPS;
+    SampleFlow.registerTypes(producer(), consumer());
+    int scripts = SampleFlow.Script.values().length;
+    int flows =
+        scripts
+            * Math.toIntExact(
+                Math.ceilDiv(EVENTS, SampleFlow.eventsOf(SampleFlow.range(0, scripts))));
+    long events = SampleFlow.eventsOf(SampleFlow.range(0, flows));
     var next = new AtomicInteger();
     int kills = 0;
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -89,12 +94,12 @@ class ManyRelaysIT extends StackTest {
         client.get();
       }
     }
-    System.out.println("ManyRelaysIT: " + STEPS * flows + " events, " + kills + " kills");
+    System.out.println("ManyRelaysIT: " + events + " events, " + kills + " kills");
     await()
         .atMost(Duration.ofMinutes(3))
-        .until(() -> producerTables().count("flow WHERE applied = 3") == flows);
+        .until(() -> producerTables().count("flow WHERE applied = seq") == flows);
     await().until(() -> producerTables().count("outbox WHERE accepted = 0") == 0);
-    assertThat(consumerTables().count("effect")).isEqualTo((long) STEPS * flows);
+    assertThat(consumerTables().count("effect")).isEqualTo(events);
     assertThat(producerTables().count("stall")).isZero();
     assertThat(faults()).isEmpty();
   }
@@ -129,15 +134,15 @@ class ManyRelaysIT extends StackTest {
 
   private void advanceFlows(AtomicInteger next, int flows) {
     for (int flow = next.getAndIncrement(); flow < flows; flow = next.getAndIncrement()) {
-      Step.of("F%06d-".formatted(flow), AMOUNT).forEach(this::commit);
+      SampleFlow.numbered(flow).requests().forEach(this::commit);
     }
   }
 
   /** Asks until the step is committed; no answer and a refusal for now are tried again. */
-  private void commit(Step step) {
+  private void commit(AdvanceRequest step) {
     while (true) {
       try {
-        int status = advance(step).status();
+        int status = producer().post(step.path(), step.body()).status();
         if (status == 200 || status == 201) {
           return;
         }

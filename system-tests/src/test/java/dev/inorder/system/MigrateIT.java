@@ -7,12 +7,10 @@ import dev.inorder.check.Report;
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.launcher.Service;
-import dev.inorder.launcher.Step;
 import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -30,16 +28,19 @@ class MigrateIT extends StackTest {
   @Test
   void whatWasInFilesGoesOnOnAServerThoughTheMoveWasBrokenOff() throws Exception {
     stack.startAll();
-    IntStream.range(0, FLOWS).forEach(flow -> client.advance("F" + flow + "-"));
-    await().until(() -> consumerTables().count("effect") == 3L * FLOWS);
+    SampleFlow.registerTypes(producer(), consumer());
+    var flows = SampleFlow.range(0, FLOWS);
+    flows.forEach(client::advance);
+    await().until(() -> consumerTables().count("effect") == SampleFlow.eventsOf(flows));
     stack.process(Service.CONSUMER).stop();
-    var steps = Step.of("A", AMOUNT);
+    var unfinished = SampleFlow.Script.ORDER.flow("A");
+    var steps = unfinished.requests();
     assertThat(client.ask(steps.getFirst())).isEqualTo(AdvanceWord.COMMITTED);
     stack.close();
 
     var brokenOff = migrate(Service.PRODUCER, producerDb);
     assertThat(brokenOff.inputReader().readLine()).endsWith(producerDb.toString());
-    assertThat(brokenOff.inputReader().readLine()).isEqualTo("flow: 51");
+    assertThat(brokenOff.inputReader().lines().anyMatch("flow: 51"::equals)).isTrue();
     brokenOff.descendants().forEach(ProcessHandle::destroyForcibly);
     brokenOff.destroyForcibly().waitFor();
     for (var service : List.of(Service.PRODUCER, Service.CONSUMER)) {
@@ -54,9 +55,14 @@ class MigrateIT extends StackTest {
     stack.start(Service.CONSUMER, Map.of("CONSUMER_DB", consumerDb.url()));
     stack.start(Service.RELAY);
     assertThat(client.ask(steps.getFirst())).isEqualTo(AdvanceWord.EXISTING);
-    assertThat(client.ask(Step.of("F7-", AMOUNT).getLast())).isEqualTo(AdvanceWord.EXISTING);
-    assertThat(client.ask(steps.get(1))).isEqualTo(AdvanceWord.COMMITTED);
-    await().until(() -> check().counted(Report.Count.APPLIED) == 3L * FLOWS + 2);
+    assertThat(flows)
+        .allMatch(flow -> client.ask(flow.requests().getLast()) == AdvanceWord.EXISTING);
+    client.advance(unfinished);
+    await()
+        .until(() ->
+            check().counted(Report.Count.APPLIED) == SampleFlow.eventsOf(flows) + steps.size());
+    unfinished.assertApplied(consumer());
+    assertThat(flows).allSatisfy(flow -> flow.assertApplied(consumer()));
     assertThat(check().faults()).isEmpty();
   }
 
@@ -65,12 +71,6 @@ class MigrateIT extends StackTest {
   }
 
   private Process migrate(Service service, Storage.Server to) throws IOException {
-    return new ProcessBuilder(
-            HOME.resolve("inorder").toAbsolutePath().toString(),
-            "migrate",
-            "--from=" + stack.database(service),
-            "--to=" + to.url())
-        .redirectErrorStream(true)
-        .start();
+    return startMigrate(stack.database(service).toString(), to.url());
   }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.check.Answered;
 import dev.inorder.event.AdvanceWord;
-import dev.inorder.event.Digest;
+import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.Word;
 import dev.inorder.launcher.Client;
-import dev.inorder.launcher.Step;
+import dev.inorder.producer.Advance.Placement;
 import dev.inorder.system.experiment.Trial;
 import java.time.Duration;
 import java.util.List;
@@ -36,20 +36,32 @@ public final class PatientClient {
     this.producer = producer;
   }
 
-  /** Advances a new flow to its end, and asks on the way for two things that it must not get. */
+  /** Advances a new built-in flow to its end. */
   public void advance(String flow) {
-    var steps = Step.of(flow, Trial.AMOUNT);
-    var sameIdOtherAmount = Step.of(flow, Trial.AMOUNT + 1).getFirst();
-    var farAhead = new Step(flow, 9, "released", Trial.AMOUNT);
-    assertThat(ask(steps.get(0))).isIn(AdvanceWord.COMMITTED, AdvanceWord.EXISTING);
-    assertThat(ask(sameIdOtherAmount)).isEqualTo(AdvanceWord.CONFLICT);
-    assertThat(ask(steps.get(1))).isIn(AdvanceWord.COMMITTED, AdvanceWord.EXISTING);
-    assertThat(ask(farAhead)).isEqualTo(AdvanceWord.STALE);
-    assertThat(ask(steps.get(2))).isIn(AdvanceWord.COMMITTED, AdvanceWord.EXISTING);
+    advance(SampleFlow.Script.BUILT_IN.flow(flow));
+  }
+
+  /** Advances a new flow to its end, and asks on the way for two things that it must not get. */
+  void advance(SampleFlow flow) {
+    var steps = flow.requests();
+    var last = steps.getLast().event();
+    var sameId = new Event(flow.event(1).eventId(), flow.id(), 1, last.kind(), 1, last.data());
+    var farAhead =
+        new Event(new EventId(flow.id().value() + 9), flow.id(), 9, last.kind(), 1, last.data());
+    commit(steps.get(0));
+    assertThat(ask(new AdvanceRequest(sameId, steps.get(0).placement())))
+        .isEqualTo(AdvanceWord.CONFLICT);
+    commit(steps.get(1));
+    assertThat(ask(new AdvanceRequest(farAhead, Placement.EXPECTED))).isEqualTo(AdvanceWord.STALE);
+    steps.stream().skip(2).forEach(this::commit);
+  }
+
+  private void commit(AdvanceRequest step) {
+    assertThat(ask(step)).isIn(AdvanceWord.COMMITTED, AdvanceWord.EXISTING);
   }
 
   /** Asks for a step until the producer answers it; one that was restored does so later. */
-  public AdvanceWord ask(Step step) {
+  public AdvanceWord ask(AdvanceRequest step) {
     var reply =
         StackTest.await()
             .pollDelay(Duration.ZERO)
@@ -57,10 +69,9 @@ public final class PatientClient {
                 () -> post(step),
                 answer -> word(answer).filter(said -> said != AdvanceWord.RESTORED).isPresent());
     var word = word(reply).orElseThrow();
-    var event = new EventId(step.eventId());
+    var event = step.event().eventId();
     switch (word) {
-      case COMMITTED, EXISTING ->
-          told.add(new Answered.Committed(event, Digest.of(reply.body().path("event").toString())));
+      case COMMITTED, EXISTING -> told.add(step.confirmedBy(reply));
       case STALE, INVALID_TRANSITION -> told.add(new Answered.Refused(event));
       case CONFLICT -> {
         // The event that has this id was answered before, and must still be the same.
@@ -80,8 +91,8 @@ public final class PatientClient {
     return told;
   }
 
-  private Client.Reply post(Step step) {
-    var reply = producer.get().post(step.advancePath(), step.advance());
+  private Client.Reply post(AdvanceRequest step) {
+    var reply = producer.get().post(step.path(), step.body());
     answers.add(Trial.answer(reply));
     return reply;
   }

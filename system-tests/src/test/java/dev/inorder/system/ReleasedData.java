@@ -26,6 +26,10 @@ record ReleasedData(String producer, String consumer) {
       UPDATE consumer.identity SET cluster = (SELECT cluster FROM producer.identity);
       """;
 
+  /** A server that wrote these rows would be past their transaction IDs. */
+  private static final String PASS_TRANSACTION_IDS =
+      "DO $$ BEGIN WHILE pg_current_xact_id() < '1000' LOOP COMMIT; END LOOP; END $$";
+
   /** The clock of this machine may be behind the one that wrote the dump. */
   private static final String MAKE_DUE = "UPDATE producer.outbox SET ready_at = position";
 
@@ -34,6 +38,7 @@ record ReleasedData(String producer, String consumer) {
     if (engine == Engine.POSTGRES) {
       var data = loadDumps();
       execute(data.producer, AS_IF_WRITTEN_HERE);
+      execute(data.consumer, PASS_TRANSACTION_IDS);
       return data;
     }
     copy("sqlite", folder);

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.check.Answered;
 import dev.inorder.check.Backup;
-import dev.inorder.event.Digest;
-import dev.inorder.event.EventId;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
-import dev.inorder.launcher.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +40,7 @@ class RestoreIT extends StackTest {
   @BeforeEach
   void backUpUnderLoad() {
     stack.startAll();
+    SampleFlow.registerTypes(producer(), consumer());
     var threads = Executors.newVirtualThreadPerTaskExecutor();
     IntStream.range(0, CLIENTS).forEach(_ -> clients.add(threads.submit(this::advanceFlows)));
     threads.shutdown();
@@ -87,6 +85,9 @@ class RestoreIT extends StackTest {
       Files.delete(Path.of(stack.database(Service.CONSUMER) + suffix));
     }
     stack.start(Service.CONSUMER);
+    // The definitions were lost with the database.
+    await().until(() -> consumerTables().count("inbox WHERE reason = 'unknown_kind'") > 0);
+    SampleFlow.registerTypes(consumer());
     finish();
   }
 
@@ -98,10 +99,12 @@ class RestoreIT extends StackTest {
       client.get();
     }
     await().until(() -> producerTables().count("outbox WHERE accepted = 0") == 0);
-    int steps = 3 * flows.get();
+    var all = SampleFlow.range(0, flows.get());
+    long steps = SampleFlow.eventsOf(all);
     await().until(() -> consumerTables().count("effect") == steps);
     assertThat(producerTables().count("outbox")).isEqualTo(steps);
     assertThat(producerTables().count("quarantine")).isZero();
+    assertThat(all).allSatisfy(flow -> flow.assertApplied(consumer()));
     assertThat(faults(told)).isEmpty();
     await().until(() -> producer().get("/overview?show=to_apply").body().path("items").isEmpty());
   }
@@ -115,18 +118,16 @@ class RestoreIT extends StackTest {
 
   private void advanceFlows() {
     while (!isOver) {
-      for (var step : Step.of("F" + flows.incrementAndGet() + "-", AMOUNT)) {
+      for (var step : SampleFlow.numbered(flows.getAndIncrement()).requests()) {
         var committed =
             await().until(() -> ask(step), reply -> Set.of(200, 201).contains(reply.status()));
-        var event = committed.body().path("event").toString();
-        told.add(new Answered.Committed(new EventId(step.eventId()), Digest.of(event)));
+        told.add(step.confirmedBy(committed));
       }
     }
   }
 
-  private Client.Reply ask(Step step) {
-    var reply =
-        producer().post(step.advancePath() + "?wait=accepted&timeout_ms=2000", step.advance());
+  private Client.Reply ask(AdvanceRequest step) {
+    var reply = producer().post(step.path() + "?wait=accepted&timeout_ms=2000", step.body());
     refusals.add(reply.body().path("code").asText());
     return reply;
   }

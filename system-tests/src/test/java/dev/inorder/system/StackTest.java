@@ -8,6 +8,7 @@ import dev.inorder.launcher.Step;
 import dev.inorder.launcher.Surroundings;
 import dev.inorder.launcher.command.InorderCommand;
 import dev.inorder.system.experiment.Programs;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -59,6 +60,14 @@ public abstract class StackTest implements Programs {
   /** Runs {@code inorder resume} and returns its output. */
   String resume() {
     return runCommand("resume", "--producer=" + producer().url(), "--consumer=" + consumer().url());
+  }
+
+  /** Starts {@code inorder migrate} as a process. */
+  static Process startMigrate(String file, String url) throws IOException {
+    var script = HOME.resolve("inorder").toAbsolutePath().toString();
+    return new ProcessBuilder(script, "migrate", "--from=" + file, "--to=" + url)
+        .redirectErrorStream(true)
+        .start();
   }
 
   /** Runs a command in this JVM, requires exit code 0 and returns the output. */

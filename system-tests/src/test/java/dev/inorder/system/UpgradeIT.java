@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ class UpgradeIT extends StackTest {
       {"flows":7,"committed":21,"accepted":21,"quarantined":0,"received":21,"pending":0,"blocked":0,"applied":21}
       """;
 
-  /** Halts after the last script and before the commit. */
+  /** Halts after the last script and before the commit; not in the warm-up's new database. */
   private static final OutsideRule KILL_IN_MIGRATION =
       new OutsideRule(
           """
@@ -50,7 +51,7 @@ class UpgradeIT extends StackTest {
           CLASS dev.inorder.kit.sqlite.DatabaseFile
           METHOD runScripts
           AT EXIT
-          IF true
+          IF $2 > 0
           DO killJVM(%1$d)
           ENDRULE
           RULE kill on PostgreSQL
@@ -84,13 +85,8 @@ class UpgradeIT extends StackTest {
     var data = ReleasedData.installed(engine, folder);
     upgrade(data, engine);
     finishFlows(data);
-
-    var source = "?source=" + ReleasedData.SECOND_SOURCE;
-    var next = Step.of("open", 5).get(1);
-    assertThat(consumer().post("/inbox" + source, next.event()).status()).isEqualTo(202);
-    await()
-        .until(
-            () -> consumer().get("/projection/open" + source).body().path("last_seq").asInt() == 2);
+    advanceSecondSource();
+    advanceTypedFlows();
   }
 
   @ParameterizedTest
@@ -109,6 +105,28 @@ class UpgradeIT extends StackTest {
       }
     }
     upgrade(data, engine);
+    assertThat(List.copyOf(log))
+        .as("the killed migration was rolled back and ran again")
+        .filteredOn(line -> line.matches("producer .*migrating the database.*"))
+        .hasSize(2);
+  }
+
+  @Test
+  @Tag("proof")
+  void launcherWaitsForAMigrationBeyondItsStartTimeout() throws Exception {
+    var data = ReleasedData.installed(Engine.SQLITE, folder);
+    var slow =
+        new OutsideRule(
+            """
+            RULE slow migration
+            CLASS dev.inorder.kit.sqlite.DatabaseFile
+            METHOD runScripts
+            IF $2 > 0
+            DO delay(31000)
+            ENDRULE
+            """);
+    start(slow.settings(folder));
+    finishFlows(data);
   }
 
   @Test
@@ -132,11 +150,12 @@ class UpgradeIT extends StackTest {
   void releasedFilesMoveToPostgresAndEveryFlowFinishes() throws Exception {
     var files = ReleasedData.installed(Engine.SQLITE, folder);
     var moved = new ReleasedData(PostgresServer.newPlace(), PostgresServer.newPlace());
-    runCommand("migrate", "--from=" + files.producer(), "--to=" + moved.producer());
-    runCommand("migrate", "--from=" + files.consumer(), "--to=" + moved.consumer());
+    assertThat(startMigrate(files.producer(), moved.producer()).waitFor()).isZero();
+    assertThat(startMigrate(files.consumer(), moved.consumer()).waitFor()).isZero();
     check(moved, RELEASED_COUNTS);
     start(moved.settings());
     finishFlows(moved);
+    advanceSecondSource();
   }
 
   private void upgrade(ReleasedData data, Engine engine) throws IOException {
@@ -171,6 +190,22 @@ class UpgradeIT extends StackTest {
                   assertThat(flow.at("/processing/progress").asText()).isEqualTo("idle");
                 }));
     await().untilAsserted(() -> check(data, FINAL_COUNTS));
+  }
+
+  private void advanceSecondSource() {
+    var source = "?source=" + ReleasedData.SECOND_SOURCE;
+    var next = Step.of("open", 5).get(1);
+    assertThat(consumer().post("/inbox" + source, next.event()).status()).isEqualTo(202);
+    await()
+        .until(
+            () -> consumer().get("/projection/open" + source).body().path("last_seq").asInt() == 2);
+  }
+
+  private void advanceTypedFlows() {
+    SampleFlow.registerTypes(producer(), consumer());
+    var flows = SampleFlow.range(0, SampleFlow.Script.values().length);
+    flows.forEach(new PatientClient(this::producer)::advance);
+    flows.forEach(flow -> await().untilAsserted(() -> flow.assertApplied(consumer())));
   }
 
   private void start(Map<String, String> settings) {

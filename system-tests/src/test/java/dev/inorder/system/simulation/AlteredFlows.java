@@ -1,6 +1,5 @@
 package dev.inorder.system.simulation;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.producer.Advance;

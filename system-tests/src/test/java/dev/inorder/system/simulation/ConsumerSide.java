@@ -18,6 +18,8 @@ import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.sqlite.SqliteDatabase;
+import dev.inorder.system.SampleFlow;
+import dev.inorder.types.store.SqlFlowTypes;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -76,6 +78,13 @@ final class ConsumerSide implements AutoCloseable {
 
   void supportSchema2() {
     new SqlSchemas(database).supportUndecided(Set.of(2));
+    if (parts.looksAgain()) {
+      wakeAll();
+    }
+  }
+
+  void registerTypes() {
+    SampleFlow.TYPES.forEach(new SqlFlowTypes(database, clock, _ -> {})::register);
     if (parts.looksAgain()) {
       wakeAll();
     }

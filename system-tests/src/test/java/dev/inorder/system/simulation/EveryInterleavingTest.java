@@ -22,6 +22,7 @@ import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.AdvanceOutcome.Existing;
 import dev.inorder.producer.AdvanceOutcome.Stale;
 import dev.inorder.producer.Flow;
+import dev.inorder.system.SampleFlow.Script;
 import dev.inorder.types.FlowType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,15 +42,9 @@ import org.junit.jupiter.api.Test;
 class EveryInterleavingTest {
   private static final int AMOUNT = 3;
   private static final int STEPS = 3;
-  private static final Clients CLIENTS = new Clients(2, STEPS + 1);
-  private static final List<Event> EVENTS =
-      List.of(
-          CLIENTS.step("A", 1),
-          CLIENTS.step("A", 2),
-          CLIENTS.step("A", 3),
-          CLIENTS.step("B", 1),
-          CLIENTS.step("B", 2),
-          CLIENTS.step("B", 3));
+  private static final Clients CLIENTS =
+      new Clients(List.of(Script.BUILT_IN, Script.BUILT_IN), STEPS + 1);
+  private static final List<Event> EVENTS = CLIENTS.steps().toList();
   private static final int ALL = (1 << EVENTS.size()) - 1;
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.Receipt;
+import dev.inorder.system.SampleFlow.Script;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import net.jqwik.api.lifecycle.BeforeContainer;
  * stores answer the same each time, and hold the same in the end.
  */
 class LedgersPropertyTest {
-  private static final Clients CLIENTS = new Clients(2, 3);
+  private static final Clients CLIENTS = new Clients(List.of(Script.BUILT_IN, Script.AGENT_RUN), 3);
 
   private static ScratchFolders folders = ScratchFolders.NONE;
 
@@ -73,6 +74,7 @@ class LedgersPropertyTest {
   void modelAndStoresAnswerTheSameAndHoldTheSame(@ForAll("histories") List<Action> history) {
     var random = new SplittableRandom(0);
     try (var world = World.copy(folders, Parts.REAL, random)) {
+      world.registerTypes();
       var wire = new ByHand(world);
       history.forEach(wire::happen);
       world.compare();

@@ -2,6 +2,8 @@ package dev.inorder.system.simulation;
 
 import dev.inorder.event.Event;
 import dev.inorder.event.Scalar;
+import dev.inorder.producer.Advance.Placement;
+import dev.inorder.system.AdvanceRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +19,21 @@ import java.util.stream.Stream;
  * has maps in place of tables and shares no rule with the programs.
  */
 final class Model {
-  private static final List<String> KINDS = List.of("reserved", "confirmed", "released");
+  /** The next state, by state and kind. The type {@code audit} is a free stream. */
+  private static final Map<String, String> TRANSITIONS =
+      Map.ofEntries(
+          Map.entry("new reserved", "reserved"),
+          Map.entry("reserved confirmed", "confirmed"),
+          Map.entry("confirmed released", "released"),
+          Map.entry("new order.placed", "placed"),
+          Map.entry("placed order.item_added", "placed"),
+          Map.entry("placed order.paid", "paid"),
+          Map.entry("paid order.shipped", "shipped"),
+          Map.entry("new agent_run.planned", "thinking"),
+          Map.entry("thinking agent_run.tool_called", "waiting"),
+          Map.entry("waiting agent_run.tool_returned", "thinking"),
+          Map.entry("thinking agent_run.finished", "finished"));
+
   private static final Map<Long, String> MEMBERS = Map.of(1L, "amount", 2L, "units");
 
   private final SequencedMap<String, List<Event>> committed = new TreeMap<>();
@@ -26,14 +42,16 @@ final class Model {
   private final Map<String, Event> inboxById = new HashMap<>();
   private final SequencedMap<String, List<Event>> applied = new TreeMap<>();
   private boolean supportsSchema2;
+  private boolean consumerHasTypes;
 
   /** How the producer answers. */
-  String advance(Event wish) {
-    var known = committedById.get(wish.eventId().value());
+  String advance(AdvanceRequest request) {
+    var known = committedById.get(request.event().eventId().value());
     if (known != null) {
-      return known.body().equals(wish.body()) ? "existing" : "conflict";
+      return known.body().equals(placed(request, known.seq()).body()) ? "existing" : "conflict";
     }
-    var steps = committed.getOrDefault(flow(wish), List.of());
+    var steps = committed(flow(request.event()));
+    var wish = placed(request, steps.size() + 1L);
     if (wish.seq() != steps.size() + 1) {
       return "stale";
     }
@@ -61,6 +79,10 @@ final class Model {
 
   void supportSchema2() {
     supportsSchema2 = true;
+  }
+
+  void registerTypes() {
+    consumerHasTypes = true;
   }
 
   /** What applying a flow comes to: how many steps, and the word on which it stops. */
@@ -107,7 +129,7 @@ final class Model {
                 .formatted(
                     flow.getKey(),
                     flow.getValue().size(),
-                    KINDS.get(flow.getValue().size() - 1),
+                    state(flow.getValue()),
                     amount(flow.getValue().getFirst()).orElseThrow()))
         .toList();
   }
@@ -137,7 +159,7 @@ final class Model {
                 .formatted(
                     flow.getKey(),
                     flow.getValue().size(),
-                    flow.getValue().getLast().kind().value(),
+                    state(flow.getValue()),
                     held(flow.getValue().getLast())))
         .toList();
   }
@@ -165,16 +187,45 @@ final class Model {
   }
 
   private boolean isDecoded(Event event) {
-    return event.schema() == 1 || (event.schema() == 2 && supportsSchema2);
+    return isTyped(event)
+        ? consumerHasTypes
+        : event.schema() == 1 || (event.schema() == 2 && supportsSchema2);
   }
 
   /** Whether an event is the next step after these. */
   private static boolean follows(List<Event> steps, Event event) {
-    return steps.size() < KINDS.size()
-        && event.kind().value().equals(KINDS.get(steps.size()))
+    return after(state(steps), event).isPresent()
         && amount(event).isPresent()
         && Stream.concat(steps.stream(), Stream.of(event)).map(Model::amount).distinct().count()
             == 1;
+  }
+
+  private static String state(List<Event> steps) {
+    var state = "new";
+    for (var step : steps) {
+      state = after(state, step).orElseThrow();
+    }
+    return state;
+  }
+
+  private static Optional<String> after(String state, Event event) {
+    var kind = event.kind().value();
+    return kind.startsWith("audit.") && List.of("new", "open").contains(state)
+        ? Optional.of("open")
+        : Optional.ofNullable(TRANSITIONS.get(state + " " + kind));
+  }
+
+  /** The requested event, at {@code seq} if the request has no expected_seq. */
+  private static Event placed(AdvanceRequest request, long seq) {
+    var event = request.event();
+    return request.placement() == Placement.END
+        ? new Event(
+            event.eventId(), event.flowId(), seq, event.kind(), event.schema(), event.data())
+        : event;
+  }
+
+  private static boolean isTyped(Event event) {
+    return event.kind().value().contains(".");
   }
 
   private static long held(Event event) {
@@ -182,6 +233,9 @@ final class Model {
   }
 
   private static Optional<Long> amount(Event event) {
+    if (isTyped(event)) {
+      return Optional.of(0L);
+    }
     var member = Objects.requireNonNull(MEMBERS.get((long) event.schema()));
     return event.payload().get(member).map(value -> ((Scalar.Whole) value).value());
   }

@@ -4,6 +4,8 @@ import dev.inorder.kit.database.Database;
 import dev.inorder.kit.sqlite.SqliteDatabase;
 import dev.inorder.producer.Flows;
 import dev.inorder.producer.store.ProducerSchema;
+import dev.inorder.system.SampleFlow;
+import dev.inorder.types.store.SqlFlowTypes;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
@@ -36,6 +38,12 @@ final class ProducerSide implements AutoCloseable {
 
   Claims claims() {
     return claims;
+  }
+
+  /** Registers the types, and stores the consumer's capability: progress is not simulated. */
+  void enableTypes() {
+    SampleFlow.TYPES.forEach(new SqlFlowTypes(database, clock, _ -> {})::register);
+    database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
   }
 
   /** Ends, whatever it was doing, and starts from what is on disk. */

@@ -1,7 +1,10 @@
 package dev.inorder.system.simulation;
 
+import dev.inorder.producer.Advance.Placement;
 import dev.inorder.relay.Courier;
 import dev.inorder.relay.Relay;
+import dev.inorder.system.AdvanceRequest;
+import dev.inorder.system.SampleFlow.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +29,17 @@ final class Simulation {
     this.world = world;
     this.random = random;
     this.wire = new Wire(world, random, random.nextInt(4) * 0.15);
-    this.clients = new Clients(1 + random.nextInt(3), random.nextInt(3) == 0 ? 2 : 9);
+    var scripts = Stream.generate(() -> script(random)).limit(1L + random.nextInt(3)).toList();
+    this.clients = new Clients(scripts, random.nextInt(3) == 0 ? 2 : 9);
     this.relays =
         IntStream.rangeClosed(0, random.nextInt(3)).mapToObj(_ -> new RelayPlace()).toList();
     this.isDisputed = random.nextInt(4) == 0;
+  }
+
+  /** Half of the flows are built-in. */
+  private static Script script(RandomGenerator random) {
+    var typed = List.of(Script.ORDER, Script.AGENT_RUN, Script.STREAM);
+    return random.nextBoolean() ? Script.BUILT_IN : typed.get(random.nextInt(typed.size()));
   }
 
   /** A relay, and its successor after it died. */
@@ -73,7 +83,11 @@ final class Simulation {
   private Optional<RuntimeException> failure() {
     try {
       int steps = 30 + random.nextInt(60);
+      int typesArrive = random.nextBoolean() ? 0 : random.nextInt(steps);
       for (int i = 0; i < steps; i++) {
+        if (i == typesArrive) {
+          world.registerTypes();
+        }
         step();
       }
       comeToRest();
@@ -128,9 +142,7 @@ final class Simulation {
   private void comeToRest() {
     wire.heal();
     world.supportSchema2();
-    clients.flows().stream()
-        .flatMap(flow -> Stream.of(1, 2, 3).map(seq -> clients.step(flow, seq)))
-        .forEach(world::advance);
+    clients.steps().forEach(step -> world.advance(new AdvanceRequest(step, Placement.EXPECTED)));
     for (int round = 0; !isAtRest(); round++) {
       if (round == MOST_ROUNDS) {
         throw new Violation("never delivered: " + world.undelivered());

@@ -2,7 +2,6 @@ package dev.inorder.system.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.event.Event;
 import dev.inorder.event.Json;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.StrictJson;
@@ -16,6 +15,7 @@ import dev.inorder.relay.Outbox;
 import dev.inorder.relay.Receipt;
 import dev.inorder.relay.Report;
 import dev.inorder.relay.ReportWord;
+import dev.inorder.system.AdvanceRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class Wire implements Outbox, Inbox {
   }
 
   /** A client asks for a step, and once more if it is not answered. */
-  void advance(Event wish) {
+  void advance(AdvanceRequest wish) {
     try {
       pass(
           "advance",

@@ -9,6 +9,8 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Scalar;
 import dev.inorder.kit.program.Storage.LocalFile;
 import dev.inorder.producer.Advance;
+import dev.inorder.system.AdvanceRequest;
+import dev.inorder.system.SampleFlow;
 import dev.inorder.system.experiment.Disk;
 import dev.inorder.system.experiment.Tables;
 import java.io.IOException;
@@ -41,7 +43,9 @@ final class World implements AutoCloseable {
 
   /** Makes a world of nothing in a folder. */
   static World create(Path folder, Parts parts, RandomGenerator random) {
-    return new World(folder, parts, random);
+    var world = new World(folder, parts, random);
+    world.producer.enableTypes();
+    return world;
   }
 
   /** Makes one with the databases of the template; sooner than from nothing. */
@@ -85,11 +89,17 @@ final class World implements AutoCloseable {
   }
 
   /** A client asks for a step. */
-  void advance(Event wish) {
-    var word =
-        producer.flows().advance(new Advance(wish, amount(wish), Optional.empty())).word().word();
-    trace.add("advance " + wish.body() + ": " + word);
-    Violation.unlessEqual("advance " + wish.body(), model.advance(wish), word);
+  void advance(AdvanceRequest request) {
+    var event = request.event();
+    var advance =
+        SampleFlow.TYPES.stream()
+            .filter(type -> event.kind().type().equals(Optional.of(type.name())))
+            .map(type -> new Advance(event, request.placement(), type, 0, Optional.empty()))
+            .findFirst()
+            .orElseGet(() -> new Advance(event, amount(event), Optional.empty()));
+    var word = producer.flows().advance(advance).word().word();
+    trace.add(request + ": " + word);
+    Violation.unlessEqual(request.toString(), model.advance(request), word);
   }
 
   /** Events come to the inbox; the answer is that to a batch. */
@@ -118,6 +128,12 @@ final class World implements AutoCloseable {
     trace.add("schema 2 is supported");
     model.supportSchema2();
     consumer.supportSchema2();
+  }
+
+  void registerTypes() {
+    trace.add("the consumer gets the flow types");
+    model.registerTypes();
+    consumer.registerTypes();
   }
 
   void restartProducer() {

@@ -1,0 +1,54 @@
+package dev.inorder.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import dev.inorder.check.Answered;
+import dev.inorder.event.Event;
+import dev.inorder.launcher.Client;
+import dev.inorder.producer.Advance.Placement;
+import java.io.UncheckedIOException;
+
+/**
+ * A client's request to commit an event.
+ *
+ * @param placement {@code END} leaves out {@code expected_seq}
+ */
+public record AdvanceRequest(Event event, Placement placement) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  String path() {
+    return "/flows/" + event.flowId().encoded() + "/advance";
+  }
+
+  String body() {
+    return json().toString();
+  }
+
+  String batchItem() {
+    return json().put("flow_id", event.flowId().value()).toString();
+  }
+
+  /** Requires a response that echoes the event, and returns what the checker must find stored. */
+  Answered confirmedBy(Client.Reply reply) {
+    try {
+      assertThat(reply.body().path("event")).isEqualTo(JSON.readTree(event.body()));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new Answered.Committed(event.eventId(), event.digest());
+  }
+
+  private ObjectNode json() {
+    var json =
+        JSON.createObjectNode()
+            .put("event_id", event.eventId().value())
+            .put("kind", event.kind().value())
+            .put("schema", event.schema())
+            .putRawValue("payload", new RawValue(event.data().text()));
+    return placement == Placement.END ? json : json.put("expected_seq", event.seq() - 1);
+  }
+}
