@@ -84,7 +84,8 @@ final class ConsumerSide implements AutoCloseable {
   }
 
   void registerTypes() {
-    SampleFlow.TYPES.forEach(new SqlFlowTypes(database, clock, _ -> {})::register);
+    SampleFlow.TYPES.forEach(
+        new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, clock, _ -> {})::register);
     if (parts.looksAgain()) {
       wakeAll();
     }

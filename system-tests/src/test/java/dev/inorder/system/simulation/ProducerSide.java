@@ -42,7 +42,8 @@ final class ProducerSide implements AutoCloseable {
 
   /** Registers the types, and stores the consumer's capability: progress is not simulated. */
   void enableTypes() {
-    SampleFlow.TYPES.forEach(new SqlFlowTypes(database, clock, _ -> {})::register);
+    SampleFlow.TYPES.forEach(
+        new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, clock, _ -> {})::register);
     database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
   }
 
