@@ -44,12 +44,13 @@ final class Forwarding {
     var to = new Forwarding("producer", side);
     return List.of(
         to.get("/health/ready"),
-        to.get("/overview", "show", "starts_with", "limit"),
+        to.get("/overview", "show", "type", "starts_with", "limit"),
+        to.get("/flow-types"),
         to.get("/timeline", "limit"),
         to.get("/flows/{flow_id}"),
         to.get("/flows/{flow_id}/explain"),
-        to.get("/outbox", "flow_id", "limit"),
-        to.get("/acts", "flow_id", "limit"),
+        to.get("/outbox", "flow_id", "limit", "cursor"),
+        to.get("/acts", "flow_id", "limit", "cursor"),
         to.act(Role.WRITE, "POST", "/flows/{flow_id}/advance"),
         to.act(Role.OPERATE, "POST", "/outbox/{event_id}/redeliver"));
   }
@@ -60,10 +61,11 @@ final class Forwarding {
         to.get("/health/ready"),
         to.get("/overview"),
         to.get("/schemas"),
-        to.get("/inbox", "flow_id", "limit"),
+        to.get("/projection/{flow_id}"),
+        to.get("/inbox", "flow_id", "limit", "cursor"),
         to.get("/inbox/{event_id}"),
-        to.get("/effects", "flow_id", "limit"),
-        to.get("/acts", "flow_id", "limit"),
+        to.get("/effects", "flow_id", "limit", "cursor"),
+        to.get("/acts", "flow_id", "limit", "cursor"),
         to.act(Role.OPERATE, "POST", "/projection/{flow_id}/apply"),
         to.act(Role.OPERATE, "PUT", "/schemas/{schema}"));
   }
@@ -119,10 +121,10 @@ final class Forwarding {
     return NAME.matcher(path.substring(1)).replaceAll(name -> id(name.group(1), request));
   }
 
-  /** Ids need no encoding, and none of them leads to another path. */
+  /** An encoded id is one path segment, and never a dot segment, so it leads to no other path. */
   private static String id(String name, Request request) {
     return FlowId.parse(request.path(name))
-        .map(FlowId::value)
+        .map(FlowId::encoded)
         .orElseThrow(() -> Request.invalid(name, FlowId.RULE));
   }
 

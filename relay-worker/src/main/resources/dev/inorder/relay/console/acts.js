@@ -1,6 +1,6 @@
 // What a person can do for a flow: when it can work, what it will and will not do, which request it
 // is, and what its answer means.
-import { find, get } from './api.js';
+import { eventsFrom, find, get, items } from './api.js';
 import { plural } from './words.js';
 
 /** What came of an act, and whether that is what was wanted. */
@@ -13,7 +13,8 @@ export function offered(flow, schemas) {
   const acts = [];
   // An event that did not come from this producer is nothing to be let through.
   const isOurs = processing.blocked?.seq <= ledgers.committed;
-  if (isOurs && processing.blocked.reason === 'unsupported_schema') {
+  // A typed flow's schemas come with its definition, and cannot be switched on.
+  if (isOurs && !flow.type && processing.blocked.reason === 'unsupported_schema') {
     acts.push({ name: `support ${schemaName(schemas)}`, prepare: () => support(flow) });
   }
   if (delivery.state === 'quarantined') {
@@ -37,13 +38,10 @@ function schemaName(schemas) {
 }
 
 async function sendNow(flow) {
-  const query = new URLSearchParams({ flow_id: flow.flow_id, limit: 500 });
-  const { items } = await get(`api/producer/outbox?${query}`);
+  const { accepted, committed } = flow.ledgers;
   const { waiting_for: missing } = flow.processing;
-  const next =
-    items.find(({ event }) => event.seq === missing) ??
-    items.find(({ accepted }) => !accepted) ??
-    items.at(-1);
+  const wanted = missing <= committed ? missing : Math.min(accepted + 1, committed);
+  const [next] = await items('producer/outbox', eventsFrom(flow.flow_id, wanted), 1);
   const { event_id: id, seq } = next.event;
   return {
     title: `Send step ${seq} of ${flow.flow_id} now?`,

@@ -1,6 +1,6 @@
 // What is shown stands behind the # of the address, so that it can be shared and survives a reload.
 
-/** `{show, starts_with, limit}` for the list, `{flow}` for one flow. */
+/** `{show, type, starts_with, limit}` for the list, `{flow, from}` for one flow. */
 export const read = () => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 
 export const link = parts => '#' + new URLSearchParams(parts);
@@ -9,5 +9,7 @@ export const link = parts => '#' + new URLSearchParams(parts);
 export const changed = parts =>
   link(Object.entries({ ...read(), ...parts }).filter(([, value]) => value !== ''));
 
-/** Whether a flow can have this id, or one that begins so; the address may say anything. */
-export const isId = text => /^[A-Za-z0-9][\w.:-]{0,127}$/.test(text);
+/** Whether a flow's id can begin like this; the address may say anything. */
+export const isIdPrefix = text => /^[^\p{Cc}\p{Cs}]{1,255}$/u.test(text);
+
+export const isId = text => isIdPrefix(text) && text !== '.' && text !== '..';

@@ -1,4 +1,5 @@
 // Asks the two services by way of the relay, and the relay itself.
+import { parseKeepingData } from './json.js';
 
 const PATIENCE_MS = 10_000;
 
@@ -12,6 +13,26 @@ export class Trouble extends Error {
 }
 
 export const get = path => ask(path, {});
+
+/** The producer's flow types. In them, `data` and `payload` are ordinary state or event names. */
+export const flowTypes = async () => (await ask('api/producer/flow-types', {}, JSON.parse)).items;
+
+/** Up to `limit` items of a list. Pages are also limited in bytes, so this may take several. */
+export async function items(path, { after_seq: after = 0, ...filter }, limit) {
+  const found = [];
+  const query = new URLSearchParams(filter);
+  while (found.length < limit) {
+    query.set('limit', Math.min(500, after + limit - found.length));
+    const page = await get(`api/${path}?${query}`);
+    found.push(...page.items.filter(item => !after || (item.event ?? item).seq > after));
+    if (!page.next_cursor) break;
+    query.set('cursor', page.next_cursor);
+  }
+  return found.slice(0, limit);
+}
+
+/** The filter for a flow's events, starting at a seq. */
+export const eventsFrom = (id, seq) => ({ flow_id: id, ...(seq > 1 && { after_seq: seq - 1 }) });
 
 /** Does something: see acts.js for what there is. */
 export function send({ method, path, body }) {
@@ -29,13 +50,13 @@ export async function find(path) {
   }
 }
 
-async function ask(path, options) {
+async function ask(path, options, parse = parseKeepingData) {
   const signal = AbortSignal.timeout(PATIENCE_MS);
   let status = 0;
   let body = { detail: 'the relay does not answer' };
   try {
     const response = await fetch(path, { ...options, signal, cache: 'no-store' });
-    body = await response.json();
+    body = parse(await response.text());
     status = response.status;
     if (response.ok) return body;
   } catch (failure) {

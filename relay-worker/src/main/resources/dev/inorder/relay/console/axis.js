@@ -1,5 +1,5 @@
 // What happened to a flow in which ledger, from the first moment down to now.
-import { KINDS, cell, standing } from './cells.js';
+import { cell, standing } from './cells.js';
 import { el } from './dom.js';
 import { ageOf, dayAndTime, duration, timeOfDay } from './words.js';
 
@@ -11,9 +11,10 @@ export function moments({ flow, outbox, inbox = [], effects = [] }) {
   const foreign = new Set(
     inbox.filter(({ digest }) => !ours.has(digest)).map(({ event }) => event.event_id),
   );
-  const mark = (ledger, { event_id: id, seq }, at) => ({
+  const mark = (ledger, { event_id: id, seq, kind }, at) => ({
     ledger,
     seq,
+    kind,
     at,
     isForeign: ledger !== 'committed' && foreign.has(id),
   });
@@ -41,13 +42,13 @@ export function moments({ flow, outbox, inbox = [], effects = [] }) {
   );
 }
 
-function line({ ledger, seq, at, isForeign }, before) {
+function line({ ledger, seq, kind, at, isForeign }, before) {
   const later = before ? Date.parse(at) - Date.parse(before.at) : undefined;
   const time =
     before && before.at.slice(0, 10) === at.slice(0, 10) ? timeOfDay(at, 12) : dayAndTime(at);
   const mark = isForeign
     ? [cell(seq, 'stopped'), ' not from here']
-    : [cell(seq, 'done'), el('span', { class: 'kind' }, ` ${KINDS[seq - 1] ?? ''}`)];
+    : [cell(seq, 'done'), el('span', { class: 'kind' }, ` ${kind.slice(kind.indexOf('.') + 1)}`)];
   return el(
     'tr',
     el('th', { scope: 'row' }, time, el('small', later === undefined ? '' : `+${duration(later)}`)),
@@ -59,17 +60,14 @@ function line({ ledger, seq, at, isForeign }, before) {
 function nowLine(flow) {
   const states = standing(flow);
   const open = LEDGERS.map(ledger =>
-    states[ledger].findIndex(state => !['done', 'yet'].includes(state)),
+    states[ledger].find(({ state }) => !['done', 'yet'].includes(state)),
   );
-  if (open.every(index => index < 0)) return '';
+  if (!open.some(Boolean)) return '';
   const { since } = flow.explain;
   return el(
     'tr',
     { class: 'now' },
     el('th', { scope: 'row' }, 'now', el('small', since ? ['for ', ageOf(since)] : '')),
-    LEDGERS.map((ledger, i) => {
-      const state = states[ledger][open[i]];
-      return el('td', state ? [cell(open[i] + 1, state), ` ${state}`] : '');
-    }),
+    open.map(first => el('td', first ? [cell(first.from, first.state), ` ${first.state}`] : '')),
   );
 }

@@ -1,8 +1,13 @@
 // Makes elements. Whatever comes from outside becomes text, never markup.
 
 /** An element with children, behind attributes and listeners (functions named `on...`) if any. */
-export function el(name, ...children) {
-  const element = document.createElement(name);
+export const el = (name, ...children) => fill(document.createElement(name), children);
+
+/** The same for an SVG element. */
+export const svg = (name, ...children) =>
+  fill(document.createElementNS('http://www.w3.org/2000/svg', name), children);
+
+function fill(element, children) {
   const attributes = children[0]?.constructor === Object ? children.shift() : {};
   for (const [key, value] of Object.entries(attributes)) {
     if (typeof value === 'function') {
@@ -54,12 +59,18 @@ export function list(parent, items, key, draw) {
 function replace(old, drawn) {
   if (old) {
     const place = controls(old).indexOf(document.activeElement);
+    const offsets = new Map(
+      panes(old).map(pane => [pane.dataset.scroll, [pane.scrollLeft, pane.scrollTop]]),
+    );
     old.replaceWith(drawn);
-    controls(drawn)[place]?.focus();
+    panes(drawn).forEach(pane => pane.scrollTo(...(offsets.get(pane.dataset.scroll) ?? [0, 0])));
+    controls(drawn)[place]?.focus({ preventScroll: true });
   }
 }
 
-const controls = element => [...element.querySelectorAll('a, button, summary')];
+const controls = element => [...element.querySelectorAll('a, button, summary, [tabindex]')];
+
+const panes = element => [...element.querySelectorAll('[data-scroll]')];
 
 /** A command to be pasted into a terminal, with a button that copies it. */
 export function command(text) {

@@ -1,14 +1,16 @@
-// Narrows the list of flows: to those that need a look, and by how the id begins.
+// Narrows the list of flows: to those that need a look, by type, and by how the id begins.
 import { changed, read } from './address.js';
 import { byId, el, list } from './dom.js';
 
 const CHOICES = { '': 'All', attention: 'Needs a look' };
 const TYPING_MS = 250;
 const input = byId('starts-with');
+const select = byId('type');
 let timer = 0;
 
 /** Shows what is chosen by the address. */
-export function showChoice() {
+export function showChoice(types) {
+  showTypes(types);
   const { show = '', starts_with: beginning = '' } = read();
   const choices = Object.entries(CHOICES).map(([value, name]) => ({
     value,
@@ -27,12 +29,21 @@ export function showChoice() {
   }
 }
 
+function showTypes(types) {
+  const { type: chosen = '' } = read();
+  const names = [...new Set(['', ...types.map(({ type }) => type), chosen])];
+  list(select, names, String, name => el('option', { value: name }, name || 'All types'));
+  select.value = chosen;
+  select.hidden = names.length === 1;
+}
+
 /** Only the address is changed, which has the page look again. */
 function find() {
   clearTimeout(timer);
   location.replace(changed({ starts_with: input.value.trim() }));
 }
 
+select.addEventListener('change', () => location.assign(changed({ type: select.value })));
 input.addEventListener('input', () => {
   clearTimeout(timer);
   timer = setTimeout(find, TYPING_MS);

@@ -1,37 +1,48 @@
 // One flow: the three ledgers on one time axis, what is stored of each step, and who did what.
 import { isId } from './address.js';
-import { find, get } from './api.js';
+import { eventsFrom, find, items } from './api.js';
 import { cells } from './cells.js';
 import { answer, answerOf, buttons } from './doing.js';
 import { byId, el, list } from './dom.js';
 import { look, one, where } from './flows.js';
 import { moments } from './axis.js';
+import { diagram } from './diagram.js';
+import { formatted } from './json.js';
+import { PAGE, firstShown, pager } from './pager.js';
 import { steps } from './steps.js';
 import { ageOf, dayAndTime, plural } from './words.js';
 
 const NOTHING = { flow: null, outbox: [], inbox: [], effects: [], redeliveries: [], changes: [] };
 const NO_STEP = 'The producer has committed no step of this flow.';
+const MOST_ACTS = 100;
 let seen = {};
 
 /** All that both sides have of it; of a side that does not answer, what it said before. */
 export async function everything(id) {
-  if (!isId(id)) return { id, ...NOTHING };
-  const query = new URLSearchParams({ flow_id: id, limit: 100 });
-  const items = path => get(`api/${path}?${query}`).then(answer => answer.items);
+  if (!isId(id)) return { id, from: 1, ...NOTHING };
+  const flow = await one(id)
+    .catch(missing)
+    .catch(() => (seen.id === id ? seen.flow : undefined));
+  const from = firstShown(flow);
+  // Beyond the page, an event that arrived early would look as if only the consumer had it.
+  const isShown = ({ seq }) => seq < from + PAGE || !(seq <= flow?.seq);
+  const page = async path =>
+    (await items(path, eventsFrom(id, from), PAGE)).filter(item => isShown(item.event ?? item));
+  const hasProjection = flow?.type && flow.ledgers.accepted > 0;
   const asked = {
-    flow: one(id).catch(missing),
-    outbox: items('producer/outbox'),
-    inbox: items('consumer/inbox'),
-    effects: items('consumer/effects'),
-    redeliveries: items('producer/acts'),
-    changes: items('consumer/acts'),
+    outbox: page('producer/outbox'),
+    inbox: page('consumer/inbox'),
+    effects: page('consumer/effects'),
+    redeliveries: items('producer/acts', { flow_id: id }, MOST_ACTS),
+    changes: items('consumer/acts', { flow_id: id }, MOST_ACTS),
+    ...(hasProjection && { projection: find(`api/consumer/projection/${encodeURIComponent(id)}`) }),
   };
-  const before = seen.id === id ? seen : { id };
+  const before = seen.id === id && seen.from === from ? seen : {};
   const answers = Object.entries(asked).map(async ([name, answer]) => [
     name,
     await answer.catch(() => before[name]),
   ]);
-  seen = { id, ...Object.fromEntries(await Promise.all(answers)) };
+  seen = { id, flow, from, ...Object.fromEntries(await Promise.all(answers)) };
   seen.inbox?.push(...(await holder(seen)));
   return seen;
 }
@@ -49,23 +60,32 @@ async function holder({ flow, inbox }) {
   return entry ? [entry] : [];
 }
 
-export function showFlow(all, schemas) {
-  const shown = { all, schemas, answer: answerOf(all.id) };
+export function showFlow(all, schemas, types) {
+  const definition = types.find(({ type }) => type === all.flow?.type);
+  const shown = { all, schemas, definition, answer: answerOf(all.id) };
   list(
     byId('flow'),
     [shown],
     () => all.id,
-    () => draw(all, schemas),
+    () => draw(all, schemas, definition),
   );
 }
 
-function draw({ id, flow, outbox, inbox, effects, redeliveries, changes }, schemas) {
+function draw(all, schemas, definition) {
+  const { id, flow, from, projection, outbox, inbox, effects, redeliveries, changes } = all;
   return el(
     'div',
     el('p', { class: 'back' }, el('a', { href: '#' }, '← All flows')),
     el('h2', { class: 'id' }, id),
     flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'It is not known.'),
     answer(id),
+    el(
+      'div',
+      { class: 'two' },
+      definition && part(`Flow type ${flow.type}`, diagram(definition, flow, projection)),
+      projection && mergedData(projection),
+    ),
+    pager(from, flow?.seq ?? 0),
     el(
       'div',
       { class: 'two' },
@@ -77,6 +97,16 @@ function draw({ id, flow, outbox, inbox, effects, redeliveries, changes }, schem
 }
 
 const part = (title, ...content) => el('section', el('h3', title), content);
+
+function mergedData({ data, data_error: error, last_seq: seq }) {
+  if (!data && !error) return undefined;
+  return el(
+    'section',
+    { class: 'merged' },
+    el('h3', `Merged data after ${plural(seq, 'applied step')}`),
+    error ? el('p', { class: 'differs' }, error) : formatted(data, 'merged'),
+  );
+}
 
 function standing(flow, schemas) {
   const { explain, delivery } = flow;

@@ -1,5 +1,5 @@
 // The list of flows: what needs a look first, and what can be done about it.
-import { changed, isId, link, read } from './address.js';
+import { changed, isIdPrefix, link, read } from './address.js';
 import { get } from './api.js';
 import { curl } from './ask.js';
 import { cells, legend } from './cells.js';
@@ -9,6 +9,7 @@ import { ageOf, count } from './words.js';
 
 const LIMIT = 50;
 const LARGEST_LIMIT = 200;
+const TYPE_NAME = /^[A-Za-z0-9][\w-]{0,63}$/;
 const SHOWS = {
   all: 'All flows',
   attention: 'Flows that need a look',
@@ -29,12 +30,13 @@ const chosen = () => (Object.hasOwn(SHOWS, read().show) ? read().show : 'all');
 
 /** What the producer says of all its flows, and of those that the address names. */
 export async function overview() {
-  const { starts_with: beginning, limit = LIMIT } = read();
+  const { starts_with: beginning, type, limit = LIMIT } = read();
   const show = chosen();
   const query = new URLSearchParams({ show, limit });
-  if (beginning && !isId(beginning)) {
+  if ((beginning && !isIdPrefix(beginning)) || (type && !TYPE_NAME.test(type))) {
     return { ...(await get(`api/producer/overview?${query}`)), items: [], more: false };
   }
+  if (type) query.set('type', type);
   if (beginning) query.set('starts_with', beginning);
   return get(`api/producer/overview?${query}`);
 }
@@ -57,14 +59,14 @@ export async function one(id) {
 }
 
 export function showFlows(flows, { events, more }, schemas) {
-  const { starts_with: beginning } = read();
+  const { starts_with: beginning, type } = read();
   const show = chosen();
   say(byId('flows-title'), SHOWS[show]);
   const rows = flows.map(flow => ({ flow, schemas, answer: answerOf(flow.flow_id) }));
   list(byId('rows'), rows, ({ flow }) => flow.flow_id, row);
   byId('flows').hidden = flows.length === 0;
   byId('legend').hidden = flows.length === 0;
-  const nothing = { isNew: events.committed === 0, show, beginning };
+  const nothing = { isNew: events.committed === 0, show, beginning, type };
   list(byId('empty'), flows.length === 0 ? [nothing] : [], () => 'empty', empty);
   list(byId('more'), more ? [flows.length] : [], () => 'more', tellMore);
 }
@@ -96,6 +98,7 @@ function row({ flow, schemas }) {
       'th',
       { scope: 'row' },
       el('a', { href: link({ flow: id }) }, id),
+      flow.type && el('small', { class: 'type' }, flow.type),
       el('span', { class: 'look' }, isAtRest ? flow.state : word),
       isAtRest ? '' : el('small', where(flow)),
     ),
@@ -112,7 +115,7 @@ function row({ flow, schemas }) {
   );
 }
 
-function empty({ isNew, show, beginning }) {
+function empty({ isNew, show, beginning, type }) {
   if (isNew) {
     return el(
       'div',
@@ -120,9 +123,10 @@ function empty({ isNew, show, beginning }) {
       command(curl(FIRST_STEP)),
     );
   }
-  if (show === 'all') return el('p', `No flow id begins with ${beginning}.`);
+  if (show === 'all' && !type) return el('p', `No flow id begins with ${beginning}.`);
   const found = beginning ? ` among those whose id begins with ${beginning}` : '';
-  return el('p', { class: 'good' }, `None${found}. `, el('a', { href: '#' }, 'Show all flows'));
+  const none = `None${type ? ` of type ${type}` : ''}${found}. `;
+  return el('p', { class: 'good' }, none, el('a', { href: '#' }, 'Show all flows'));
 }
 
 const tellMore = shown =>

@@ -1,6 +1,6 @@
 // Looks at the programs, and shows what the address names.
 import { read } from './address.js';
-import { get } from './api.js';
+import { flowTypes, get } from './api.js';
 import { forget } from './doing.js';
 import { byId, say } from './dom.js';
 import { showChoice } from './find.js';
@@ -23,6 +23,7 @@ async function look() {
     producer: overview().then(timed),
     consumer: get('api/consumer/overview'),
     schemas: get('api/consumer/schemas').then(({ schemas }) => schemas),
+    types: flowTypes(),
     ...(flow ? { flow: everything(flow) } : { timeline: happenings() }),
   };
   asked.flows = asked.producer.then(withAnswered);
@@ -47,15 +48,15 @@ function timed(answer) {
 
 function show() {
   const { flow } = read();
-  const { producer, consumer, flows, timeline, schemas = [] } = last;
+  const { producer, consumer, flows, timeline, schemas = [], types = [] } = last;
   byId('overview').hidden = Boolean(flow);
   byId('flow').hidden = !flow;
-  showChoice();
+  showChoice(types);
   const needsALook = showTiles(producer, consumer);
   document.title = `${needsALook ? '(!) ' : ''}${flow ? `${flow} · ` : ''}Inorder`;
   if (producer) showAsOf(producer.as_of);
   showState();
-  if (flow && last.flow) showFlow(last.flow, schemas);
+  if (flow && last.flow) showFlow(last.flow, schemas, types);
   byId('flows').hidden = !flows;
   if (flows) showFlows(flows, producer, schemas);
   if (timeline) showTimeline(timeline);

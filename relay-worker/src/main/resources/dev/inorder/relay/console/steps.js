@@ -1,5 +1,6 @@
 // What both sides have stored of each step, word for word.
 import { el } from './dom.js';
+import { formatted } from './json.js';
 
 /** One entry for each event, with its digest, and with what the consumer has where that differs. */
 export function steps({ outbox, inbox }) {
@@ -42,5 +43,11 @@ const differs = text => el('p', { class: 'differs' }, text);
 const title = ({ event }) =>
   el('h4', `${event.seq} ${event.kind} `, el('span', { class: 'id' }, event.event_id));
 
-const stored = ({ event, digest }) =>
-  el('div', el('pre', { tabindex: 0 }, JSON.stringify(event)), el('code', digest));
+function stored({ event: { payload, ...envelope }, digest }) {
+  return el(
+    'div',
+    formatted(payload, digest),
+    el('code', JSON.stringify(envelope)),
+    el('code', digest),
+  );
+}

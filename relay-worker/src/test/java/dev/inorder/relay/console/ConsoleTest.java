@@ -122,8 +122,16 @@ class ConsoleTest {
   @Test
   void anIdThatWouldLeadElsewhereIsRefused() throws Exception {
     assertThat(send(request("api/producer/flows/%2E%2E/explain")).statusCode()).isEqualTo(400);
-    assertThat(send(request("api/producer/flows/a%3Fb/explain")).statusCode()).isEqualTo(400);
+    assertThat(send(request("api/producer/flows/a%0Ab/explain")).statusCode()).isEqualTo(400);
     assertThat(producer.asked).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"eu%2F42", "..%2Fepoch", "a%3Fb%23", "a%20%2Bb", "%252F", "%241%5C", "%E8%AE%A2"})
+  void wideIdIsForwardedAsOnePathSegment(String id) throws Exception {
+    send(request("api/producer/flows/" + id + "/explain"));
+    assertThat(producer.asked.iterator().next().path()).startsWith("/flows/" + id + "/explain");
   }
 
   @Test

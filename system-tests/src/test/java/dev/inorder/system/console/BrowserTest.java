@@ -2,6 +2,7 @@ package dev.inorder.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.event.FlowId;
 import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Stack;
 import dev.inorder.launcher.Step;
@@ -10,6 +11,7 @@ import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -56,6 +58,20 @@ abstract class BrowserTest implements Programs {
   void advance(String flow) {
     var first = Step.of(flow, 3).getFirst();
     assertThat(producer().post(first.advancePath(), first.advance()).status()).isEqualTo(201);
+  }
+
+  /** Registers a flow type at both services. */
+  void register(String type, String definition) {
+    for (var service : List.of(producer(), consumer())) {
+      assertThat(service.put("/flow-types/" + type, definition).status()).isIn(200, 201);
+    }
+  }
+
+  /** Appends a typed event. */
+  void append(String flow, String kind, String payload) {
+    var path = "/flows/" + new FlowId(flow).encoded() + "/advance?event_id=new";
+    var reply = producer().post(path, "{\"kind\":\"%s\",\"payload\":%s}".formatted(kind, payload));
+    assertThat(reply.status()).as("%s", reply.body()).isEqualTo(201);
   }
 
   /** A flow whose first step the consumer cannot read. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -22,6 +23,17 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT extends BrowserTest {
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
+  private static final String TICKET =
+      """
+      type: ticket
+      initial: new
+      states:
+        new: { on: { opened: open } }
+        open: { on: { noted: open, asked: data, closed: closed, merged: closed } }
+        data: { on: { payload: open, closed: closed } }
+        closed: { final: true }
+      projection: merge
+      """;
   private static final Pattern STREAMS_ENDED =
       Pattern.compile("seconds_count\\{.*route=\"/console/events\".*} ([0-9]+)");
 
@@ -97,7 +109,7 @@ class ConsoleIT extends BrowserTest {
     browser.find(row("Q") + " a").click();
     eventually(() ->
         assertThat(browser.text("#flow"))
-            .contains("another event", "\"amount\":3", "\"amount\":99", "tester", MARKUP));
+            .contains("another event", "\"amount\": 3", "\"amount\": 99", "tester", MARKUP));
   }
 
   @Test
@@ -212,6 +224,8 @@ class ConsoleIT extends BrowserTest {
   void whatStandsInTheAddressIsText() {
     open("#starts_with=" + MARKUP);
     eventually(() -> assertThat(browser.text("#empty")).contains(MARKUP));
+    register("ticket", TICKET);
+    append(MARKUP, "ticket.opened", "{}");
     open("#flow=" + MARKUP);
     eventually(() -> assertThat(browser.text("#flow h2")).isEqualTo(MARKUP));
   }
@@ -242,6 +256,55 @@ class ConsoleIT extends BrowserTest {
       eventually(() -> assertThat(browser.text("main")).contains(longest));
       assertThat(browser.number("document.documentElement.scrollWidth")).isEqualTo(360);
     }
+  }
+
+  @Test
+  void typedFlowShowsItsDiagramAndExactData() {
+    var id = "eu/订单 a+b%|?#$1";
+    var digits = "1234567890".repeat(40);
+    register("ticket", TICKET);
+    append(
+        id,
+        "ticket.opened",
+        "{\"data\":[12.50,%s,{}],\"text\":\"%s\\\"},\"}".formatted(digits, MARKUP));
+    advance("built-in");
+    open("");
+    eventually(() -> assertThat(browser.has(row("built-in"))).isTrue());
+    eventually(() -> browser.find("#type [value=ticket]").click());
+    eventually(() -> assertThat(browser.text("#rows")).contains(id).doesNotContain("built-in"));
+    eventually(() -> browser.find(row(id) + " a").click());
+
+    for (var part : List.of(".merged", ".steps")) {
+      eventually(() ->
+          assertThat(browser.text(part)).contains("[\n    12.50,\n", digits, MARKUP + "\\\"},"));
+    }
+    assertThat(browser.count(".node")).isEqualTo(4);
+    assertThat(browser.count(".transition")).isEqualTo(6);
+    assertThat(browser.count(".transition.legal")).isEqualTo(3);
+    append(id, "ticket.asked", "{}");
+    eventually(() -> assertThat(browser.text(".node.committed.applied text")).isEqualTo("data"));
+    assertThatAllCanUseIt();
+    browser.show(360, 800, "light");
+    assertThat(browser.number("document.documentElement.scrollWidth")).isEqualTo(360);
+  }
+
+  @Test
+  void longFlowIsPagedAndALargePayloadStaysUnfolded() {
+    register("log", "type: log");
+    IntStream.rangeClosed(1, 34).forEach(seq -> append("long", "log.n" + seq, "{}"));
+    append("long", "log.large", "{\"text\":\"" + "x ".repeat(130_000) + "\"}");
+    open("#flow=long");
+    eventually(() -> assertThat(browser.text(".pager")).contains("Steps 26 to 35 of 35"));
+    eventually(() -> assertThat(browser.count("#flow .cells .cell")).isEqualTo(3));
+    assertThat(browser.count(".steps li")).isEqualTo(10);
+    assertThat(browser.has("details pre")).isFalse();
+
+    eventually(() -> browser.find(".steps summary").click());
+    append("long", "log.later", "{}");
+    eventually(() -> assertThat(browser.text(".pager")).contains("Steps 27 to 36 of 36"));
+    assertThat(browser.has("details[open] pre")).isTrue();
+    eventually(() -> browser.find(".pager a").click());
+    eventually(() -> assertThat(browser.text(".steps h4")).startsWith("1 log.n1 "));
   }
 
   /** What could not be asked is an error in the browser's eyes. */

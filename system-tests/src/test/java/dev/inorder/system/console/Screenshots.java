@@ -29,10 +29,26 @@ class Screenshots extends BrowserTest {
     keep("console");
     browser.show(1280, 860, "dark");
     keep("console-dark");
-    browser.show(1280, 720, "light");
+    browser.show(1280, 860, "light");
     open("#flow=order-1063");
     eventually(() -> assertThat(browser.text("#flow")).contains("another event"));
     keep("console-flow");
+    takeTypedFlow();
+  }
+
+  private void takeTypedFlow() throws IOException {
+    register("order", Files.readString(StackTest.HOME.resolve("flows/order.yaml")));
+    append(
+        "order:42",
+        "order.placed",
+        "{\"total\":12.50,\"customer\":{\"email\":\"ann@example.com\"}}");
+    for (int items = 1; items <= 24; items++) {
+      append("order:42", "order.item_added", "{\"items\":%d}".formatted(items));
+    }
+    browser.show(1280, 860, "light");
+    open("#flow=order:42");
+    eventually(() -> assertThat(browser.text("#flow")).contains("25 applied steps", "All that is"));
+    keep("console-typed");
   }
 
   private void keep(String name) throws IOException {

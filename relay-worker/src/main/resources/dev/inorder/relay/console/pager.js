@@ -1,0 +1,33 @@
+// Which steps of a long flow are shown, and the links to the others.
+import { changed, read } from './address.js';
+import { el } from './dom.js';
+import { count } from './words.js';
+
+export const PAGE = 10;
+
+/** Applied steps that are shown before the first one that waits. */
+const CONTEXT = 3;
+
+/** The seq in the address; otherwise the last page, or the page with the first unapplied step. */
+export function firstShown(flow) {
+  const { from } = read();
+  if (/^[1-9]\d{0,14}$/.test(from)) return Number(from);
+  if (!flow) return 1;
+  const { committed, applied } = flow.ledgers;
+  return Math.max(0, Math.min(committed - PAGE, applied - CONTEXT)) + 1;
+}
+
+export function pager(from, length) {
+  if (from === 1 && length <= PAGE) return undefined;
+  const to = Math.min(length, from + PAGE - 1);
+  const range = from <= to ? `Steps ${count(from)} to ${count(to)}` : `No step ${count(from)}`;
+  const link = (name, seq) => el('a', { href: changed({ from: Math.max(1, seq) }) }, name);
+  return el(
+    'nav',
+    { class: 'pager', 'aria-label': 'Steps' },
+    el('strong', `${range} of ${count(length)}`),
+    from > 1 ? [link('First', 1), link('Earlier', from - PAGE)] : [],
+    to < length ? [link('Later', to + 1), link('Last', length - PAGE + 1)] : [],
+    read().from ? el('a', { href: changed({ from: '' }) }, 'Follow') : '',
+  );
+}
