@@ -35,6 +35,10 @@
       <artifactId>checker</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>flow-types</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>

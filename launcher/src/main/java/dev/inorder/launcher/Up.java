@@ -21,9 +21,20 @@ public final class Up {
   private volatile boolean stopping;
 
   public Up(Path home, Path folder, Set<Service> services, PrintStream out) {
-    this.surroundings = Surroundings.open(home, folder);
+    var flows = flowsFolder(home, folder);
+    this.surroundings =
+        Surroundings.open(home, folder)
+            .withDefaults(
+                Files.isDirectory(flows)
+                    ? Map.of("PRODUCER_FLOWS", flows.toString(), "CONSUMER_FLOWS", flows.toString())
+                    : Map.of());
     this.services = services;
     this.out = out;
+  }
+
+  /** The folder {@code flows} in the working folder if there is one, otherwise the checkout's. */
+  public static Path flowsFolder(Path home, Path folder) {
+    return (Files.isDirectory(folder.resolve("flows")) ? folder : home).resolve("flows");
   }
 
   /** Runs until a program ends by itself, and returns 1; or until it is told to stop. */

@@ -245,6 +245,19 @@ class CommandLineIT {
   }
 
   @Test
+  void upNamesTheFileAndLineOfAFaultyFlowType() throws Exception {
+    var flows = Files.createDirectory(folder.resolve("flows"));
+    Files.writeString(flows.resolve("ticket.yaml"), "type: ticket\nstats: {}\n");
+    for (var service : List.of("producer", "consumer")) {
+      var up = run(ON_FREE_PORTS, "up", service);
+      assertThat(up.output())
+          .contains("flows/ticket.yaml:2: ", "stats")
+          .doesNotContain("Exception");
+      assertThat(up.exitCode()).isEqualTo(1);
+    }
+  }
+
+  @Test
   void upThatCannotKeepWhichProcessItStartedEndsAndStopsIt() throws Exception {
     Files.createDirectories(folder.resolve("data/producer.pid"));
     var up = run(ON_FREE_PORTS, "up", "producer");

@@ -1,20 +1,14 @@
 package dev.inorder.system;
 
+import static dev.inorder.system.CommandRun.execute;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Stack;
 import dev.inorder.launcher.Step;
 import dev.inorder.launcher.Surroundings;
-import dev.inorder.launcher.command.InorderCommand;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -40,12 +34,6 @@ class CommandsIT {
   static void start(@TempDir Path folder) {
     var surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
     stack = new Stack(surroundings, (_, _) -> {}).startAll();
-  }
-
-  private record Run(int exitCode, String output, String errors) {
-    JsonNode json() throws JsonProcessingException {
-      return new ObjectMapper().readTree(output);
-    }
   }
 
   @Test
@@ -208,7 +196,7 @@ class CommandsIT {
     assertThat(backup(stack.database(Service.PRODUCER)).errors()).contains("is not a folder");
   }
 
-  private static Run backup(Path folder) {
+  private static CommandRun backup(Path folder) {
     return execute(
         List.of(
             "backup",
@@ -234,8 +222,8 @@ class CommandsIT {
           2 | must be one of               | inbox --state lost
           2 | show must be                 | flow --show all_of_it
           2 | --limit must be 1 to         | projection --limit 0
-          2 | an id must be 1 to 128       | explain -- -
-          2 | an id must be 1 to 128       | flow ../x
+          2 | an id must be 1 to 255       | explain .
+          2 | an id must be 1 to 255       | flow ..
           2 | Missing required parameter   | explain
           2 | Unknown option               | flow E --wait
           2 | is not a whole number        | advance E reserved --amount x
@@ -287,24 +275,7 @@ class CommandsIT {
     assertThat(run.exitCode()).isEqualTo(WRONG_USE);
   }
 
-  private static Run run(String... arguments) {
-    var all = new ArrayList<>(List.of(arguments));
-    all.addAll(
-        1,
-        List.of(
-            "--producer", stack.client(Service.PRODUCER).url().toString(),
-            "--consumer", stack.client(Service.CONSUMER).url().toString()));
-    return execute(all);
-  }
-
-  private static Run execute(List<String> arguments) {
-    var out = new StringWriter();
-    var err = new StringWriter();
-    int exitCode =
-        InorderCommand.execute(
-            new PrintWriter(out, true),
-            new PrintWriter(err, true),
-            arguments.toArray(String[]::new));
-    return new Run(exitCode, out.toString(), err.toString());
+  private static CommandRun run(String... arguments) {
+    return CommandRun.against(stack, arguments);
   }
 }

@@ -2,6 +2,7 @@ package dev.inorder.launcher.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.event.EventId;
 import dev.inorder.launcher.command.Server.Answer;
 import java.net.ConnectException;
@@ -29,7 +30,11 @@ import picocli.CommandLine.Parameters;
           + " sent again for 15 seconds. Whoever wants to go on after that gives the same --event-id"
           + " again: a step that was committed is then found, and not committed twice."
     },
-    footer = {"", "Example: ./inorder advance A reserved --amount 3 --wait applied"})
+    footer = {
+      "",
+      "Example: ./inorder advance order:42 order.paid --data @payment.json",
+      "Example: ./inorder advance A reserved --amount 3 --wait applied"
+    })
 final class AdvanceCommand implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
@@ -47,20 +52,27 @@ final class AdvanceCommand implements Callable<Integer> {
       index = "1",
       paramLabel = "KIND",
       completionCandidates = Candidates.Kinds.class,
-      description = "The step: reserved, confirmed or released.")
+      description = "TYPE.EVENT, or for the built-in flow reserved, confirmed or released.")
   private String kind = "";
+
+  @Option(
+      names = "--data",
+      paramLabel = "JSON",
+      description =
+          "The payload of a typed event: a JSON object, @FILE, or - for standard input; {} if not given.")
+  private Optional<String> data = Optional.empty();
 
   @Option(
       names = "--amount",
       paramLabel = "N",
-      description = "Needed for the first step; the others have that of the flow.")
+      description = "Built-in flow only. Required for the first step; later steps reuse it.")
   private Optional<Long> amount = Optional.empty();
 
   @Option(
       names = "--schema",
       paramLabel = "N",
       defaultValue = "1",
-      description = "The schema of the payload, 1 or 2; ${DEFAULT-VALUE} if not given.")
+      description = "The schema version of the payload; ${DEFAULT-VALUE} if not given.")
   private int schema;
 
   @Option(
@@ -94,7 +106,7 @@ final class AdvanceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    var body = body(servers.producer());
+    var body = kind.contains(".") ? typedBody() : reservationBody(servers.producer());
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::sayWhatIsOpen));
     var answer = insist(servers.producer(), body);
     open = Optional.empty();
@@ -103,7 +115,31 @@ final class AdvanceCommand implements Callable<Integer> {
     return (isDone ? ExitCode.DONE : ExitCode.NOT_YET).code();
   }
 
-  private ObjectNode body(Server producer) {
+  private ObjectNode envelope() {
+    return ExactJson.MAPPER
+        .createObjectNode()
+        .put("event_id", eventId.orElseGet(() -> EventId.timeOrdered(Instant.now()).value()))
+        .put("kind", kind)
+        .put("schema", schema);
+  }
+
+  /** Needs no lookup: the producer appends at the end, and recognises a retry by its event id. */
+  private ObjectNode typedBody() {
+    if (amount.isPresent()) {
+      throw new CommandFailed(
+          ExitCode.WRONG_USE, "--amount is for the built-in flow; use --data with " + kind);
+    }
+    var body = envelope();
+    expectedSeq.ifPresent(seq -> body.put("expected_seq", seq));
+    return body.putRawValue("payload", new RawValue(data.map(DataOption::read).orElse("{}")));
+  }
+
+  private ObjectNode reservationBody(Server producer) {
+    if (data.isPresent()) {
+      throw new CommandFailed(
+          ExitCode.WRONG_USE,
+          "--data needs a kind of the form TYPE.EVENT, such as order.paid, but got " + kind);
+    }
     Optional<JsonNode> known =
         amount.isPresent() && expectedSeq.isPresent()
             ? Optional.empty()
@@ -111,15 +147,13 @@ final class AdvanceCommand implements Callable<Integer> {
                 .find(Query.of("/flows/", flow))
                 // One that only the consumer knows has no amount yet.
                 .filter(found -> found.path("seq").asLong() > 0);
-    var body = Server.MAPPER.createObjectNode();
-    body.put("event_id", eventId.orElseGet(() -> EventId.timeOrdered(Instant.now()).value()));
+    var body = envelope();
     body.put(
         "expected_seq",
         expectedSeq
             .or(() -> eventId.flatMap(id -> seqBefore(producer, id)))
             .or(() -> known.map(found -> found.path("seq").asLong()))
             .orElse(0L));
-    body.put("kind", kind).put("schema", schema);
     body.putObject("payload")
         .put(
             AMOUNT.getOrDefault(schema, "amount"),
@@ -127,7 +161,10 @@ final class AdvanceCommand implements Callable<Integer> {
                 .or(() -> known.map(found -> found.path("amount").asLong()))
                 .orElseThrow(() ->
                     new CommandFailed(
-                        ExitCode.WRONG_USE, "the first step of " + flow + " needs an --amount")));
+                        ExitCode.WRONG_USE,
+                        "the first step of "
+                            + flow
+                            + " needs an --amount, or a kind like order.placed")));
     return body;
   }
 
@@ -141,7 +178,9 @@ final class AdvanceCommand implements Callable<Integer> {
   /** Where there is no answer, or nobody waited for it. */
   private void sayWhatIsOpen() {
     open.ifPresent(id ->
-        output.warn("the step may be committed: to go on, repeat this with --event-id " + id));
+        output.warn(
+            "the step may be committed: to go on, repeat this with --event-id "
+                + Text.shellQuoted(id)));
   }
 
   private Answer insist(Server producer, ObjectNode body) throws InterruptedException {

@@ -61,7 +61,7 @@ final class BackupCommand implements Callable<Integer> {
     lines.addAll(report.lines());
     lines.add(
         "To put one back, stop its program, then: ./inorder restore producer %s, or consumer"
-            .formatted(folder));
+            .formatted(Text.shellQuoted(folder.toString())));
     return lines;
   }
 

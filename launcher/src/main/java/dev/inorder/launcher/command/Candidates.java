@@ -28,6 +28,12 @@ abstract class Candidates implements Iterable<String> {
     }
   }
 
+  static final class TypeActions extends Candidates {
+    TypeActions() {
+      super("list", "show", "validate", "register");
+    }
+  }
+
   static final class Ledgers extends Candidates {
     Ledgers() {
       super("accepted", "applied");

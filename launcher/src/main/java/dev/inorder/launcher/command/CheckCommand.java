@@ -44,7 +44,7 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   static ObjectNode json(Report report) {
-    var json = Server.MAPPER.createObjectNode().put("in_order", report.isInOrder());
+    var json = ExactJson.MAPPER.createObjectNode().put("in_order", report.isInOrder());
     var counts = json.putObject("counts");
     for (var count : Report.Count.values()) {
       counts.put(count.name().toLowerCase(Locale.ROOT), report.counted(count));

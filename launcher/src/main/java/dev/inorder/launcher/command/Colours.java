@@ -1,5 +1,10 @@
 package dev.inorder.launcher.command;
 
+import static java.util.stream.Collectors.joining;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Colours words of the protocol by what they mean for whoever looks. */
 enum Colours {
   NONE,
@@ -9,6 +14,7 @@ enum Colours {
   private static final String YELLOW = "\u001b[33m";
   private static final String GREEN = "\u001b[32m";
   private static final String END = "\u001b[0m";
+  private static final Pattern COLOURED_WORD = Pattern.compile("\\e\\[3[123]m[a-z]+\\e\\[0m");
 
   static Colours of(Terminal terminal) {
     return terminal.isColoured() ? ANSI : NONE;
@@ -21,6 +27,17 @@ enum Colours {
         var colour = colour(word);
         yield colour.isEmpty() ? word : colour + word + END;
       }
+    };
+  }
+
+  /** {@link Text#printable} for a line whose words may already be coloured. */
+  String printable(String line) {
+    return switch (this) {
+      case NONE -> Text.printable(line);
+      case ANSI ->
+          Stream.of(COLOURED_WORD.splitWithDelimiters(line, 0))
+              .map(part -> COLOURED_WORD.matcher(part).matches() ? part : Text.printable(part))
+              .collect(joining());
     };
   }
 

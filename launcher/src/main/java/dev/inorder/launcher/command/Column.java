@@ -18,6 +18,9 @@ record Column(String head, Kind kind) {
     /** A word of the protocol, coloured by what it means. */
     WORD,
 
+    /** Text that only some flows have. The column is left out if no row has any. */
+    OPTIONAL,
+
     /** Anything else. */
     TEXT
   }
@@ -32,6 +35,10 @@ record Column(String head, Kind kind) {
 
   static Column word(String head) {
     return new Column(head, Kind.WORD);
+  }
+
+  static Column optional(String head) {
+    return new Column(head, Kind.OPTIONAL);
   }
 
   static Column text(String head) {

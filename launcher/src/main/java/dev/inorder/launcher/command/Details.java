@@ -1,15 +1,28 @@
 package dev.inorder.launcher.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
 
 /** One thing with all that is known of it, a line for each member. */
 final class Details {
   private Details() {}
 
-  static Table of(JsonNode thing) {
+  /** A typed payload or a projection's data follows the other members, as indented JSON. */
+  static List<String> lines(JsonNode thing, Terminal terminal) {
+    JsonNode members = thing.deepCopy();
+    boolean isTypedEvent = thing.at("/event/kind").asText().contains(".");
+    var name = isTypedEvent ? "payload" : "data";
+    List<String> lines = new ArrayList<>();
+    if (members.at(isTypedEvent ? "/event" : "") instanceof ObjectNode parent && parent.has(name)) {
+      lines.add(name + ":");
+      lines.addAll(ExactJson.indented(parent.remove(name)));
+    }
     var table = new Table(Column.text(""), Column.word(""));
-    add(table, "", thing);
-    return table;
+    add(table, "", members);
+    lines.addAll(0, table.lines(terminal));
+    return lines;
   }
 
   private static void add(Table table, String prefix, JsonNode thing) {

@@ -13,7 +13,7 @@ final class EventTable {
    * @param heading what stands over how each of them stands
    * @param place where an entry says that, as a JSON pointer
    */
-  static Table of(JsonNode found, String heading, String place) {
+  static Table of(Stream<JsonNode> entries, String heading, String place) {
     var table =
         new Table(
             Column.id("flow"),
@@ -24,9 +24,8 @@ final class EventTable {
             Column.text("reason"));
     var event = Stream.of("/event/flow_id", "/event/seq", "/event/kind", "/event/event_id");
     var cells = Stream.concat(event, Stream.of(place + "/state", place + "/reason")).toList();
-    for (var entry : found.path("items")) {
-      table.row(cells.stream().map(cell -> entry.at(cell).asText()).toArray(String[]::new));
-    }
+    entries.forEach(entry ->
+        table.row(cells.stream().map(cell -> entry.at(cell).asText()).toArray(String[]::new)));
     return table;
   }
 }

@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example: ./inorder flow --show attention"})
 final class FlowCommand implements Callable<Integer> {
-  private static final int MOST_STEPS = 500;
+  private static final int STEPS_SHOWN = 20;
+
+  /** Applied steps that are shown before the first one that waits. */
+  private static final int CONTEXT = 5;
 
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
@@ -49,6 +52,18 @@ final class FlowCommand implements Callable<Integer> {
       description = "At most so many flows, 1 to 200; 50 if not given.")
   private Optional<Integer> limit = Optional.empty();
 
+  @Option(names = "--type", paramLabel = "TYPE", description = "Only flows of this type.")
+  private Optional<String> type = Optional.empty();
+
+  @Option(
+      names = "--after-seq",
+      paramLabel = "N",
+      description =
+          "Show the flow's "
+              + STEPS_SHOWN
+              + " steps after this one. If not given, the last ones, or those around the first that is not applied.")
+  private Optional<Long> afterSeq = Optional.empty();
+
   @Override
   public Integer call() {
     if (flow.isPresent()) {
@@ -66,14 +81,17 @@ final class FlowCommand implements Callable<Integer> {
   private Query overview() {
     return new Query("/overview")
         .with("show", show)
+        .with("type", type)
         .with("starts_with", start)
         .with("limit", limit);
   }
 
   private List<String> lines(String flow, JsonNode found) {
     var producer = servers.producer();
-    var steps = producer.list(new Query("/outbox").with("flow_id", flow), MOST_STEPS);
+    long committed = found.path("seq").asLong();
     long applied = found.path("ledgers").path("applied").asLong();
+    long after = afterSeq.orElse(Math.max(0, Math.min(committed - STEPS_SHOWN, applied - CONTEXT)));
+    var steps = producer.eventsAfter(flow, after, STEPS_SHOWN);
     var table =
         new Table(
             Column.number("step"),
@@ -82,14 +100,25 @@ final class FlowCommand implements Callable<Integer> {
             Column.word("committed"),
             Column.word("accepted"),
             Column.word("applied"));
-    steps.path("items").forEach(entry -> table.row(cells(entry, applied)));
+    steps.forEach(entry -> table.row(cells(entry, applied)));
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "%s is %s, with the amount %d"
-            .formatted(flow, found.path("state").asText(), found.path("amount").asLong()));
+    lines.add(heading(flow, found));
     lines.addAll(table.lines(output.terminal()));
+    if (steps.size() < committed) {
+      lines.add(
+          "Showing %d of %,d steps; use --after-seq N for others."
+              .formatted(steps.size(), committed));
+    }
     lines.addAll(ExplainCommand.lines(ExplainCommand.ask(producer, flow), output.terminal()));
     return lines;
+  }
+
+  private static String heading(String flow, JsonNode found) {
+    var detail =
+        found.has("type")
+            ? "of type " + found.path("type").asText()
+            : "with the amount " + found.path("amount").asLong();
+    return "%s is %s, %s".formatted(flow, found.path("state").asText(), detail);
   }
 
   private static String[] cells(JsonNode entry, long applied) {

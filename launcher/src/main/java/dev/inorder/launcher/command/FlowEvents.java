@@ -46,8 +46,8 @@ final class FlowEvents implements Happenings {
       } else if (line.startsWith("id:")) {
         lastId = Optional.of(value);
       } else if (line.startsWith("data:")) {
-        ObjectNode happening = Server.MAPPER.createObjectNode().put("word", word);
-        return happening.setAll((ObjectNode) Server.MAPPER.readTree(value));
+        ObjectNode happening = ExactJson.MAPPER.createObjectNode().put("word", word);
+        return happening.setAll((ObjectNode) ExactJson.MAPPER.readTree(value));
       }
     }
     throw new EOFException("the stream has ended");

@@ -1,6 +1,5 @@
 package dev.inorder.launcher.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.database.DatabaseUnusable;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -27,6 +26,13 @@ public final class InorderCommand {
   private InorderCommand() {}
 
   public static void main(String[] arguments) {
+    // The JVM has replaced bytes that it could not decode; going on would commit other data.
+    if (!"UTF-8".equals(System.getProperty("sun.jnu.encoding"))
+        && String.join("", arguments).contains("\uFFFD")) {
+      System.err.println(
+          Output.message("this locale cannot decode the arguments; set LC_ALL=C.UTF-8"));
+      System.exit(ExitCode.WRONG_USE.code());
+    }
     System.exit(prepare(commands(arguments)).execute(arguments));
   }
 
@@ -64,10 +70,14 @@ public final class InorderCommand {
   }
 
   private static CommandLine prepare(CommandLine commands) {
+    // An argument that starts with @ is an id or the file of --data, not a list of arguments.
+    commands.setExpandAtFiles(false);
     commands.setCaseInsensitiveEnumValuesAllowed(true);
     commands.setParameterExceptionHandler((wrong, _) -> {
       var asked = wrong.getCommandLine().getCommandSpec().qualifiedName();
-      commands.getErr().println("inorder: %s; see ./%s --help".formatted(words(wrong), asked));
+      commands
+          .getErr()
+          .println(Output.message("%s; see ./%s --help".formatted(words(wrong), asked)));
       return ExitCode.WRONG_USE.code();
     });
     commands.setExecutionExceptionHandler((failure, asked, _) -> failed(asked, failure).code());
@@ -95,10 +105,10 @@ public final class InorderCommand {
           default -> ExitCode.BROKEN;
         };
     var line = exitCode == ExitCode.BROKEN ? failure.toString() : failure.getMessage();
-    command.getErr().println("inorder: " + line);
+    command.getErr().println(Output.message(String.valueOf(line)));
     if (failure instanceof CommandFailed failed
         && command.getParseResult().hasMatchedOption(Output.JSON)) {
-      failed.problem().map(JsonNode::toString).ifPresent(command.getOut()::println);
+      failed.problem().map(Output::printable).ifPresent(command.getOut()::println);
     }
     return exitCode;
   }

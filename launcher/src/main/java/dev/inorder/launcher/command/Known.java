@@ -15,6 +15,7 @@ enum Known {
   DEMO(Group.RUN),
   RELAY(Group.RUN),
   ADVANCE(Group.ASK),
+  TYPES(Group.ASK),
   FLOW(Group.ASK),
   EXPLAIN(Group.ASK),
   TAIL(Group.ASK),
@@ -75,6 +76,7 @@ enum Known {
       case UP -> new UpCommand();
       case DEMO -> new DemoCommand();
       case ADVANCE -> new AdvanceCommand();
+      case TYPES -> new TypesCommand();
       case FLOW -> new FlowCommand();
       case EXPLAIN -> new ExplainCommand();
       case TAIL -> new TailCommand();

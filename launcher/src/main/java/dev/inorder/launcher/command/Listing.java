@@ -1,8 +1,11 @@
 package dev.inorder.launcher.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,16 +23,19 @@ final class Listing {
       description = "At most so many, 1 to " + MOST + "; ${DEFAULT-VALUE} if not given.")
   private int limit;
 
-  int show(Server server, Query list, Output output, Function<JsonNode, Table> table) {
+  int show(Server server, Query list, Output output, Function<Stream<JsonNode>, Table> table) {
     if (limit < 1 || limit > MOST) {
       throw new CommandFailed(ExitCode.WRONG_USE, "--limit must be 1 to " + MOST);
     }
     if (id.isPresent()) {
       var found = server.get(list.item(id.get()));
-      output.print(found, Details.of(found), "");
+      output.print(found, () -> Details.lines(found, output.terminal()));
+    } else if (output.isJson()) {
+      output.printPages(server.pages(list, limit));
     } else {
-      var found = server.list(list, limit);
-      output.print(found, table.apply(found), "There is none.");
+      var pages = StreamSupport.stream(server.pages(list, limit).spliterator(), false);
+      var rows = table.apply(pages.flatMap(page -> page.path("items").valueStream()));
+      output.print(rows.isEmpty() ? List.of("There is none.") : rows.lines(output.terminal()));
     }
     return ExitCode.DONE.code();
   }

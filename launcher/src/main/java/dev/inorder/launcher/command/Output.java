@@ -23,20 +23,52 @@ final class Output {
   /** Prints the answer as it came, or the lines that people read. */
   void print(JsonNode answer, Supplier<List<String>> lines) {
     if (isJson) {
-      out().println(answer);
+      out().println(printable(answer));
     } else {
-      lines.get().forEach(out()::println);
+      print(lines.get());
     }
   }
 
-  /** Prints the answer as it came, or a table, or one line where the table has no row. */
-  void print(JsonNode answer, Table table, String ifEmpty) {
-    print(answer, () -> table.isEmpty() ? List.of(ifEmpty) : table.lines(terminal));
+  /** Prints lines for people, and nothing if JSON was requested. */
+  void print(List<String> lines) {
+    if (!isJson) {
+      lines.stream().map(Colours.of(terminal)::printable).forEach(out()::println);
+    }
+  }
+
+  /** Prints the pages of a list as one JSON document, holding one page at a time. */
+  void printPages(Iterable<JsonNode> pages) {
+    var start = "{\"items\":[";
+    var separator = "";
+    var cursor = "null";
+    for (var page : pages) {
+      out().print(start);
+      start = "";
+      for (var item : page.path("items")) {
+        out().print(separator + printable(item));
+        separator = ",";
+      }
+      cursor = printable(page.path("next_cursor"));
+    }
+    out().println("],\"next_cursor\":" + cursor + "}");
+  }
+
+  static String printable(JsonNode json) {
+    return Text.printable(ExactJson.compact(json));
+  }
+
+  /** A warning or an error, as one line. */
+  static String message(String text) {
+    return "inorder: " + Text.printable(text.replaceAll("\r?\n *", " "));
+  }
+
+  boolean isJson() {
+    return isJson;
   }
 
   /** Says on standard error what is no part of the output. */
   void warn(String line) {
-    command.commandLine().getErr().println("inorder: " + line);
+    command.commandLine().getErr().println(message(line));
   }
 
   /** Whether nobody reads the output any more. */

@@ -28,7 +28,7 @@ record Overview(JsonNode answer) {
     var table = table();
     lines.addAll(table.isEmpty() ? List.of("There is no such flow.") : table.lines(terminal));
     if (answer.path("more").asBoolean()) {
-      lines.add("There are more: see --limit, --show and --starts-with.");
+      lines.add("There are more: see --limit, --show, --type and --starts-with.");
     }
     return lines;
   }
@@ -61,6 +61,7 @@ record Overview(JsonNode answer) {
     var table =
         new Table(
             Column.id("flow"),
+            Column.optional("type"),
             Column.text("state"),
             Column.number("committed"),
             Column.number("accepted"),
@@ -73,6 +74,7 @@ record Overview(JsonNode answer) {
       table.rowWithNote(
           needsALook(flow) ? explain.path("why").asText() : "",
           flow.path("flow_id").asText(),
+          flow.path("type").asText(),
           flow.path("state").asText(),
           ledgers.path("committed").asText(),
           ledgers.path("accepted").asText(),

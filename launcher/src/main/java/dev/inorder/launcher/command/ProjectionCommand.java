@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Option;
         "Show flows as far as the consumer has applied them, and what they wait for there.",
     footer = {"", "Example: ./inorder projection --progress gap"})
 final class ProjectionCommand implements Callable<Integer> {
+  private static final int DATA_COLUMNS = 40;
+
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
   @Mixin private Listing listing = new Listing();
@@ -31,37 +34,52 @@ final class ProjectionCommand implements Callable<Integer> {
       names = "--state",
       paramLabel = "STATE",
       completionCandidates = Candidates.FlowStates.class,
-      description = "Only flows that are new, reserved, confirmed or released.")
+      description = "Only flows in this state.")
   private Optional<String> state = Optional.empty();
+
+  @Option(names = "--type", paramLabel = "TYPE", description = "Only flows of this type.")
+  private Optional<String> type = Optional.empty();
 
   @Override
   public Integer call() {
-    var list = new Query("/projection").with("progress", progress).with("state", state);
+    var list =
+        new Query("/projection").with("progress", progress).with("state", state).with("type", type);
     return listing.show(servers.consumer(), list, output, ProjectionCommand::table);
   }
 
-  private static Table table(JsonNode found) {
+  private static Table table(Stream<JsonNode> projections) {
     var table =
         new Table(
             Column.id("flow"),
+            Column.optional("type"),
             Column.text("state"),
             Column.number("applied"),
             Column.number("held"),
             Column.word("progress"),
             Column.text("for"),
-            Column.text("why"));
+            Column.text("why"),
+            Column.optional("data"));
     var now = Instant.now();
-    for (var projection : found.path("items")) {
-      table.row(
-          projection.path("flow_id").asText(),
-          projection.path("state").asText(),
-          projection.path("last_seq").asText(),
-          projection.path("held").asText(),
-          projection.path("progress").asText(),
-          Text.ago(projection.path("since").asText(), now),
-          why(projection));
-    }
+    projections.forEach(projection ->
+        table.row(
+            projection.path("flow_id").asText(),
+            projection.path("type").asText(),
+            projection.path("state").asText(),
+            projection.path("last_seq").asText(),
+            projection.has("type") ? "" : projection.path("held").asText(),
+            projection.path("progress").asText(),
+            Text.ago(projection.path("since").asText(), now),
+            why(projection),
+            data(projection)));
     return table;
+  }
+
+  private static String data(JsonNode projection) {
+    var text =
+        projection.has("data")
+            ? Output.printable(projection.path("data"))
+            : projection.path("data_error").asText();
+    return Text.shortened(text, DATA_COLUMNS);
   }
 
   private static String why(JsonNode projection) {

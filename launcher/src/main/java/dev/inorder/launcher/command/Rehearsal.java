@@ -17,7 +17,13 @@ import java.util.List;
  */
 final class Rehearsal {
   private static final List<String> COMMANDS =
-      List.of("--help", "flow", "flow A", "advance A reserved --amount 1", "outbox");
+      List.of(
+          "--help",
+          "flow",
+          "flow A",
+          "advance A reserved --amount 1",
+          "advance A a.b --data {}",
+          "outbox");
 
   /** Has something of every answer that is asked for. */
   private static final String ANSWER =

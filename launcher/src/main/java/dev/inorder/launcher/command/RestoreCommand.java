@@ -44,7 +44,7 @@ final class RestoreCommand implements Callable<Integer> {
           case PRODUCER -> backup.restoreProducer(databases.producerFile());
           case CONSUMER -> backup.restoreConsumer(databases.consumerFile());
         };
-    var json = Server.MAPPER.createObjectNode().put("restored", place().toString());
+    var json = ExactJson.MAPPER.createObjectNode().put("restored", place().toString());
     aside.ifPresent(before -> json.put("before", before.toString()));
     output.print(json, () -> lines(aside));
     return ExitCode.DONE.code();

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Example: ./inorder retry A --reason \"the consumer is repaired\""})
 final class RetryCommand implements Callable<Integer> {
   private static final String BY_HAND = "retried by hand";
-  private static final int MOST_STEPS = 500;
 
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
@@ -58,7 +57,7 @@ final class RetryCommand implements Callable<Integer> {
     }
     // The consumer may also stand before steps that did not come from this producer.
     if (isCommitted || found.path("processing").has("since")) {
-      return apply();
+      return apply(ledgers.path("committed").asLong());
     }
     var explanation = explain();
     return explanation.path("holder").asText().equals(Holder.OPERATOR.word())
@@ -75,7 +74,7 @@ final class RetryCommand implements Callable<Integer> {
               .formatted(refused.get(), found.path("delivery").path("reason").asText()));
     }
     var waiting = new Query("/outbox").with("flow_id", flow).with("accepted", false);
-    return send(refused.or(() -> events(waiting).stream().findFirst()));
+    return send(refused.or(() -> firstEvent(waiting)));
   }
 
   private int send(Optional<String> event) {
@@ -84,14 +83,10 @@ final class RetryCommand implements Callable<Integer> {
         .orElseGet(() -> tell(explain(), flow + " has gone on meanwhile.", ExitCode.DONE));
   }
 
-  private List<String> events(Query query) {
-    return servers
-        .producer()
-        .list(query, MOST_STEPS)
-        .path("items")
-        .valueStream()
+  private Optional<String> firstEvent(Query query) {
+    return servers.producer().list(query, 1).stream()
         .map(entry -> entry.path("event").path("event_id").asText())
-        .toList();
+        .findFirst();
   }
 
   private int send(String event) {
@@ -108,13 +103,13 @@ final class RetryCommand implements Callable<Integer> {
 
   /** Who does it and why, to be kept. */
   private ObjectNode signature() {
-    return Server.MAPPER
+    return ExactJson.MAPPER
         .createObjectNode()
         .put("actor", actor)
         .put("reason", reason.orElse(BY_HAND));
   }
 
-  private int apply() {
+  private int apply(long lastSeq) {
     var query = Query.of("/projection/", flow).below("/apply");
     var run = servers.consumer().post(query, signature()).body();
     long applied = run.path("applied").asLong();
@@ -123,7 +118,7 @@ final class RetryCommand implements Callable<Integer> {
       return tell(run, "Applied %d more steps of %s.".formatted(applied, flow), ExitCode.DONE);
     }
     return stopped.equals("idle")
-        ? sendLast()
+        ? sendLast(lastSeq)
         : tell(run, "Looked at " + flow + " again: " + stopped + ".", ExitCode.REFUSED);
   }
 
@@ -131,9 +126,9 @@ final class RetryCommand implements Callable<Integer> {
    * The consumer has nothing to apply of what it had accepted. Either it has done so just now, or
    * it has lost it; the steps before the last one are then asked for by themselves.
    */
-  private int sendLast() {
-    var committed = events(new Query("/outbox").with("flow_id", flow));
-    return send(committed.reversed().stream().findFirst());
+  private int sendLast(long lastSeq) {
+    var last = servers.producer().eventsAfter(flow, lastSeq - 1, 1).stream().findFirst();
+    return send(last.map(entry -> entry.at("/event/event_id").asText()));
   }
 
   private JsonNode explain() {

@@ -1,11 +1,10 @@
 package dev.inorder.launcher.command;
 
+import static dev.inorder.launcher.command.ExactJson.MAPPER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.Service;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +15,8 @@ import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,16 +28,12 @@ import java.util.Optional;
  * again.
  */
 final class Server {
-  static final ObjectMapper MAPPER = new ObjectMapper();
-
   private static final Duration LONGEST_CONNECT = Duration.ofSeconds(2);
 
   private static final Duration LONGEST_READ = Duration.ofSeconds(10);
 
   /** Longer than any program keeps a request waiting, or a stream silent. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(35);
-
-  private static final int LARGEST_PAGE = 500;
 
   private final Service service;
   private final URI url;
@@ -79,19 +76,32 @@ final class Server {
     return requireDone(ask("POST", query, Optional.of(body)));
   }
 
-  /** The first {@code limit} items of a list, page by page, in one answer of the same form. */
-  ObjectNode list(Query query, int limit) {
-    var all = MAPPER.createObjectNode();
-    var items = all.putArray("items");
-    Optional<String> cursor = Optional.empty();
-    do {
-      int most = Math.min(LARGEST_PAGE, limit - items.size());
-      var page = get(query.with("limit", most).with("cursor", cursor));
-      page.path("items").forEach(items::add);
-      all.set("next_cursor", page.path("next_cursor"));
-      cursor = Optional.ofNullable(page.path("next_cursor").textValue());
-    } while (cursor.isPresent() && items.size() < limit);
-    return all;
+  JsonNode put(Query query, JsonNode body) {
+    return requireDone(ask("PUT", query, Optional.of(body))).body();
+  }
+
+  /** The first {@code limit} items of a list, all in memory. */
+  List<JsonNode> list(Query query, int limit) {
+    List<JsonNode> items = new ArrayList<>();
+    pages(query, limit).forEach(page -> page.path("items").forEach(items::add));
+    return items;
+  }
+
+  /** The committed events of a flow that follow a seq. This reads the flow from its start. */
+  List<JsonNode> eventsAfter(String flow, long seq, int limit) {
+    List<JsonNode> items = new ArrayList<>();
+    for (var page : pages(new Query("/outbox").with("flow_id", flow), seq + limit)) {
+      page.path("items")
+          .valueStream()
+          .filter(item -> item.at("/event/seq").asLong() > seq)
+          .forEach(items::add);
+    }
+    return items;
+  }
+
+  /** The pages that hold the first {@code limit} items of a list, each fetched on demand. */
+  Iterable<JsonNode> pages(Query query, long limit) {
+    return () -> new Pages(this, query, limit);
   }
 
   /**
@@ -138,7 +148,7 @@ final class Server {
   }
 
   private static void send(JsonNode body, HttpURLConnection connection) throws IOException {
-    var bytes = body.toString().getBytes(UTF_8);
+    var bytes = ExactJson.compact(body).getBytes(UTF_8);
     connection.setRequestProperty("Content-Type", "application/json");
     connection.setReadTimeout(Math.toIntExact(LONGEST_WAIT.toMillis()));
     connection.setDoOutput(true);

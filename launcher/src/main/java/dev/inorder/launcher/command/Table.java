@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Rows under aligned columns, as wide as the terminal at most where that can be. */
 final class Table {
@@ -29,7 +30,7 @@ final class Table {
     if (cells.length != columns.size()) {
       throw new IllegalArgumentException(cells.length + " cells in " + columns.size() + " columns");
     }
-    rows.add(new Row(List.of(cells), note));
+    rows.add(new Row(Stream.of(cells).map(Text::printable).toList(), note));
     return this;
   }
 
@@ -54,25 +55,27 @@ final class Table {
 
   private String line(List<String> cells, int[] widths, Colours colours) {
     return IntStream.range(0, widths.length)
+        .filter(i -> widths[i] > 0)
         .mapToObj(i -> cell(columns.get(i).kind(), cells.get(i), widths[i], colours))
         .collect(joining(GAP))
         .stripTrailing();
   }
 
   private static String cell(Column.Kind kind, String text, int width, Colours colours) {
-    var room = " ".repeat(Math.max(0, width - text.length()));
+    var shown = Text.shortened(text, width);
+    var room = " ".repeat(width - Text.width(shown));
     return switch (kind) {
-      case NUMBER -> room + text;
-      case WORD -> colours.word(text) + room;
-      case ID -> Text.shortened(text, width) + room;
-      case TEXT -> text + room;
+      case NUMBER -> room + shown;
+      case WORD -> colours.word(shown) + room;
+      case ID, TEXT, OPTIONAL -> shown + room;
     };
   }
 
   /** As wide as their cells; the widest identifiers give way where the terminal is too narrow. */
   private int[] widths(Terminal terminal) {
     var widths = IntStream.range(0, columns.size()).map(this::natural).toArray();
-    int room = terminal.columns() - GAP.length() * (widths.length - 1);
+    long gaps = IntStream.of(widths).filter(width -> width > 0).count() - 1;
+    long room = terminal.columns() - GAP.length() * gaps;
     while (terminal.isThere() && IntStream.of(widths).sum() > room) {
       var widest =
           IntStream.range(0, widths.length)
@@ -87,7 +90,8 @@ final class Table {
   }
 
   private int natural(int column) {
-    int widest = rows.stream().mapToInt(row -> row.cells.get(column).length()).max().orElse(0);
-    return Math.max(widest, columns.get(column).head().length());
+    int widest = rows.stream().mapToInt(row -> Text.width(row.cells.get(column))).max().orElse(0);
+    boolean isUnused = widest == 0 && columns.get(column).kind() == Column.Kind.OPTIONAL;
+    return isUnused ? 0 : Math.max(widest, columns.get(column).head().length());
   }
 }

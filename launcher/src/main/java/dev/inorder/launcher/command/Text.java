@@ -4,21 +4,71 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** How single things are written for people. */
 final class Text {
   private static final String CUT = "…";
 
+  /** Control characters, line separators, and the marks that reorder the text around them. */
+  private static final Pattern UNPRINTABLE =
+      Pattern.compile(
+          "[\\p{Cc}\\p{Zl}\\p{Zp}\\x{61c}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
+
   private Text() {}
 
-  /** Without its middle, if it is longer than that: the ends are what tells ids apart. */
+  /** Escapes what a terminal would interpret. The escapes are JSON's, so JSON keeps its value. */
+  static String printable(String text) {
+    return UNPRINTABLE
+        .matcher(text)
+        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
+  }
+
+  /** One argument of a command that can be pasted into bash or zsh. */
+  static String shellQuoted(String text) {
+    if (UNPRINTABLE.matcher(text).find()) {
+      return "$'" + printable(text.replace("\\", "\\\\").replace("'", "\\'")) + "'";
+    }
+    return text.matches("[\\w@%+:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+  }
+
+  /** The number of terminal columns that a text takes. */
+  static int width(String text) {
+    return text.codePoints().map(Text::width).sum();
+  }
+
+  private static int width(int c) {
+    if (Character.getType(c) == Character.NON_SPACING_MARK
+        || Character.getType(c) == Character.FORMAT) {
+      return 0;
+    }
+    boolean isEastAsian =
+        (0x2E80 <= c && c <= 0xA4CF)
+            || (0xAC00 <= c && c <= 0xD7A3)
+            || (0xFF01 <= c && c <= 0xFF60);
+    return isEastAsian || Character.isIdeographic(c) || Character.isEmojiPresentation(c) ? 2 : 1;
+  }
+
+  /** Without its middle, if it is wider than that: the ends are what tells ids apart. */
   static String shortened(String text, int most) {
-    if (text.length() <= most) {
+    if (width(text) <= most) {
       return text;
     }
     int end = (most - CUT.length()) / 2;
     int start = most - CUT.length() - end;
-    return text.substring(0, start) + CUT + text.substring(text.length() - end);
+    return prefix(text, start) + CUT + prefix(new StringBuilder(text).reverse(), end).reverse();
+  }
+
+  private static StringBuilder prefix(CharSequence text, int columns) {
+    var prefix = new StringBuilder();
+    int used = 0;
+    for (int c : text.codePoints().limit(columns).toArray()) {
+      used += width(c);
+      if (used <= columns) {
+        prefix.appendCodePoint(c);
+      }
+    }
+    return prefix;
   }
 
   /** Broken between words into lines that are no longer than that, each behind an indent. */

@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Run producer, consumer and relay on loopback until Ctrl-C, with their data under ./data; or"
           + " only those that are named, so that each has a terminal of its own.",
+      "Both services register the flow types in ./flows, or else in the checkout's flows folder.",
       "If one of them ends by itself, the others are stopped.",
       "Ports are 8081, 8082 and 8083; every setting of docs/configuration.md may be given as an"
           + " environment variable."

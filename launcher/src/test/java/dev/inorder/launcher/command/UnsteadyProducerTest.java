@@ -46,6 +46,18 @@ class UnsteadyProducerTest {
   }
 
   @Test
+  void typedRetrySendsTheSameEventIdAndData() {
+    answers.add(NOT_NOW);
+    answers.add(new Said(200, "{\"result\":\"existing\",\"event\":{\"seq\":1}}"));
+    assertThat(run("advance", "eu/42", "order.paid", "--data", "{\"total\":12.50}")).isZero();
+    assertThat(asked.get(1))
+        .startsWith("POST /flows/eu%2F42/advance")
+        .contains("event_id", "12.50")
+        .doesNotContain("expected_seq")
+        .isEqualTo(asked.get(0));
+  }
+
+  @Test
   void aStepThatCannotBeCommittedNowIsSentAgainAsItWas() {
     answers.add(new Said(404, "{\"code\":\"not_found\"}"));
     answers.add(new Said(200, "{\"items\":[]}"));

@@ -1,0 +1,123 @@
+package dev.inorder.launcher.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.event.Kind;
+import dev.inorder.event.Limits;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Commits the events in the consumer's inbox at a restored producer, with their flow types. */
+final class InboxReplay {
+  private static final int BATCH_BYTES = Limits.BATCH_BYTES / 4;
+  private static final int REFUSALS_SHOWN = 10;
+
+  private final Servers servers;
+  private final Output output;
+  private final Set<String> typesSeen = new HashSet<>();
+  private long committed;
+
+  // These describe the current pass only.
+  private final List<String> refusedIds = new ArrayList<>();
+  private long refused;
+  private String firstCause = "";
+
+  InboxReplay(Servers servers, Output output) {
+    this.servers = servers;
+    this.output = output;
+  }
+
+  /**
+   * Returns how many events were committed. The inbox is in order of arrival, so an event that
+   * overtook its predecessor needs another pass.
+   *
+   * @throws CommandFailed if events remain that the producer refuses
+   */
+  long run(String source) {
+    var inbox = new Query("/inbox").with("source", source);
+    long before;
+    do {
+      before = committed;
+      refused = 0;
+      refusedIds.clear();
+      servers.consumer().pages(inbox, Long.MAX_VALUE).forEach(this::replay);
+    } while (refused > 0 && committed > before);
+    if (refused > 0) {
+      throw new CommandFailed(
+          ExitCode.REFUSED,
+          ("the consumer has %d steps that do not fit what is committed here, such as %s (the first:"
+                  + " %s); fix that and resume again, or go on all the same with --as-it-is")
+              .formatted(refused, String.join(", ", refusedIds), firstCause));
+    }
+    return committed;
+  }
+
+  private void replay(JsonNode page) {
+    List<JsonNode> batch = new ArrayList<>();
+    int batchBytes = 0;
+    for (var item : page.path("items")) {
+      var advance = (ObjectNode) item.path("event");
+      advance.put("expected_seq", advance.remove("seq").asLong() - 1);
+      new Kind(advance.path("kind").asText()).type().ifPresent(this::copyType);
+      batch.add(advance);
+      batchBytes += ExactJson.compact(advance).getBytes(UTF_8).length;
+      if (batchBytes >= BATCH_BYTES) {
+        commit(batch);
+        batch.clear();
+        batchBytes = 0;
+      }
+    }
+    if (!batch.isEmpty()) {
+      commit(batch);
+    }
+  }
+
+  /** Types are copied as they occur, because the consumer also holds those of other producers. */
+  private void copyType(String type) {
+    if (typesSeen.add(type)) {
+      var query = Query.of("/flow-types/", type);
+      servers.consumer().find(query).ifPresent(definition -> register(type, query, definition));
+    }
+  }
+
+  private void register(String type, Query query, JsonNode definition) {
+    try {
+      var result = servers.producer().put(query, definition).path("result").asText();
+      if (result.equals("created") || result.equals("updated")) {
+        output.print(
+            List.of("Flow type %s: %s from the consumer's definition.".formatted(type, result)));
+      }
+    } catch (CommandFailed e) {
+      if (e.problem().filter(problem -> problem.path("status").asInt() == 409).isEmpty()) {
+        throw e;
+      }
+      // The producer's own definition may still allow every event.
+      output.warn("the producer keeps its definition of %s: %s".formatted(type, e.getMessage()));
+    }
+  }
+
+  private void commit(List<JsonNode> batch) {
+    var body = ExactJson.MAPPER.createObjectNode();
+    body.putArray("advances").addAll(batch);
+    var query = new Query("/flows/advance").with("recovered", true);
+    var results = servers.producer().post(query, body).body().path("results");
+    for (int i = 0; i < results.size(); i++) {
+      count(batch.get(i), results.get(i));
+    }
+  }
+
+  private void count(JsonNode advance, JsonNode result) {
+    if (result.path("result").asText().equals("committed")) {
+      committed++;
+    } else if (result.has("code") && ++refused <= REFUSALS_SHOWN) {
+      refusedIds.add(advance.path("event_id").asText());
+      if (refused == 1) {
+        firstCause = result.path("code").asText() + ", " + result.path("detail").asText();
+      }
+    }
+  }
+}
