@@ -42,6 +42,10 @@ x-settings: &settings
 # published on the host's loopback.
 x-guarded: &guarded elsewhere
 
+# The services register the flow types in this folder when they start. After changing it, run
+# ./inorder types register or docker compose restart.
+x-flows: &flows ./flows:/etc/inorder/flows:ro,z
+
 x-health: &health
   start_period: 60s
   start_interval: 500ms
@@ -56,12 +60,13 @@ services:
     environment:
       <<: *settings
       PRODUCER_GUARDED: *guarded
+      PRODUCER_FLOWS: /etc/inorder/flows
       PRODUCER_BACKLOG_LIMIT:
       PRODUCER_LEASE_MS:
       PRODUCER_RATE_LIMIT:
       PRODUCER_KEEP_DAYS:
     ports: ["127.0.0.1:${PRODUCER_PORT:-8081}:8081"]
-    volumes: ["producer-data:/var/lib/inorder"]
+    volumes: ["producer-data:/var/lib/inorder", *flows]
     healthcheck:
       <<: *health
       test: [CMD, bash, /opt/inorder/ready, "8081"]
@@ -72,6 +77,7 @@ services:
     environment:
       <<: *settings
       CONSUMER_GUARDED: *guarded
+      CONSUMER_FLOWS: /etc/inorder/flows
       CONSUMER_APPLY:
       CONSUMER_SCHEMAS:
       CONSUMER_SOURCES:
@@ -80,7 +86,7 @@ services:
       CONSUMER_RATE_LIMIT:
       CONSUMER_KEEP_DAYS:
     ports: ["127.0.0.1:${CONSUMER_PORT:-8082}:8082"]
-    volumes: ["consumer-data:/var/lib/inorder"]
+    volumes: ["consumer-data:/var/lib/inorder", *flows]
     healthcheck:
       <<: *health
       test: [CMD, bash, /opt/inorder/ready, "8082"]
@@ -125,7 +131,7 @@ services:
     environment:
       PRODUCER_DB: jdbc:postgresql://producer-postgres/postgres?user=postgres
     ports: !reset []
-    volumes: !reset []
+    volumes: !override [*flows]
     depends_on:
       producer-postgres: {condition: service_healthy}
 
@@ -136,7 +142,7 @@ services:
     environment:
       CONSUMER_DB: jdbc:postgresql://consumer-postgres/postgres?user=postgres
     ports: !reset []
-    volumes: !reset []
+    volumes: !override [*flows]
     depends_on:
       consumer-postgres: {condition: service_healthy}
 

@@ -18,6 +18,7 @@ class ThirdParty {
       The libraries of the programs and of the command line, with the licences that each names; where there are several,
       one may choose. Their jars are as their authors made them, with the notices that they carry. Of `swagger-ui` some
       files are in the jar of `service-kit`. `make licences` writes this page, and the build fails where it is old.
+      The [Go License](https://golang.org/LICENSE) of `re2j` is BSD-3-Clause, copyright (c) 2009 The Go Authors.
 
       An image also holds some of Debian (licences in `/usr/share/doc/*/copyright`) and OpenJDK (in `/opt/java/legal`).
 

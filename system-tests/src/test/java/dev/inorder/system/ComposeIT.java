@@ -60,6 +60,28 @@ class ComposeIT {
   }
 
   @Test
+  void typeFromTheFlowsFolderReachesTheProjection() {
+    placeOrder(client(Service.PRODUCER), client(Service.CONSUMER));
+  }
+
+  private static void placeOrder(Client producer, Client consumer) {
+    var placed =
+        "{\"event_id\":\"eu/42 placed\",\"kind\":\"order.placed\",\"payload\":{\"total\":19.99}}";
+    await()
+        .untilAsserted(() ->
+            assertThat(producer.post("/flows/eu%2F42/advance", placed).status()).isIn(200, 201));
+    await()
+        .untilAsserted(() ->
+            assertThat(
+                    joined(
+                        consumer.get("/projection/eu%2F42").body(),
+                        "/type",
+                        "/state",
+                        "/data/total"))
+                .isEqualTo("order placed 19.99"));
+  }
+
+  @Test
   void aConsumerThatIsKilledInTheMiddleHoldsUpNobodyAndMissesNothing() {
     var steps = Step.of("B", AMOUNT);
     advance(steps.get(0));
@@ -178,6 +200,7 @@ class ComposeIT {
     var steps = Step.of("F", AMOUNT);
     var producers = new Client(URI.create("http://" + STACK.published("producers-port")));
     var consumers = new Client(URI.create("http://" + STACK.published("consumers-port")));
+    placeOrder(producers, consumers);
     steps.forEach(step -> {
       await()
           .untilAsserted(() ->

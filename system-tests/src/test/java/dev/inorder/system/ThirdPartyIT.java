@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** THIRD-PARTY.md lists what others wrote, and under which licences Inorder may pass it on. */
 class ThirdPartyIT {
   private static final Set<String> ACCEPTED =
-      Set.of("Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "EPL-2.0", "MIT");
+      Set.of("Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "EPL-2.0", "Go License", "MIT");
   private static final Pattern ROW =
       Pattern.compile("^\\| \\S+:(\\S+) \\| (\\S+) \\| (.*) \\|$", Pattern.MULTILINE);
 
