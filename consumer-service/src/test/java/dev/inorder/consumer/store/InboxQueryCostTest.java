@@ -135,10 +135,10 @@ class InboxQueryCostTest {
 
   private void checkPage(String name, long after, long last, Supplier<Stream<Long>> page)
       throws SQLException {
-    assertThat(page.get())
-        .as(name)
-        .isEqualTo(LongStream.rangeClosed(after + 1, last).limit(10).boxed().toList());
-    check(name + " after " + after, page::get);
+    var expected = LongStream.rangeClosed(after + 1, last).limit(10).boxed().toList();
+    check(
+        name + " after " + after,
+        () -> assertThat(page.get().toList()).as(name).isEqualTo(expected));
   }
 
   private void check(String name, Runnable queries) throws SQLException {

@@ -26,7 +26,6 @@ public final class Transfer {
       """;
   private static final String HAS_COLUMN = "SELECT 1 FROM pragma_table_info(?) WHERE name = ?";
   private static final String PAGE = "SELECT json_group_array(json_object(%s)) FROM (%s)";
-  private static final String SIZES = "SELECT %s FROM (%s)";
   private static final String WRITE =
       """
       INSERT INTO %1$s (%2$s)
@@ -156,7 +155,7 @@ public final class Transfer {
   /** The next rows as a JSON array, within a byte budget. */
   private String page(Table table, List<String> columns) {
     var bytes = columns.stream().map("coalesce(octet_length(%s), 0)"::formatted);
-    var measure = SIZES.formatted(bytes.collect(joining(" + ")), table.page);
+    var measure = "SELECT %s FROM (%s)".formatted(bytes.collect(joining(" + ")), table.page);
     var read = PAGE.formatted(named(columns), table.page);
     var last = to.read(view -> view.find(table.last, row -> row.text(1))).orElseThrow();
     return from.read(view -> {
