@@ -126,7 +126,8 @@ final class FlowHeads {
         window.stream()
             .filter(seen -> seen.readyAt.isPresent())
             .sorted(
-                comparing((Seen seen) -> seen.readyAt.orElseThrow()).thenComparing(Seen::position))
+                comparing((Seen seen) -> seen.readyAt.orElseThrow())
+                    .thenComparingLong(Seen::position))
             .map(Seen::position)
             .toList();
     var events = window.stream().mapToLong(Seen::events).summaryStatistics();
