@@ -117,13 +117,20 @@ class TypedDeliveryTest {
   }
 
   private int append(String event, String text) {
-    var body = "{\"event_id\":\"%s\",\"kind\":\"audit.noted\",\"payload\":{\"text\":\"%s\"}}";
-    return producer.post("/flows/T/advance", body.formatted(event, text)).status();
+    return producer
+        .post(
+            "/flows/T/advance",
+            "{\"event_id\":\"%s\",\"kind\":\"audit.noted\",\"payload\":{\"text\":\"%s\"}}"
+                .formatted(event, text))
+        .status();
   }
 
   private JsonNode progress(String applied, String capabilities) {
-    var body = "{\"applied\":[%s],\"stalls\":[],\"next\":\"\",\"from_start\":false%s}";
-    var response = producer.post("/progress", body.formatted(applied, capabilities));
+    var response =
+        producer.post(
+            "/progress",
+            "{\"applied\":[%s],\"stalls\":[],\"next\":\"\",\"from_start\":false%s}"
+                .formatted(applied, capabilities));
     assertThat(response.status()).isEqualTo(200);
     return response.json();
   }
