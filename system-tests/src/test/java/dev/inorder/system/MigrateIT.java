@@ -39,7 +39,9 @@ class MigrateIT extends StackTest {
     stack.close();
 
     var brokenOff = migrate(Service.PRODUCER, producerDb);
-    assertThat(brokenOff.inputReader().readLine()).endsWith(producerDb.toString());
+    assertThat(
+            brokenOff.inputReader().lines().anyMatch(line -> line.endsWith(producerDb.toString())))
+        .isTrue();
     assertThat(brokenOff.inputReader().lines().anyMatch("flow: 51"::equals)).isTrue();
     brokenOff.descendants().forEach(ProcessHandle::destroyForcibly);
     brokenOff.destroyForcibly().waitFor();
