@@ -29,6 +29,9 @@ public interface Inbox {
    */
   List<InboxEntry> list(Filter filter, long after, int limit);
 
+  /** The entries of one flow in seq order, including archived ones. */
+  List<InboxEntry> listBySeq(FlowId flow, long afterSeq, int limit);
+
   /** Flows with something to apply, in the order of their ids, behind one or from the first. */
   List<FlowId> flowsToApply(Optional<FlowId> after, int limit);
 

@@ -20,6 +20,9 @@ public interface Projections {
   /** Effects in the order in which they were done, behind a position. */
   List<Effect> effects(Optional<FlowId> flow, long after, int limit);
 
+  /** The effects of one flow after a seq. */
+  List<Effect> effectsBySeq(FlowId flow, long afterSeq, int limit);
+
   /** Which flows a list shows; nothing where all are. */
   record Filter(Optional<Progress> progress, Optional<String> state, Optional<String> type) {}
 }

@@ -141,4 +141,9 @@ final class FakeLedger implements Applier, Inbox {
   public List<InboxEntry> list(Filter filter, long after, int limit) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public List<InboxEntry> listBySeq(FlowId flow, long afterSeq, int limit) {
+    throw new UnsupportedOperationException();
+  }
 }

@@ -27,6 +27,15 @@ public abstract class ProjectionsContract extends StoreContract {
   private static final Optional<Instant> NEVER = Optional.empty();
 
   @Test
+  void listsBySeqIgnoreTheOrderOfArrival() {
+    givenApplied(step("A", 3), step("B", 2), step("A", 2), step("A", 1));
+    var flow = new FlowId("A");
+    assertThat(inbox().listBySeq(flow, 1, 9)).extracting(InboxEntry::seq).containsExactly(2L, 3L);
+    assertThat(inbox().listBySeq(flow, 1, 1)).extracting(InboxEntry::seq).containsExactly(2L);
+    assertThat(projections().effectsBySeq(flow, 1, 1)).extracting(Effect::seq).containsExactly(2L);
+  }
+
+  @Test
   void aFlowOfWhichNothingCameIsUnknown() {
     assertThat(progress("A")).isEmpty();
   }

@@ -20,6 +20,9 @@ public interface Outbox {
   /** Entries in the order of the commits, behind a position. */
   List<OutboxEntry> list(Filter filter, long after, int limit);
 
+  /** The entries of one flow in seq order, including archived ones. */
+  List<OutboxEntry> listBySeq(FlowId flow, long afterSeq, int limit);
+
   /** Unsent events after a position, in commit order. Large bodies are omitted. */
   List<OutboxEntry> toSend(long after, int limit);
 

@@ -55,6 +55,14 @@ public final class MemoryOutbox implements Outbox {
   }
 
   @Override
+  public synchronized List<OutboxEntry> listBySeq(FlowId flow, long afterSeq, int limit) {
+    return entries.stream()
+        .filter(entry -> entry.flowId().equals(flow) && entry.seq() > afterSeq)
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
   public synchronized List<OutboxEntry> list(Filter filter, long after, int limit) {
     return entries.stream()
         .filter(entry -> entry.position() > after)

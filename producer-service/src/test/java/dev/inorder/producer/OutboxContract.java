@@ -46,6 +46,12 @@ public abstract class OutboxContract {
   }
 
   @Test
+  protected void listBySeqStartsAfterTheSeq() {
+    assertThat(events(outbox().listBySeq(a1.flowId(), 1, MANY))).containsExactly("A-2", "A-3");
+    assertThat(events(outbox().listBySeq(a1.flowId(), 0, 2))).containsExactly("A-1", "A-2");
+  }
+
+  @Test
   protected void anEntryIsFoundAsItWasCommitted() {
     var entry = outbox().find(b1.eventId()).orElseThrow();
     assertThat(entry.eventId()).isEqualTo(b1.eventId());

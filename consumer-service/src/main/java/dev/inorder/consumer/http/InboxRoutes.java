@@ -34,7 +34,7 @@ import java.util.function.IntFunction;
 public final class InboxRoutes {
   private static final Set<String> BATCH = Set.of("events", "traceparents");
   private static final Set<String> LIST_PARAMETERS =
-      Set.of("flow_id", "state", Paging.LIMIT, Paging.CURSOR);
+      Set.of("flow_id", "state", Paging.AFTER_SEQ, Paging.LIMIT, Paging.CURSOR);
 
   /** The latest place in the outbox that the events are from. */
   private static final String MARK = "mark";
@@ -168,9 +168,16 @@ public final class InboxRoutes {
   private Answer list(Request request) {
     var query = request.query();
     var paging = Paging.of("inbox", query);
-    var found = inbox.list(filter(query), paging.afterPosition(), paging.toRead());
+    var filter = filter(query);
+    var found =
+        paging.isBySeq()
+            ? inbox.listBySeq(filter.flow().orElseThrow(), paging.afterPosition(), paging.toRead())
+            : inbox.list(filter, paging.afterPosition(), paging.toRead());
     return paging.answer(
-        found, ConsumerJson::entry, entry -> Long.toString(entry.position()), InboxEntry::body);
+        found,
+        ConsumerJson::entry,
+        entry -> paging.keyOf(entry.position(), entry.seq()),
+        InboxEntry::body);
   }
 
   private static Inbox.Filter filter(Map<String, String> query) {

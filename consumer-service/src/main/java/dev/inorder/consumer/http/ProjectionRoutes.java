@@ -1,6 +1,5 @@
 package dev.inorder.consumer.http;
 
-import dev.inorder.consumer.Effect;
 import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.Projections;
 import dev.inorder.event.FlowId;
@@ -22,7 +21,7 @@ public final class ProjectionRoutes {
   private static final Set<String> LIST_PARAMETERS =
       Set.of("progress", "state", "type", Paging.LIMIT, Paging.CURSOR);
   private static final Set<String> EFFECT_PARAMETERS =
-      Set.of("flow_id", Paging.LIMIT, Paging.CURSOR);
+      Set.of("flow_id", Paging.AFTER_SEQ, Paging.LIMIT, Paging.CURSOR);
 
   private final Projections projections;
   private final FlowTypes types;
@@ -63,15 +62,16 @@ public final class ProjectionRoutes {
   private Answer effects(Request request) {
     var query = request.query();
     var paging = Paging.of("effects", query);
-    var found = projections.effects(Queries.flow(query), paging.afterPosition(), paging.toRead());
-    return paging.answer(found, ConsumerJson::effect, ProjectionRoutes::key);
+    var flow = Queries.flow(query);
+    var found =
+        paging.isBySeq()
+            ? projections.effectsBySeq(flow.orElseThrow(), paging.afterPosition(), paging.toRead())
+            : projections.effects(flow, paging.afterPosition(), paging.toRead());
+    return paging.answer(
+        found, ConsumerJson::effect, effect -> paging.keyOf(effect.position(), effect.seq()));
   }
 
   private static String key(FlowProgress flow) {
     return flow.projection().flowId().value();
-  }
-
-  private static String key(Effect effect) {
-    return Long.toString(effect.position());
   }
 }

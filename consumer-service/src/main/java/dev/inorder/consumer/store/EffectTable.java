@@ -33,6 +33,12 @@ final class EffectTable {
       ORDER BY seq LIMIT (SELECT ?3)\
       """;
 
+  private static final String LIST_BY_SEQ =
+      """
+      SELECT position, event_id, flow_id, seq, kind, held, at FROM effect
+      WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)\
+      """;
+
   private static final String FIND_EVENT = "SELECT event_id FROM effect WHERE position = ?";
 
   private EffectTable() {}
@@ -49,6 +55,10 @@ final class EffectTable {
         effect.kind().value(),
         effect.held(),
         now.toEpochMilli());
+  }
+
+  static List<Effect> listBySeq(Snapshot view, FlowId flow, long afterSeq, int limit) {
+    return view.list(LIST_BY_SEQ, EffectTable::effect, flow.value(), afterSeq, limit);
   }
 
   static List<Effect> list(Snapshot view, Optional<FlowId> flow, long after, int limit) {

@@ -45,6 +45,21 @@ final class InboxPages {
         WHERE flow_id = ?1 AND seq + 0 > 16 AND position + 0 > ?2 ORDER BY position + 0 LIMIT (SELECT ?3)
       ) AS later\
       """;
+
+  /** The seq takes the place of the position in these keys. */
+  private static final String BY_SEQ =
+      """
+      SELECT seq, event_id, octet_length(body) FROM builtin_archived WHERE flow_id = ?1 AND seq > ?2
+      UNION ALL SELECT * FROM (
+        SELECT seq, event_id, octet_length(body) FROM typed_archive
+        WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)
+      ) AS typed
+      UNION ALL SELECT * FROM (
+        SELECT seq, event_id, octet_length(body) FROM inbox
+        WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)
+      ) AS live\
+      """;
+
   private static final String ENTRIES =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
@@ -62,6 +77,16 @@ final class InboxPages {
         // Another flow may have reused the id of an archived built-in event.
         .filter(entry -> filter.flow().map(entry.flowId()::equals).orElse(true))
         .sorted(Comparator.comparingLong(InboxEntry::position))
+        .toList();
+  }
+
+  static List<InboxEntry> listBySeq(Snapshot view, FlowId flow, long afterSeq, int limit) {
+    var keys = view.list(BY_SEQ, PageKey::read, flow.value(), afterSeq, limit);
+    return view
+        .list(ENTRIES, InboxTable::entry, PageKey.firstIds(keys, limit), flow.value())
+        .stream()
+        .filter(entry -> entry.flowId().equals(flow))
+        .sorted(Comparator.comparingLong(InboxEntry::seq))
         .toList();
   }
 

@@ -75,6 +75,11 @@ public final class SqlInbox implements Inbox {
   }
 
   @Override
+  public List<InboxEntry> listBySeq(FlowId flow, long afterSeq, int limit) {
+    return database.read(view -> InboxPages.listBySeq(view, flow, afterSeq, limit));
+  }
+
+  @Override
   public List<InboxEntry> list(Filter filter, long after, int limit) {
     return database.read(view -> InboxPages.list(view, filter, after, limit));
   }

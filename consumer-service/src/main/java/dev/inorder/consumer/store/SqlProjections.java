@@ -51,6 +51,11 @@ public final class SqlProjections implements Projections {
   }
 
   @Override
+  public List<Effect> effectsBySeq(FlowId flow, long afterSeq, int limit) {
+    return database.read(view -> EffectTable.listBySeq(view, flow, afterSeq, limit));
+  }
+
+  @Override
   public List<Effect> effects(Optional<FlowId> flow, long after, int limit) {
     return database.read(view -> EffectTable.list(view, flow, after, limit));
   }

@@ -32,6 +32,7 @@ class InboxArchiveTest {
     try (var consumer = startTwoDaysLater()) {
       awaitArchived(consumer, "A");
       assertThat(consumer.get("/inbox?flow_id=A")).isEqualTo(before);
+      assertThat(consumer.get("/inbox?flow_id=A&after_seq=0")).isEqualTo(before);
       assertThat(consumer.get("/inbox?flow_id=A&state=applied")).isEqualTo(before);
       assertThat(consumer.get("/inbox?flow_id=A&state=pending").items("items", "event")).isEmpty();
       var event = step("A", 2);

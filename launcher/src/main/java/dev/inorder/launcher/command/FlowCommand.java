@@ -91,7 +91,7 @@ final class FlowCommand implements Callable<Integer> {
     long committed = found.path("seq").asLong();
     long applied = found.path("ledgers").path("applied").asLong();
     long after = afterSeq.orElse(Math.max(0, Math.min(committed - STEPS_SHOWN, applied - CONTEXT)));
-    var steps = producer.eventsAfter(flow, after, STEPS_SHOWN);
+    var steps = producer.list(Query.outboxOf(flow, after), STEPS_SHOWN);
     var table =
         new Table(
             Column.number("step"),

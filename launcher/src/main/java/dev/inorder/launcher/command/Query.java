@@ -22,6 +22,12 @@ record Query(String path, String parameters) {
     return new Query(path + encoded(id));
   }
 
+  /** The committed events of a flow that follow a seq. */
+  static Query outboxOf(String flow, long afterSeq) {
+    var all = new Query("/outbox").with("flow_id", flow);
+    return afterSeq == 0 ? all : all.with("after_seq", afterSeq);
+  }
+
   /** One thing of the list at this path, whatever the parameters leave out. */
   Query item(String name) {
     return of(path + "/", name);

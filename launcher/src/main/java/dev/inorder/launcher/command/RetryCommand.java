@@ -127,8 +127,7 @@ final class RetryCommand implements Callable<Integer> {
    * it has lost it; the steps before the last one are then asked for by themselves.
    */
   private int sendLast(long lastSeq) {
-    var last = servers.producer().eventsAfter(flow, lastSeq - 1, 1).stream().findFirst();
-    return send(last.map(entry -> entry.at("/event/event_id").asText()));
+    return send(firstEvent(Query.outboxOf(flow, Math.max(0, lastSeq - 1))));
   }
 
   private JsonNode explain() {

@@ -87,18 +87,6 @@ final class Server {
     return items;
   }
 
-  /** The committed events of a flow that follow a seq. This reads the flow from its start. */
-  List<JsonNode> eventsAfter(String flow, long seq, int limit) {
-    List<JsonNode> items = new ArrayList<>();
-    for (var page : pages(new Query("/outbox").with("flow_id", flow), seq + limit)) {
-      page.path("items")
-          .valueStream()
-          .filter(item -> item.at("/event/seq").asLong() > seq)
-          .forEach(items::add);
-    }
-    return items;
-  }
-
   /** The pages that hold the first {@code limit} items of a list, each fetched on demand. */
   Iterable<JsonNode> pages(Query query, long limit) {
     return () -> new Pages(this, query, limit);

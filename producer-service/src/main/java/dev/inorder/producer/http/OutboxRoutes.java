@@ -27,7 +27,7 @@ import java.util.Set;
 /** The outbox: to look at, to have an event sent again, and who did that. */
 public final class OutboxRoutes {
   private static final Set<String> LIST_PARAMETERS =
-      Set.of("flow_id", "accepted", "delivery", Paging.LIMIT, Paging.CURSOR);
+      Set.of("flow_id", "accepted", "delivery", Paging.AFTER_SEQ, Paging.LIMIT, Paging.CURSOR);
 
   private static final Set<String> ACT_PARAMETERS = Set.of("flow_id", Paging.LIMIT, Paging.CURSOR);
 
@@ -88,9 +88,16 @@ public final class OutboxRoutes {
   private Answer list(Request request) {
     var query = request.query();
     var paging = Paging.of("outbox", query);
-    var found = outbox.list(filter(query), paging.afterPosition(), paging.toRead());
+    var filter = filter(query);
+    var found =
+        paging.isBySeq()
+            ? outbox.listBySeq(filter.flow().orElseThrow(), paging.afterPosition(), paging.toRead())
+            : outbox.list(filter, paging.afterPosition(), paging.toRead());
     return paging.answer(
-        found, ProducerJson::entry, entry -> Long.toString(entry.position()), OutboxEntry::body);
+        found,
+        ProducerJson::entry,
+        entry -> paging.keyOf(entry.position(), entry.seq()),
+        OutboxEntry::body);
   }
 
   private static Outbox.Filter filter(Map<String, String> query) {

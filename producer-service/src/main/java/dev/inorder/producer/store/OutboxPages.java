@@ -76,6 +76,20 @@ final class OutboxPages {
       ) AS typed\
       """;
 
+  /** The seq takes the place of the position in these keys. */
+  private static final String BY_SEQ =
+      """
+      SELECT seq, event_id, octet_length(body) FROM builtin_archived WHERE flow_id = ?1 AND seq > ?2
+      UNION ALL SELECT * FROM (
+        SELECT seq, event_id, octet_length(body) FROM typed_archive
+        WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)
+      ) AS typed
+      UNION ALL SELECT * FROM (
+        SELECT seq, event_id, octet_length(body) FROM outbox
+        WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)
+      ) AS live\
+      """;
+
   private static final String ENTRIES =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, accepted,
@@ -97,6 +111,16 @@ final class OutboxPages {
         // Another flow may have reused the id of an archived built-in event.
         .filter(entry -> filter.flow().map(entry.flowId()::equals).orElse(true))
         .sorted(Comparator.comparingLong(OutboxEntry::position))
+        .toList();
+  }
+
+  static List<OutboxEntry> listBySeq(Snapshot view, FlowId flow, long afterSeq, int limit) {
+    var keys = view.list(BY_SEQ, PageKey::read, flow.value(), afterSeq, limit);
+    return view
+        .list(ENTRIES, OutboxTable::entry, PageKey.firstIds(keys, limit), flow.value())
+        .stream()
+        .filter(entry -> entry.flowId().equals(flow))
+        .sorted(Comparator.comparingLong(OutboxEntry::seq))
         .toList();
   }
 

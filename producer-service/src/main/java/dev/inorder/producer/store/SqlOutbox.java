@@ -29,6 +29,14 @@ public final class SqlOutbox implements Outbox {
   }
 
   @Override
+  public List<OutboxEntry> listBySeq(FlowId flow, long afterSeq, int limit) {
+    return database.read(view ->
+        OutboxPages.listBySeq(view, flow, afterSeq, limit).stream()
+            .map(entry -> shown(view, entry))
+            .toList());
+  }
+
+  @Override
   public List<OutboxEntry> list(Filter filter, long after, int limit) {
     return database.read(view ->
         OutboxPages.list(view, filter, after, limit).stream()

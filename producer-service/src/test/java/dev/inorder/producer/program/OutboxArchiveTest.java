@@ -38,6 +38,7 @@ class OutboxArchiveTest {
     assertThat(outbox()).containsExactly("last-1");
     assertThat(producer.get("/flows/A").body()).isEqualTo(flow);
     assertThat(producer.get("/outbox?flow_id=A").body()).isEqualTo(events);
+    assertThat(producer.get("/outbox?flow_id=A&after_seq=0").body()).isEqualTo(events);
     assertThat(producer.get("/outbox?flow_id=A&accepted=true").body()).isEqualTo(events);
 
     var again = producer.post("/flows/A/advance", step("A", 2));

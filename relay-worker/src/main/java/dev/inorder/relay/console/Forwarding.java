@@ -49,7 +49,7 @@ final class Forwarding {
         to.get("/timeline", "limit"),
         to.get("/flows/{flow_id}"),
         to.get("/flows/{flow_id}/explain"),
-        to.get("/outbox", "flow_id", "limit", "cursor"),
+        to.get("/outbox", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/acts", "flow_id", "limit", "cursor"),
         to.act(Role.WRITE, "POST", "/flows/{flow_id}/advance"),
         to.act(Role.OPERATE, "POST", "/outbox/{event_id}/redeliver"));
@@ -62,9 +62,9 @@ final class Forwarding {
         to.get("/overview"),
         to.get("/schemas"),
         to.get("/projection/{flow_id}"),
-        to.get("/inbox", "flow_id", "limit", "cursor"),
+        to.get("/inbox", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/inbox/{event_id}"),
-        to.get("/effects", "flow_id", "limit", "cursor"),
+        to.get("/effects", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/acts", "flow_id", "limit", "cursor"),
         to.act(Role.OPERATE, "POST", "/projection/{flow_id}/apply"),
         to.act(Role.OPERATE, "PUT", "/schemas/{schema}"));

@@ -18,17 +18,17 @@ export const get = path => ask(path, {});
 export const flowTypes = async () => (await ask('api/producer/flow-types', {}, JSON.parse)).items;
 
 /** Up to `limit` items of a list. Pages are also limited in bytes, so this may take several. */
-export async function items(path, { after_seq: after = 0, ...filter }, limit) {
+export async function items(path, filter, limit) {
   const found = [];
   const query = new URLSearchParams(filter);
   while (found.length < limit) {
-    query.set('limit', Math.min(500, after + limit - found.length));
+    query.set('limit', limit - found.length);
     const page = await get(`api/${path}?${query}`);
-    found.push(...page.items.filter(item => !after || (item.event ?? item).seq > after));
+    found.push(...page.items);
     if (!page.next_cursor) break;
     query.set('cursor', page.next_cursor);
   }
-  return found.slice(0, limit);
+  return found;
 }
 
 /** The filter for a flow's events, starting at a seq. */

@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -24,6 +25,12 @@ public record Paging(String list, int limit, Optional<String> after) {
 
   public static final String CURSOR = "cursor";
 
+  /** Lists one flow's events in seq order, starting after this seq. The keys are then seqs. */
+  public static final String AFTER_SEQ = "after_seq";
+
+  private static final String BY_SEQ = "-by-seq";
+  private static final Set<String> WITH_AFTER_SEQ =
+      Set.of(AFTER_SEQ, "flow_id", "source", LIMIT, CURSOR);
   private static final int DEFAULT_LIMIT = 50;
   private static final int LARGEST_LIMIT = 500;
 
@@ -34,8 +41,33 @@ public record Paging(String list, int limit, Optional<String> after) {
    */
   public static Paging of(String list, Map<String, String> query) {
     int limit = Request.whole(query, LIMIT, 1, LARGEST_LIMIT).orElse(DEFAULT_LIMIT);
+    var start = afterSeq(query);
+    var name = start.isPresent() ? list + BY_SEQ : list;
     return new Paging(
-        list, limit, Optional.ofNullable(query.get(CURSOR)).map(cursor -> key(list, cursor)));
+        name,
+        limit,
+        Optional.ofNullable(query.get(CURSOR)).map(cursor -> key(name, cursor)).or(() -> start));
+  }
+
+  private static Optional<String> afterSeq(Map<String, String> query) {
+    var seq = Optional.ofNullable(query.get(AFTER_SEQ));
+    if (seq.isPresent() && position(seq.get()).isEmpty()) {
+      throw Request.invalid(AFTER_SEQ, "must be a whole number of at most 18 digits");
+    }
+    if (seq.isPresent()
+        && !(query.containsKey("flow_id") && WITH_AFTER_SEQ.containsAll(query.keySet()))) {
+      throw Request.invalid(AFTER_SEQ, "needs flow_id, and allows no other filter");
+    }
+    return seq;
+  }
+
+  public boolean isBySeq() {
+    return list.endsWith(BY_SEQ);
+  }
+
+  /** An event's key in this list. */
+  public String keyOf(long position, long seq) {
+    return Long.toString(isBySeq() ? seq : position);
   }
 
   /** How many items to read: one more than are shown, which tells whether there is a next page. */

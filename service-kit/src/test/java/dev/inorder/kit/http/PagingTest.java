@@ -20,6 +20,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PagingTest {
 
   @Test
+  void afterSeqNeedsANumberAFlowAndNoOtherFilter() {
+    assertThat(Paging.of("inbox", Map.of("flow_id", "A", "after_seq", "7")).afterPosition())
+        .isEqualTo(7);
+    for (var query :
+        List.of(
+            Map.of("after_seq", "7"),
+            Map.of("flow_id", "A", "after_seq", "-1"),
+            Map.of("flow_id", "A", "after_seq", "7", "state", "applied"))) {
+      assertThatThrownBy(() -> Paging.of("inbox", query)).isInstanceOf(Refused.class);
+    }
+  }
+
+  @Test
   void fiftyAreShownUnlessAnotherNumberIsAskedFor() {
     assertThat(Paging.of("things", Map.of()).limit()).isEqualTo(50);
     assertThat(Paging.of("things", Map.of("limit", "1")).limit()).isEqualTo(1);

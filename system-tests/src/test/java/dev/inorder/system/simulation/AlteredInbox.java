@@ -34,6 +34,11 @@ record AlteredInbox(Database consumer, BiFunction<Event, ReceiveOutcome, Receive
   }
 
   @Override
+  public List<InboxEntry> listBySeq(FlowId flow, long afterSeq, int limit) {
+    return Parts.REAL.inbox(consumer).listBySeq(flow, afterSeq, limit);
+  }
+
+  @Override
   public List<InboxEntry> list(Filter filter, long after, int limit) {
     return Parts.REAL.inbox(consumer).list(filter, after, limit);
   }
