@@ -83,8 +83,9 @@ public final class OutboxArchive {
 
   private static final String ADD_TYPED =
       """
-      INSERT INTO typed_archive (position, event_id, flow_id, seq, body, committed_at, accepted_at)
-      SELECT position, event_id, flow_id, seq, body, committed_at, accepted_at
+      INSERT INTO typed_archive
+        (position, event_id, flow_id, seq, body, committed_at, accepted_at, history)
+      SELECT position, event_id, flow_id, seq, body, committed_at, accepted_at, history
       FROM outbox WHERE event_id IN (?)\
       """;
   private static final String REMOVE_TYPED_FROM_OUTBOX = "DELETE FROM outbox WHERE event_id IN (?)";
@@ -112,8 +113,9 @@ public final class OutboxArchive {
 
   private static final String BRING_BACK_TYPED =
       """
-      INSERT INTO outbox (position, event_id, flow_id, seq, body, accepted, committed_at, accepted_at)
-      SELECT position, event_id, flow_id, seq, body, 1, committed_at, accepted_at
+      INSERT INTO outbox
+        (position, event_id, flow_id, seq, body, accepted, committed_at, accepted_at, history)
+      SELECT position, event_id, flow_id, seq, body, 1, committed_at, accepted_at, history
       FROM typed_archive WHERE flow_id = ? AND seq BETWEEN ? AND ?\
       """;
   private static final String REMOVE_TYPED =

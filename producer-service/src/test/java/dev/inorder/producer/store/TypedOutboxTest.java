@@ -153,6 +153,19 @@ class TypedOutboxTest {
     assertThat(refill()).containsExactly(5_000, 12);
   }
 
+  @Test
+  void divergenceIsDetectedAtAnEventThatCameBackFromTheArchive() {
+    deliver(events(FLOW, 3, EXACT), 3);
+    assertThat(archive(1)).isEqualTo(2);
+    assertThat(refill()).containsExactly(3);
+    var other = new Changes.Applied(1, History.START.then(event("other", FLOW, 1, "{}")));
+    var kept =
+        report(
+            new Changes(
+                Map.of(FLOW, other), Map.of(), false, "next", false, Optional.empty(), true));
+    assertThat(kept.diverged()).containsExactly(FLOW);
+  }
+
   /** Reports an emptied consumer and returns how many events each transaction resent. */
   private List<Integer> refill() {
     var kept = report(new Changes(Map.of(), Map.of(), false, "new", true, Optional.empty(), true));

@@ -6,6 +6,7 @@ CREATE TABLE typed_archive (
   seq          bigint NOT NULL,
   committed_at bigint,
   accepted_at  bigint,
+  history      text,
   body         text NOT NULL,
   CONSTRAINT typed_archive_event_is_once UNIQUE (event_id),
   CONSTRAINT typed_archive_step_is_once UNIQUE (flow_id, seq)

@@ -6,6 +6,7 @@ CREATE TABLE typed_archive (
   seq          INTEGER NOT NULL,
   committed_at INTEGER,
   accepted_at  INTEGER,
+  history      TEXT,
   body         TEXT NOT NULL,
   CONSTRAINT typed_archive_event_is_once UNIQUE (event_id),
   CONSTRAINT typed_archive_step_is_once UNIQUE (flow_id, seq)
