@@ -47,7 +47,7 @@ class TypedCommandsIT {
         "a+b",
         "100%",
         "%2F",
-        "@pom.xml",
+        "@@ann",
         "../x",
         "a?b#c;d\\e"
       })
@@ -64,6 +64,12 @@ class TypedCommandsIT {
     for (var list : List.of("outbox", "inbox", "projection")) {
       assertThat(run(list, id).ok()).contains(id.strip()).endsWith(":\n{}\n");
     }
+  }
+
+  @Test
+  void argumentFileIsExpanded() throws IOException {
+    assertThat(run("advance", "@" + write("arguments", "listed note.added")).ok())
+        .startsWith("committed: step 1 of listed");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.inorder.launcher.command;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -33,7 +34,7 @@ public final class InorderCommand {
           Output.message("this locale cannot decode the arguments; set LC_ALL=C.UTF-8"));
       System.exit(ExitCode.WRONG_USE.code());
     }
-    System.exit(prepare(commands(arguments)).execute(arguments));
+    System.exit(prepare(commands(arguments), arguments).execute(arguments));
   }
 
   /** The folder of the build, which the system property {@code inorder.home} names. */
@@ -43,12 +44,12 @@ public final class InorderCommand {
 
   /** Runs a command line of these commands, and returns its exit code. */
   public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    return prepare(commands(arguments)).setOut(out).setErr(err).execute(arguments);
+    return prepare(commands(arguments), arguments).setOut(out).setErr(err).execute(arguments);
   }
 
   /** Runs a command line of others and ends the process; what is wrong is said in one line. */
   public static void run(Object command, String... arguments) {
-    System.exit(prepare(new CommandLine(command)).execute(arguments));
+    System.exit(prepare(new CommandLine(command), arguments).execute(arguments));
   }
 
   /** With every command. */
@@ -69,9 +70,18 @@ public final class InorderCommand {
     return whole;
   }
 
-  private static CommandLine prepare(CommandLine commands) {
-    // An argument that starts with @ is an id or the file of --data, not a list of arguments.
-    commands.setExpandAtFiles(false);
+  /** Otherwise an argument that starts with @ is an id, or the file of --data. */
+  private static boolean namesArgumentFile(List<String> arguments) {
+    return !arguments.contains("--data")
+        && arguments.stream()
+            .takeWhile(argument -> !argument.equals("--"))
+            .filter(argument -> argument.startsWith("@"))
+            .map(argument -> new File(argument.substring(1)))
+            .anyMatch(file -> file.exists() && !file.isDirectory());
+  }
+
+  private static CommandLine prepare(CommandLine commands, String... arguments) {
+    commands.setExpandAtFiles(namesArgumentFile(List.of(arguments)));
     commands.setCaseInsensitiveEnumValuesAllowed(true);
     commands.setParameterExceptionHandler((wrong, _) -> {
       var asked = wrong.getCommandLine().getCommandSpec().qualifiedName();
