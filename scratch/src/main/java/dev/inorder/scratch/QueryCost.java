@@ -26,7 +26,7 @@ public final class QueryCost implements AutoCloseable {
     this.engine = engine;
     connection =
         DriverManager.getConnection(engine == Engine.SQLITE ? "jdbc:sqlite:" + place : place);
-    connection.setAutoCommit(false);
+    run("BEGIN");
     switch (engine) {
       case POSTGRES -> run("SET enable_seqscan = off; SET jit = off");
       case SQLITE ->
