@@ -78,19 +78,19 @@ public final class AdvanceRoutes {
   }
 
   private Answer advanceMany(Request request) {
+    return Answer.jsonArray("results", answer(readBatch(request), advancing(request)).iterator());
+  }
+
+  /** The parsed text can be collected once this returns. */
+  private List<Reading> readBatch(Request request) {
     var beside = BesideBody.ofMany(request);
     var fields = Fields.of(Bodies.parse(request.json(Limits.BATCH_BYTES)), Set.of("advances"));
     var elements = fields.elements("advances", 1, Limits.BATCH_EVENTS);
     Bodies.requireNone(fields.faults());
-    var readings =
-        EventBodies.readBatch(
-            elements.orElseThrow(),
-            element -> reader.read(element, beside),
-            reading -> reading instanceof Reading.Read(var advance) ? advance.event().bytes() : 0);
-    var results = answer(readings, advancing(request));
-    var body = ProducerJson.object();
-    body.putArray("results").addAll(results.toList());
-    return Answer.json(200, body);
+    return EventBodies.readBatch(
+        elements.orElseThrow(),
+        element -> reader.read(element, beside),
+        reading -> reading instanceof Reading.Read(var advance) ? advance.event().bytes() : 0);
   }
 
   private Route.Lines advanceLines(Request request) {

@@ -1,8 +1,12 @@
 package dev.inorder.kit.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +16,9 @@ import java.util.Optional;
  *
  * @param stream what follows the headers in place of the body, where that is not known beforehand
  */
+@SuppressWarnings("ArrayRecordComponent") // Responses are sent, never compared.
 public record Answer(
-    int status, String type, Map<String, String> headers, String body, Optional<Stream> stream) {
+    int status, String type, Map<String, String> headers, byte[] body, Optional<Stream> stream) {
   /** Writes for as long as it has anything to say and the client listens. */
   @FunctionalInterface
   public interface Stream {
@@ -24,8 +29,24 @@ public record Answer(
     return text(status, "application/json", body.toString());
   }
 
+  /**
+   * An object with one array, encoded item by item: as one string it takes several times its size.
+   */
+  public static Answer jsonArray(String name, Iterator<? extends JsonNode> items) {
+    var out = new ByteArrayBuilder();
+    out.write(("{\"" + name + "\":[").getBytes(UTF_8));
+    while (items.hasNext()) {
+      out.write(items.next().toString().getBytes(UTF_8));
+      if (items.hasNext()) {
+        out.write(',');
+      }
+    }
+    out.write("]}".getBytes(UTF_8));
+    return new Answer(200, "application/json", Map.of(), out.toByteArray(), Optional.empty());
+  }
+
   public static Answer text(int status, String type, String body) {
-    return new Answer(status, type, Map.of(), body, Optional.empty());
+    return new Answer(status, type, Map.of(), body.getBytes(UTF_8), Optional.empty());
   }
 
   /** Server-Sent Events, for as long as the source has any and the client listens. */
@@ -39,7 +60,7 @@ public record Answer(
   }
 
   static Answer stream(String type, Stream stream) {
-    return new Answer(200, type, Map.of(), "", Optional.of(stream));
+    return new Answer(200, type, Map.of(), new byte[0], Optional.of(stream));
   }
 
   public Answer with(String header, String value) {

@@ -14,18 +14,23 @@ final class AnswerMemory {
   private final Semaphore toReaders;
   private final Semaphore toOthers;
 
+  /** A large batch wakes a relay, whose claim must not displace the batch's response. */
+  private final Semaphore toRelays;
+
   /**
    * Divides memory.
    *
-   * @param bytes that all long answers to those who read may have, and all others as well
+   * @param bytes that all long answers to those who read may have, and as many each for relays and
+   *     for all others
    */
   AnswerMemory(int bytes) {
     this.size = bytes;
     this.toReaders = new Semaphore(bytes);
     this.toOthers = new Semaphore(bytes);
+    this.toRelays = new Semaphore(bytes);
   }
 
-  /** An eighth of the heap. */
+  /** A sixteenth of the heap for each share. */
   static AnswerMemory ofHeap() {
     long share = Runtime.getRuntime().maxMemory() / 16;
     return new AnswerMemory((int) Math.min(share, Integer.MAX_VALUE));
@@ -40,7 +45,12 @@ final class AnswerMemory {
    * @return whether it was sent
    */
   boolean send(Role role, int bytes, Runnable sending) {
-    var share = role == Role.ANYBODY || role == Role.READ ? toReaders : toOthers;
+    var share =
+        switch (role) {
+          case ANYBODY, READ -> toReaders;
+          case RELAY -> toRelays;
+          case WRITE, OPERATE -> toOthers;
+        };
     int needed = bytes > SHORT ? Math.min(bytes, size) : 0;
     if (!share.tryAcquire(needed)) {
       return false;

@@ -51,7 +51,7 @@ final class Exchange implements AutoCloseable {
   }
 
   private void sendWhole(Route route, Answer answer, Context context, long start) {
-    byte[] body = answer.body().getBytes(UTF_8);
+    byte[] body = answer.body();
     Runnable sending =
         () -> {
           begin(answer, context);

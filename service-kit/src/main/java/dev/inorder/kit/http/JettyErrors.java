@@ -1,8 +1,7 @@
 package dev.inorder.kit.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -40,7 +39,7 @@ final class JettyErrors extends ErrorHandler {
       // Who is not understood here may not be understood there either.
       response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
     }
-    response.write(true, UTF_8.encode(answer.body()), callback);
+    response.write(true, ByteBuffer.wrap(answer.body()), callback);
   }
 
   static Problem problem(int status, String message) {
