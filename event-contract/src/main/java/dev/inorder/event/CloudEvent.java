@@ -69,6 +69,8 @@ public final class CloudEvent {
           text -> Optional.of(text).filter(JSON.asMatchPredicate()));
     }
     var event = new EventFields(fields, "type");
+    // A payload under the wrong name must not be dropped as an unknown extension.
+    boolean isEmpty = event.isTyped() && !fields.has(DATA) && !fields.has("payload");
     return EventReader.read(
         fields,
         new EventReader.Parts(
@@ -79,7 +81,7 @@ public final class CloudEvent {
             withNumber(fields, "sequence").seq("sequence"),
             fields.kind("type"),
             fields.has("schema") ? withNumber(fields, "schema").schema("schema") : Optional.of(1),
-            event.data(DATA)));
+            isEmpty ? Optional.of(Data.EMPTY) : event.data(DATA)));
   }
 
   /**
@@ -95,7 +97,9 @@ public final class CloudEvent {
     }
     header.apply("Content-Type").ifPresent(type -> members.put(CONTENT_TYPE, new Json.Text(type)));
     var fields = Fields.ofAnswer(new Json.Members(members, Set.of(), members.size()));
-    setData(fields, body);
+    if (body.length > 0) {
+      setData(fields, body);
+    }
     return read(fields);
   }
 

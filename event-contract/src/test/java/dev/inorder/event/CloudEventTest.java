@@ -133,6 +133,14 @@ class CloudEventTest {
         .isEqualTo(new Reading.Read(event));
   }
 
+  @Example
+  void typedEventMayHaveNoData() {
+    var typed = A1.replace("reserved", "order.paid");
+    assertThat(((Reading.Read) read(typed.replace(",\"data\":{\"amount\":3}", ""))).event().data())
+        .isEqualTo(Data.EMPTY);
+    assertThat(pointers(typed.replace("\"data\"", "\"payload\""))).containsExactly("/data");
+  }
+
   private static Reading read(String text) {
     return CloudEvent.read(text.getBytes(UTF_8));
   }

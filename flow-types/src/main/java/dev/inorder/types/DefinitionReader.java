@@ -2,6 +2,8 @@ package dev.inorder.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Data;
 import dev.inorder.event.FlowShape;
 import dev.inorder.event.Kind;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks a definition and builds its flow type. */
 final class DefinitionReader {
@@ -113,6 +116,9 @@ final class DefinitionReader {
   }
 
   private Kind kind(Element event) {
+    if (event.key().startsWith(type + ".")) {
+      throw event.invalid("write the event name \"%s\" without its type".formatted(event.key()));
+    }
     return Kind.parse(type + "." + event.key())
         .orElseThrow(() ->
             event.invalid(
@@ -159,10 +165,26 @@ final class DefinitionReader {
             .put(version(schema), SchemaCompiler.compile(schema, budget));
         rules.put(
             "schema %s of event %s".formatted(schema.key(), event.key()),
-            JsonTrees.write(schema.node()));
+            JsonTrees.write(withoutComments(schema.node().deepCopy())));
       }
     }
     return schemas;
+  }
+
+  /** Rewording a description does not change a schema. */
+  private static JsonNode withoutComments(JsonNode schema) {
+    if (schema instanceof ObjectNode object) {
+      Stream.of("title", "description", "$comment")
+          .filter(key -> object.path(key).isTextual())
+          .forEach(object::remove);
+      object
+          .propertyStream()
+          .filter(member -> !List.of("const", "enum").contains(member.getKey()))
+          .forEach(member -> withoutComments(member.getValue()));
+    } else {
+      schema.forEach(DefinitionReader::withoutComments);
+    }
+    return schema;
   }
 
   private static int version(Element schema) {

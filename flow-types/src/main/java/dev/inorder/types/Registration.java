@@ -48,7 +48,7 @@ public record Registration(Result result, String detail) {
 
   /** Decides on a change to a type without events. */
   public static Registration ofUnused(FlowType stored, FlowType next) {
-    return stored.rules().equals(next.rules())
+    return stored.json().equals(next.json())
         ? of(Result.UNCHANGED, next, "is unchanged")
         : of(Result.UPDATED, next, "was updated");
   }

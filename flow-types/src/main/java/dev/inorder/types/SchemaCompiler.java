@@ -38,8 +38,10 @@ final class SchemaCompiler {
     var errors = META_SCHEMA.validate(source.node());
     if (!errors.isEmpty()) {
       var at = source.at(errors.getFirst().getInstanceLocation().toString());
+      boolean hasNull = at.node().isNull() || at.node().valueStream().anyMatch(JsonNode::isNull);
       throw at.invalid(
-          "invalid schema at %s: %s".formatted(at.pointer(), errors.getFirst().getMessage()));
+          "invalid schema at %s: %s".formatted(at.pointer(), errors.getFirst().getMessage())
+              + (hasNull ? "; the type \"null\" needs its quotes" : ""));
     }
     return budget.call(new SchemaCompiler(source)::build);
   }

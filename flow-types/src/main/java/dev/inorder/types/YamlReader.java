@@ -63,7 +63,7 @@ final class YamlReader {
               .orElse("");
       throw new InvalidFlowType(
           e.getProblemMark().map(YamlReader::line).orElse(reader.line),
-          "syntax error: " + e.getProblem() + start);
+          "syntax error: " + e.getProblem() + start + hint(text));
     } catch (ReaderException e) {
       throw new InvalidFlowType(
           lineOf(text, e.getCodePoint()),
@@ -71,6 +71,15 @@ final class YamlReader {
     } catch (YamlEngineException | IllegalArgumentException e) {
       throw reader.invalid("syntax error: " + e.getMessage());
     }
+  }
+
+  private static String hint(String text) {
+    if (text.contains("\u00A0")) {
+      return "; line " + lineOf(text, 0xA0) + " has a no-break space";
+    }
+    return text.lines().anyMatch(each -> each.strip().startsWith("//"))
+        ? "; comments start with #"
+        : "";
   }
 
   private static String decode(byte[] bytes) {
@@ -183,6 +192,9 @@ final class YamlReader {
   }
 
   private JsonNode number(String text) {
+    if (text.matches("0[0-9]+")) {
+      throw invalid("put " + text + " in quotes, or remove its leading zero");
+    }
     return NODES.numberNode(
         ExactNumber.parse(text)
             .orElseThrow(

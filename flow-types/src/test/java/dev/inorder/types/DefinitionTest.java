@@ -53,7 +53,10 @@ initial: shut | initial: x | 2 | unknown state "x"
 removed: gone | removed: open | 6 | "gone" is unreachable
 opened: open | pushed: open | 8 | not used by any transition
 type: door | type: a.b | 1 | 1 to 64 characters
-1: | v1: | 9 | not a schema version
+closed: shut | door.closed: shut | 5 | without its type
+          type: string | type: [string, null] | 11 | needs its quotes
+          type: string | enum: [01234] | 11 | leading zero
+          1: | v1: | 9 | not a schema version
 type: string | type: strng | 11 | invalid schema
 type: string | minLenght: 1 | 11 | unknown keyword "minLenght"
 type: string | $defs: { a: { typ: x } } | 11 | unknown keyword "typ"
@@ -134,7 +137,8 @@ closed: shut | closed: shut, removed: gone | UPDATED | updated
 1: | 2: true~    1: | UPDATED | updated
 events: | events:~  removed: { 1: {} } | UPDATED | updated
 events: | events:~  closed: { 1: {} } | INCOMPATIBLE | closed gets its first schema
-closed: shut | '' | SUBSET | transition closed from state open
+type: string | type: string, description: who | UPDATED | updated
+          closed: shut | '' | SUBSET | transition closed from state open
 closed: shut | slammed: shut | INCOMPATIBLE | closed from state open is removed
 closed: shut | closed: gone | INCOMPATIBLE | from "shut" to "gone"
 final: true | on: { opened: open } | INCOMPATIBLE | state gone

@@ -16,6 +16,7 @@ import dev.inorder.producer.http.BesideBody.Said;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
 import dev.inorder.types.http.EventBodies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +63,7 @@ final class AdvanceReader {
             said -> !new EventFields(fields, "kind").checkId(said.where(), said.value().value()))
         .ifPresent(_ -> Bodies.requireNone(fields.faults()));
     var advance = advance(Optional.of(flow), beside, fields);
-    Bodies.requireNone(fields.faults());
+    Bodies.requireNone(faults(fields));
     return advance.orElseThrow();
   }
 
@@ -79,7 +80,21 @@ final class AdvanceReader {
     var fields = Fields.of(value, FIELDS_OF_ONE_OF_MANY);
     return advance(fields.flowId("flow_id"), beside, fields)
         .<Reading>map(Reading.Read::new)
-        .orElseGet(() -> new Reading.NotAnAdvance(fields.faults()));
+        .orElseGet(() -> new Reading.NotAnAdvance(faults(fields)));
+  }
+
+  /** A kind that lacks its type is judged as built-in, and those faults alone would mislead. */
+  private static List<Fault> faults(Fields fields) {
+    var faults = new ArrayList<>(fields.faults());
+    if (!faults.isEmpty()
+        && fields.value("kind").orElse(null) instanceof Json.Text(var kind)
+        && !kind.contains(".")
+        && Kind.parse(kind).filter(FlowType.BUILT_IN.shape()::knows).isEmpty()) {
+      var hint =
+          " (a kind without a dot is of the built-in flow; for your own, put its type first, like order.placed)";
+      faults.set(0, new Fault(faults.getFirst().pointer(), faults.getFirst().detail() + hint));
+    }
+    return faults;
   }
 
   /** Empty where any of the fields is at fault. */

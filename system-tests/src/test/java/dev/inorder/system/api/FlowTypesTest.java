@@ -126,6 +126,7 @@ projection: merge
 
   @Test
   void producerRefusesWithTheCauseAndRecognisesRetries() {
+    assertThat(advance("D", "1", "opened", "")).startsWith("400").contains("put its type first");
     assertThat(advance("D", "1", "none.x", ""))
         .startsWith("400")
         .contains("unknown flow type none");
