@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -61,6 +62,23 @@ class LargeBacklogIT extends StackTest {
               client.toString()));
       awaitDrained();
       stack.close();
+    }
+  }
+
+  @Test
+  void largestBatchFitsTheHeapWhileARelayClaims() throws IOException {
+    var settings = settings(Engine.SQLITE);
+    stack.start(Service.PRODUCER, settings);
+    stack.start(Service.CONSUMER, settings);
+    stack.start(Service.RELAY);
+    for (int first = 0; first < 3 * 64; first += 64) {
+      var batch =
+          IntStream.range(first, first + 64)
+              .mapToObj(i -> "{\"flow_id\":\"f0\"," + members(i, TEXT) + "}")
+              .collect(joining(",", "{\"advances\":[", "]}"));
+      assertThat(producer().post("/flows/advance", batch).body().findValuesAsText("status"))
+          .hasSize(64)
+          .containsOnly("201");
     }
   }
 
