@@ -16,10 +16,10 @@ import java.util.stream.DoubleStream;
 final class Comparison {
   private static final int CONNECTIONS = 64;
   private static final int WARM_UP_EVENTS = 180_000;
-  private static final int TURN_EVENTS = 21_000;
+  private static final int TURN_EVENTS = 9_000;
 
   /** Odd for the median, and a multiple of three so that each stack goes first equally often. */
-  private static final int ROUNDS = 9;
+  private static final int ROUNDS = 21;
 
   private Comparison() {}
 

@@ -1,7 +1,5 @@
 package dev.inorder.event;
 
-import java.util.regex.Pattern;
-
 /** The one rule for the spelling of identifiers, and the one for kinds (protocol.md, Events). */
 final class Identifier {
   static final String RULE =
@@ -12,9 +10,6 @@ final class Identifier {
   static final String KIND_RULE =
       "must be a flow type, a dot and an event name, like order.placed (at most 128 characters of"
           + " A-Z a-z 0-9 _ . -), or a built-in kind (1 to 64 characters of a-z 0-9 _)";
-
-  private static final Pattern TYPED_KIND =
-      Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]*\\.[A-Za-z0-9_.-]+");
 
   private Identifier() {}
 
@@ -49,7 +44,7 @@ final class Identifier {
 
   static boolean isKind(String value) {
     if (value.contains(".")) {
-      return value.length() <= Limits.TYPED_KIND_CHARACTERS && TYPED_KIND.matcher(value).matches();
+      return value.length() <= Limits.TYPED_KIND_CHARACTERS && isTypedKind(value);
     }
     if (value.isEmpty() || value.length() > Limits.NAME_CHARACTERS) {
       return false;
@@ -61,6 +56,12 @@ final class Identifier {
       }
     }
     return true;
+  }
+
+  private static boolean isTypedKind(String value) {
+    return isBuiltInIdentifier(value)
+        && !value.contains(":")
+        && value.indexOf('.') < value.length() - 1;
   }
 
   static void require(boolean holds, String name, String rule) {

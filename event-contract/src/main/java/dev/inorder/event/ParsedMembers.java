@@ -24,7 +24,9 @@ final class ParsedMembers extends LinkedHashMap<String, Json> {
   }
 
   void setSource(String name, Source source) {
-    sources = new HashMap<>(sources);
+    if (sources.isEmpty()) {
+      sources = HashMap.newHashMap(1);
+    }
     sources.put(name, source);
   }
 
