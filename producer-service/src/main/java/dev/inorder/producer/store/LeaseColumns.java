@@ -195,7 +195,7 @@ final class LeaseColumns {
     tx.change(FORGET, eventIds(handedOut(tx, flows)));
   }
 
-  /** Leaves events of a claim to the road until then. */
+  /** Marks events of a claim as in flight until then. */
   static void send(Transaction tx, List<EventId> events, Instant until) {
     tx.change(SEND, until.toEpochMilli(), eventIds(events));
   }

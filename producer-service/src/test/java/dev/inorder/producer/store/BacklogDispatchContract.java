@@ -1,7 +1,6 @@
 package dev.inorder.producer.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
@@ -28,19 +27,12 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Claims from backlogs of large events and of long flows, on each engine's own dispatch. */
-@ParameterizedClass
-@MethodSource("dev.inorder.scratch.Engine#all")
-class BacklogDispatchTest {
+abstract class BacklogDispatchContract {
   private static final String LARGE = "é".repeat(128 * 1024);
-  private static final int LONG = 30_000;
-  private static final String APPEND =
+  static final int LONG = 30_000;
+  static final String APPEND =
       """
       WITH RECURSIVE n (seq) AS (SELECT ?4 UNION ALL SELECT seq + 1 FROM n WHERE seq < ?2)
       INSERT INTO outbox (event_id, flow_id, seq, body, accepted)
@@ -49,11 +41,11 @@ class BacklogDispatchTest {
 
   private final HandClock clock = new HandClock();
   private final Database database;
-  private final Outbox outbox;
+  final Outbox outbox;
   private final Dispatch dispatch;
-  private final RowCounter counter;
+  final RowCounter counter;
 
-  BacklogDispatchTest(Engine engine, @TempDir Path folder) {
+  BacklogDispatchContract(Engine engine, Path folder) {
     var lease = Duration.ofSeconds(10);
     this.database = StoreFolder.open(engine, folder);
     this.counter = new RowCounter(database);
@@ -123,29 +115,7 @@ class BacklogDispatchTest {
     assertThat(deliverClaims(4, 500)).contains("small-1");
   }
 
-  /** Statistics are absent, from an outbox without a backlog, or current. */
-  @ParameterizedTest
-  @ValueSource(strings = {"never", "before", "after"})
-  void postgresReadsNoMoreForALongerBacklog(String analyzed) throws InterruptedException {
-    assumeTrue(database.isShared());
-    run("ALTER TABLE outbox SET (autovacuum_enabled = false)");
-    run(APPEND, "long", LONG / 2, "{}", 1, 1);
-    if (analyzed.equals("before")) {
-      run("ANALYZE outbox");
-    }
-    run(APPEND, "long", LONG, "{}", LONG / 2 + 1, 0);
-    if (analyzed.equals("after")) {
-      run("ANALYZE outbox");
-    }
-    // The server switches to generic plans after ten executions.
-    for (int round = 0; round < 12; round++) {
-      failAndDeliver(new FlowId("long"));
-    }
-    assertThat(counter.most().values()).anyMatch(rows -> rows > 0);
-    counter.most().forEach((sql, rows) -> assertThat(rows).as(sql).isLessThan(5_000));
-  }
-
-  private void failAndDeliver(FlowId flow) throws InterruptedException {
+  void failAndDeliver(FlowId flow) throws InterruptedException {
     report(claim(500), entry -> new Receipt.Returned(entry.eventId()));
     var sent = claim(500);
     report(sent, entry -> new Receipt.Sent(entry.eventId()));
@@ -175,7 +145,7 @@ class BacklogDispatchTest {
     run(APPEND, flow, events, body, 1, 0);
   }
 
-  private void run(String sql, Object... arguments) {
+  void run(String sql, Object... arguments) {
     var _ = database.write(tx -> tx.change(sql, arguments));
   }
 

@@ -1,7 +1,6 @@
 package dev.inorder.producer.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.scratch.Engine;
@@ -14,21 +13,16 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The producer's side of delivering typed events, with the test in the role of the relay. */
-@ParameterizedClass
-@MethodSource("dev.inorder.scratch.Engine#all")
-class TypedDeliveryTest {
-  private static final String CAPABLE = ",\"capabilities\":[\"future\",\"typed_events\"]";
+abstract class TypedDeliveryContract {
+  static final String CAPABLE = ",\"capabilities\":[\"future\",\"typed_events\"]";
 
-  private final Path folder;
-  private final Map<String, String> settings = new HashMap<>();
+  final Path folder;
+  final Map<String, String> settings = new HashMap<>();
   private final RunningProducer producer;
 
-  TypedDeliveryTest(Engine engine, @TempDir Path folder) throws IOException {
+  TypedDeliveryContract(Engine engine, Path folder) throws IOException {
     var types = Files.createDirectory(folder.resolve("flows"));
     Files.writeString(types.resolve("audit.yaml"), "type: audit");
     settings.put("PRODUCER_FLOWS", types.toString());
@@ -71,17 +65,6 @@ class TypedDeliveryTest {
   }
 
   @Test
-  void theCapabilityIsSharedBetweenInstances() {
-    assumeTrue(settings.containsKey("PRODUCER_DB"));
-    append("t1", "");
-    try (var other = RunningProducer.in(folder, settings)) {
-      assertThat(claimed(other)).isEmpty();
-      progress("", CAPABLE);
-      assertThat(claimed(other)).containsExactly("t1");
-    }
-  }
-
-  @Test
   void aDowngradedConsumerIsSentNoFurtherTypedEvents() {
     progress("", CAPABLE);
     append("t1", "");
@@ -116,7 +99,7 @@ class TypedDeliveryTest {
     assertThat(append("large", "")).isEqualTo(409);
   }
 
-  private int append(String event, String text) {
+  int append(String event, String text) {
     return producer
         .post(
             "/flows/T/advance",
@@ -125,7 +108,7 @@ class TypedDeliveryTest {
         .status();
   }
 
-  private JsonNode progress(String applied, String capabilities) {
+  JsonNode progress(String applied, String capabilities) {
     var response =
         producer.post(
             "/progress",
@@ -139,7 +122,7 @@ class TypedDeliveryTest {
     return producer.get("/flows/" + flow + "/explain").json().path("why").asText();
   }
 
-  private static List<String> claimed(RunningProducer from) {
+  static List<String> claimed(RunningProducer from) {
     return from.post("/outbox/claims", "{\"max\":10,\"wait_ms\":0}")
         .json()
         .findValuesAsText("event_id");
