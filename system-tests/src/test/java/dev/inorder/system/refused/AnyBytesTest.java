@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.event.EventReader;
 import dev.inorder.system.api.Served;
@@ -20,7 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dinorder.seed=}.
  */
 class AnyBytesTest {
-  private static final ObjectMapper ANOTHER_READER = new ObjectMapper();
+  private static final ObjectMapper ANOTHER_READER =
+      new ObjectMapper(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxNumberLength(Integer.MAX_VALUE)
+                          .maxNameLength(Integer.MAX_VALUE)
+                          .build())
+                  .build())
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
   @TempDir Path folder;
 
@@ -31,6 +44,7 @@ class AnyBytesTest {
   @Test
   void anEventIsReadAsAnyOtherReaderReadsItOrNotAtAll() throws IOException {
     attempt(0, 50_000, AnyBytesTest::read);
+    read(6932973092226L); // a typed kind with an exponent
   }
 
   @Test
@@ -67,11 +81,21 @@ class AnyBytesTest {
     var text = new Mutation(new Random(seed)).anywhere(Program.CONSUMER.body("B"));
     var bytes = text.getBytes(ISO_8859_1);
     if (EventReader.read(bytes) instanceof EventReader.Reading.Read(var event)) {
-      assertThat(ANOTHER_READER.readTree(event.body()))
+      assertThat(
+              ANOTHER_READER
+                  .readTree(event.body())
+                  .equals(AnyBytesTest::byValue, ANOTHER_READER.readTree(bytes)))
           .as("seed %d: %s", seed, text)
-          .isEqualTo(ANOTHER_READER.readTree(bytes));
+          .isTrue();
       assertThat(isCanonical(event.body())).as("seed %d: %s", seed, text).isTrue();
     }
+  }
+
+  /** A mutation can make the kind typed, and then 1e3 is stored as 1000. */
+  private static int byValue(JsonNode one, JsonNode other) {
+    return one.isNumber() && other.isNumber()
+        ? one.decimalValue().compareTo(other.decimalValue())
+        : one.toString().compareTo(other.toString());
   }
 
   private void sendToProducer(long first, int attempts) throws IOException {
