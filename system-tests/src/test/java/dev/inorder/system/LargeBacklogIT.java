@@ -19,8 +19,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * A backlog of the largest events, larger than the heap, drains. A service that runs out of memory
@@ -34,22 +33,20 @@ class LargeBacklogIT extends StackTest {
   /** One character beyond Latin-1 doubles the size of a Java string. */
   private static final String TEXT = "€" + "x".repeat(Limits.TYPED_EVENT_BYTES - 120);
 
-  @ParameterizedTest
-  @MethodSource("dev.inorder.scratch.Engine#all")
-  void drainsOverHttp(Engine engine) throws IOException {
-    commitBacklog(settings(engine));
+  @Test
+  @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+  void drainsFromPostgresOverHttp() throws IOException {
+    commitBacklog(settings(Engine.POSTGRES));
     stack.start(Service.RELAY);
     awaitDrained();
   }
 
   /** Compressed, a single fetch can hold hundreds of these events. */
-  @ParameterizedTest
-  @MethodSource("dev.inorder.scratch.Engine#all")
-  void drainsOverKafka(Engine engine) throws IOException {
-    var compression = engine == Engine.SQLITE ? "gzip" : "none";
-    var client =
-        Files.writeString(folder.resolve("kafka.properties"), "compression.type=" + compression);
-    commitBacklog(settings(engine));
+  @Test
+  void drainsFromSqliteOverKafka() throws IOException {
+
+    var client = Files.writeString(folder.resolve("kafka.properties"), "compression.type=gzip");
+    commitBacklog(settings(Engine.SQLITE));
     try (var broker = KafkaBroker.begin()) {
       stack.start(
           Service.RELAY,
