@@ -70,6 +70,9 @@ final class Setup {
       FROM pg_control_system()\
       """;
 
+  /** PostgreSQL reports a deadlock after a second; the other instance gives up after five. */
+  private static final int DEADLOCK_ATTEMPTS = 30;
+
   private final Schema schema;
   private final String name;
   private final Consumer<DatabaseEvent> events;
@@ -191,8 +194,28 @@ final class Setup {
       events.accept(new DatabaseEvent.Migrating(name, found.version, schema.version()));
     }
     for (int version = found.version + 1; version <= schema.version(); version++) {
-      tx.runScript(schema.script(version));
+      runScript(tx, schema.script(version));
       tx.changeOne(MOVE, version);
+    }
+  }
+
+  /**
+   * An older instance that is still running may lock tables in another order. The savepoint keeps
+   * the work and the locks of earlier scripts, so a retry does not recreate the deadlock from the
+   * start.
+   */
+  private static void runScript(Statements tx, String script) {
+    tx.run("SAVEPOINT script");
+    for (int attempt = 1; ; attempt++) {
+      try {
+        tx.runScript(script);
+        return;
+      } catch (SqlFailure e) {
+        if (!SqlState.of(e).isDeadlock() || attempt == DEADLOCK_ATTEMPTS) {
+          throw e;
+        }
+        tx.run("ROLLBACK TO SAVEPOINT script");
+      }
     }
   }
 }

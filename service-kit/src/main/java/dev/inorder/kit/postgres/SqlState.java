@@ -27,6 +27,10 @@ record SqlState(String code) {
     return code.equals("55P03");
   }
 
+  boolean isDeadlock() {
+    return code.equals("40P01");
+  }
+
   /**
    * Whether nothing of it is there, since somebody else was faster or this one stood still, and the
    * same may succeed on what there is by now.

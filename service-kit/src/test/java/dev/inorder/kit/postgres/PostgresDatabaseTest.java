@@ -8,6 +8,7 @@ import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.database.RowsLocked;
 import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.database.SqlFailure;
 import dev.inorder.kit.database.StorageUnavailable;
@@ -260,6 +261,33 @@ class PostgresDatabaseTest {
           .containsOnlyOnce(new DatabaseEvent.Migrating(PostgresDatabase.name(url), 1, 2));
       assertThatThrownBy(() -> one.read(view -> view.find("SELECT pg_sleep(60)", _ -> true)))
           .hasRootCauseInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
+  void migrationSurvivesADeadlockWithAnOlderInstance() {
+    int service = SERVICE + 200;
+    var place = PostgresServer.newPlace();
+    var upgraded =
+        schema(
+            service,
+            "001-note.sql",
+            "002-counter.sql",
+            "003-lock-note.sql",
+            "004-lock-counter.sql");
+    var noteIsLocked =
+        "SELECT 1 FROM pg_locks WHERE relation = to_regclass('note') AND mode = 'AccessExclusiveLock'";
+    try (var older = open(place, schema(service, "001-note.sql", "002-counter.sql"))) {
+      var starting =
+          CompletableFuture.supplyAsync(() -> open(place, upgraded), Thread::startVirtualThread);
+      await().until(() -> older.read(view -> view.find(noteIsLocked, _ -> true)).isPresent());
+
+      assertThatThrownBy(() -> older.write(tx -> tx.change(SET_NUMBER, 1) + tx.change(ADD, "a", 1)))
+          .isInstanceOf(RowsLocked.class);
+      try (var newer = starting.join()) {
+        countUp(older);
+        assertThat(number(newer)).isEqualTo(1);
+      }
     }
   }
 
