@@ -95,6 +95,7 @@ class UpgradeIT extends StackTest {
     var data = ReleasedData.installed(engine, folder);
     var settings = new HashMap<>(data.settings());
     settings.putAll(KILL_IN_MIGRATION.settings(folder));
+    settings.put("LOG_LEVEL", "OFF");
     start(settings);
     for (var service : SERVICES) {
       assertThat(stack.process(service).ended())

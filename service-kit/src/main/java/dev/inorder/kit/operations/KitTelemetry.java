@@ -126,7 +126,8 @@ public final class KitTelemetry {
       case DatabaseEvent.Created(var name, var identity) ->
           log.warn("made a new, empty database {} ({})", name, identity);
       case DatabaseEvent.Migrating(var name, int from, int to) ->
-          log.info("migrating the database {} from schema version {} to {}", name, from, to);
+          // Logged at every level: the launcher lifts its start timeout on this line.
+          serving.info("migrating the database {} from schema version {} to {}", name, from, to);
       case DatabaseEvent.Opened(var name, var identity) ->
           log.info("opened the database {} ({})", name, identity);
       case DatabaseEvent.Restored(var name, var identity) ->
