@@ -98,12 +98,31 @@ class TypedCommandsIT {
   void scriptKeepsUnicodeAndReadsStdinWithoutAUtf8Locale(String locale) throws Exception {
     var script =
         write("run.sh", "echo '{\"名\":1.0}' | \"$1\" advance 订单-8 note.added --data - --json");
-    var builder = new ProcessBuilder("bash", script, StackTest.HOME.resolve("inorder").toString());
-    builder.environment().put("LC_ALL", locale);
-    builder.environment().put("PRODUCER_URL", stack.client(Service.PRODUCER).url().toString());
-    assertThat(builder.redirectErrorStream(true).start().getInputStream())
-        .asString(UTF_8)
-        .contains("\"flow_id\":\"订单-8\"", "{\"名\":1.0}");
+    assertThat(runScript(script, locale)).contains("\"flow_id\":\"订单-8\"", "{\"名\":1.0}");
+  }
+
+  @Test
+  void latin1ArgumentIsRefusedInAUtf8Locale() throws Exception {
+    var script =
+        write("run.sh", "\"$1\" advance latin1 note.added --data $'{\"a\":\"M\\xfcller\"}'");
+    assertThat(runScript(script, "C.UTF-8")).contains("not valid UTF-8");
+    assertThat(stack.client(Service.PRODUCER).get("/flows/latin1").status()).isEqualTo(404);
+  }
+
+  @Test
+  void idThatNamesAFileIsNotExpandedBesideData() throws IOException {
+    var id = "@" + write("ann", "other");
+    assertThat(run("advance", id, "note.added", "--data={}").ok())
+        .startsWith("committed: step 1 of " + id);
+  }
+
+  @Test
+  void consoleForwardsALargeAdvance() {
+    var body =
+        "{\"event_id\":\"large\",\"kind\":\"note.added\",\"payload\":{\"a\":\"%s\"}}"
+            .formatted("x".repeat(200_000));
+    var reply = stack.client(Service.RELAY).post("/console/api/producer/flows/large/advance", body);
+    assertThat(reply.status()).isEqualTo(201);
   }
 
   @Test
@@ -189,6 +208,15 @@ class TypedCommandsIT {
     var run = run(command.split(" "));
     assertThat(run.errors()).contains(message).hasLineCount(1);
     assertThat(run.exitCode()).isEqualTo(2);
+  }
+
+  private static String runScript(String script, String locale) throws IOException {
+    var builder = new ProcessBuilder("bash", script, StackTest.HOME.resolve("inorder").toString());
+    builder.environment().put("LC_ALL", locale);
+    builder.environment().put("PRODUCER_URL", stack.client(Service.PRODUCER).url().toString());
+    try (var output = builder.redirectErrorStream(true).start().getInputStream()) {
+      return new String(output.readAllBytes(), UTF_8);
+    }
   }
 
   private String write(String name, String content) throws IOException {

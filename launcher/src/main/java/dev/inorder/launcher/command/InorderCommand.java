@@ -28,10 +28,14 @@ public final class InorderCommand {
 
   public static void main(String[] arguments) {
     // The JVM has replaced bytes that it could not decode; going on would commit other data.
-    if (!"UTF-8".equals(System.getProperty("sun.jnu.encoding"))
-        && String.join("", arguments).contains("\uFFFD")) {
+    boolean isUtf8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+    if (String.join("", arguments).contains("\uFFFD")
+        && (!isUtf8 || arguments[0].equals("advance"))) {
       System.err.println(
-          Output.message("this locale cannot decode the arguments; set LC_ALL=C.UTF-8"));
+          Output.message(
+              isUtf8
+                  ? "an argument is not valid UTF-8; for a real U+FFFD in the data, write \\ufffd"
+                  : "this locale cannot decode the arguments; set LC_ALL=C.UTF-8"));
       System.exit(ExitCode.WRONG_USE.code());
     }
     System.exit(prepare(commands(arguments), arguments).execute(arguments));
@@ -72,7 +76,8 @@ public final class InorderCommand {
 
   /** Otherwise an argument that starts with @ is an id, or the file of --data. */
   private static boolean namesArgumentFile(List<String> arguments) {
-    return !arguments.contains("--data")
+    return arguments.stream()
+            .noneMatch(argument -> argument.equals("--data") || argument.startsWith("--data="))
         && arguments.stream()
             .takeWhile(argument -> !argument.equals("--"))
             .filter(argument -> argument.startsWith("@"))

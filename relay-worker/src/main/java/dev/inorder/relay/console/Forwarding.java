@@ -79,9 +79,10 @@ final class Forwarding {
   }
 
   private Route act(Role role, String method, String path) {
+    int limit = path.endsWith("/advance") ? Limits.TYPED_BODY_BYTES : Limits.BODY_BYTES;
     Route.Endpoint endpoint =
         request -> {
-          byte[] body = request.json(Limits.BODY_BYTES);
+          byte[] body = request.json(limit);
           return answer(() -> asked(request).send(method, path(path, request), body, LONGEST));
         };
     return method.equals("PUT")

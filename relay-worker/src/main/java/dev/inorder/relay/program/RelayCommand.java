@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 
 /** What the relay does when it is given arguments: one round, by hand. */
 final class RelayCommand {
-  private static final Pattern ONCE = Pattern.compile("--once(?: --event-id[ =]([^ ]+))?");
+  /** Matches the arguments joined by NUL, which no argument can contain. */
+  private static final Pattern ONCE = Pattern.compile("--once(?:\0--event-id[\0=]([^\0]+))?");
+
   private static final String USAGE = "usage: relay-worker [--once [--event-id ID]]";
   private static final String HELP =
       """
@@ -41,7 +43,7 @@ final class RelayCommand {
     if (arguments.equals(List.of("--help"))) {
       return help();
     }
-    var once = ONCE.matcher(String.join(" ", arguments));
+    var once = ONCE.matcher(String.join("\0", arguments));
     if (!once.matches()) {
       return wrongUse(USAGE);
     }

@@ -65,6 +65,12 @@ class RelayCommandTest {
   }
 
   @Test
+  void eventIdMayContainSpaces() {
+    assertThat(once(_ -> answer(RoundWord.NOT_FOUND), "--event-id", "invoice 42"))
+        .isEqualTo(RoundWord.NOT_FOUND.exitCode());
+  }
+
+  @Test
   void aNamedEventThatIsNotTheOneOfItsDigestIsNotDelivered() {
     var forged = stored(B1).body().replace("\"amount\":3", "\"amount\":4");
     try (var producer = new ScriptedServer(_ -> Answer.json(200, forged))) {
@@ -102,6 +108,7 @@ class RelayCommandTest {
       strings = {
         "--twice",
         "--once now",
+        "--once --event-id A1 stray",
         "--once --event-id",
         "--once --event-id ..",
         "--event-id A1"
