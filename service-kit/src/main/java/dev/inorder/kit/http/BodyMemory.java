@@ -83,11 +83,17 @@ final class BodyMemory {
       }
     }
 
+    /** Releases what {@link #work} took. */
+    void endWork() {
+      work.free.release(worked);
+      worked = 0;
+    }
+
     @Override
     public void close() {
       beginnings.free.release(beginning);
       rests.free.release(rest);
-      work.free.release(worked);
+      endWork();
     }
   }
 

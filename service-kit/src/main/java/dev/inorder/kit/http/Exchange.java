@@ -158,7 +158,7 @@ final class Exchange implements AutoCloseable {
     try (var in = lines.open(context.req());
         var reader = new LineReader(in, limits.memory())) {
       for (var group = reader.next(); !group.isEmpty(); group = reader.next()) {
-        var answers = answering.answer(group).iterator();
+        var answers = reader.process(group, answering::answer).iterator();
         while (answers.hasNext()) {
           writeLine(answers.next(), to);
         }

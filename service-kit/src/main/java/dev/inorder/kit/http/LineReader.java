@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Reads the lines of a body in groups, as they arrive. Empty lines are passed over, and the last
@@ -56,6 +57,16 @@ final class LineReader implements AutoCloseable {
       lines = take();
     }
     return lines;
+  }
+
+  /** Processes the current group within the memory limit for long bodies. */
+  <T> T process(List<byte[]> group, Function<List<byte[]>, T> work) {
+    place.work();
+    try {
+      return work.apply(group);
+    } finally {
+      place.endWork();
+    }
   }
 
   private List<byte[]> take() {

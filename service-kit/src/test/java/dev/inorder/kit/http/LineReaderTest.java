@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,21 @@ class LineReaderTest {
     assertThatThrownBy(reader::next)
         .isInstanceOfSatisfying(
             Refused.class, e -> assertThat(e.problem().code()).isEqualTo("payload_too_large"));
+  }
+
+  @Test
+  void longLinesShareTheWorkingMemory() throws IOException {
+    var memory = new BodyMemory(LineReader.LONGEST, Duration.ZERO, Duration.ZERO);
+    var line = "x".repeat(LineReader.LONGEST);
+    var one = new LineReader(arriving(line), memory);
+    var other = new LineReader(arriving(line), memory);
+    var first = one.next();
+    var second = other.next();
+
+    assertThatThrownBy(() -> one.process(first, _ -> other.process(second, List::size)))
+        .isInstanceOf(Refused.class);
+    int processed = other.process(second, List::size);
+    assertThat(processed).isEqualTo(1);
   }
 
   /** The lines of each group, put together with spaces. */
