@@ -42,6 +42,27 @@ class TypedResumeIT extends StackTest {
     assertThat(faults(List.of())).isEmpty();
   }
 
+  @Test
+  void reversedFlowNeedsTwoPassesAndOneReadBySeq() throws IOException {
+    stack.startAll();
+    register("type: log");
+    run("advance", "L", "log.line", "--wait=applied");
+    var backup = new Backup(folder.resolve("backup"));
+    backup.make(stack.database(Service.PRODUCER), stack.database(Service.CONSUMER));
+    stack.kill(Service.PRODUCER);
+    var event =
+        "{\"event_id\":\"L%d\",\"flow_id\":\"L\",\"seq\":%<d,\"kind\":\"log.line\",\"schema\":1,\"payload\":{}}";
+    for (int seq = 30; seq > 1; seq--) {
+      consumer().post("/inbox", event.formatted(seq));
+    }
+    backup.restoreProducer(stack.database(Service.PRODUCER));
+    stack.start(Service.PRODUCER);
+
+    assertThat(run("resume")).contains("29 steps");
+    assertThat(producer().get("/metrics").body().asText())
+        .containsPattern("_count\\{.*\"/flows/advance\".*} 3\\b");
+  }
+
   private void commitWithNewDefinitions() throws IOException {
     register(JOB.formatted("ran: busy, slept: busy"));
     register("type: blob\nevents: {put: {1: {properties: {n: {minimum: 0.00000010}}}}}");

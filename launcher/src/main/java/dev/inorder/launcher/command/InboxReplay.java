@@ -7,14 +7,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Kind;
 import dev.inorder.event.Limits;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Commits the events in the consumer's inbox at a restored producer, with their flow types. */
 final class InboxReplay {
   private static final int BATCH_BYTES = Limits.BATCH_BYTES / 4;
   private static final int REFUSALS_SHOWN = 10;
+
+  private static final int FLOWS_REMEMBERED = 1_000;
 
   private final Servers servers;
   private final Output output;
@@ -23,6 +27,7 @@ final class InboxReplay {
 
   // These describe the current pass only.
   private final List<String> refusedIds = new ArrayList<>();
+  private final Map<String, Long> refusedAfterSeq = new HashMap<>();
   private long refused;
   private String firstCause = "";
 
@@ -33,7 +38,8 @@ final class InboxReplay {
 
   /**
    * Returns how many events were committed. The inbox is in order of arrival, so an event that
-   * overtook its predecessor needs another pass.
+   * overtook its predecessor needs another pass. A typed flow can have any number of those, so it
+   * is first read in seq order.
    *
    * @throws CommandFailed if events remain that the producer refuses
    */
@@ -42,9 +48,12 @@ final class InboxReplay {
     long before;
     do {
       before = committed;
+      Map.copyOf(refusedAfterSeq)
+          .forEach((flow, seq) -> replay(inbox.with("flow_id", flow).with("after_seq", seq)));
       refused = 0;
       refusedIds.clear();
-      servers.consumer().pages(inbox, Long.MAX_VALUE).forEach(this::replay);
+      refusedAfterSeq.clear();
+      replay(inbox);
     } while (refused > 0 && committed > before);
     if (refused > 0) {
       throw new CommandFailed(
@@ -54,6 +63,10 @@ final class InboxReplay {
               .formatted(refused, String.join(", ", refusedIds), firstCause));
     }
     return committed;
+  }
+
+  private void replay(Query events) {
+    servers.consumer().pages(events, Long.MAX_VALUE).forEach(this::replay);
   }
 
   private void replay(JsonNode page) {
@@ -113,7 +126,18 @@ final class InboxReplay {
   private void count(JsonNode advance, JsonNode result) {
     if (result.path("result").asText().equals("committed")) {
       committed++;
-    } else if (result.has("code") && ++refused <= REFUSALS_SHOWN) {
+    } else if (result.has("code")) {
+      noteRefusal(advance, result);
+    }
+  }
+
+  private void noteRefusal(JsonNode advance, JsonNode result) {
+    if (new Kind(advance.path("kind").asText()).type().isPresent()
+        && refusedAfterSeq.size() < FLOWS_REMEMBERED) {
+      refusedAfterSeq.merge(
+          advance.path("flow_id").asText(), advance.path("expected_seq").asLong(), Math::min);
+    }
+    if (++refused <= REFUSALS_SHOWN) {
       refusedIds.add(advance.path("event_id").asText());
       if (refused == 1) {
         firstCause = result.path("code").asText() + ", " + result.path("detail").asText();
