@@ -3,12 +3,24 @@ package dev.inorder.check;
 import dev.inorder.check.Ledger.Place;
 import dev.inorder.event.Digest;
 import dev.inorder.kit.database.FrozenDatabase;
+import java.util.Map;
 import java.util.Optional;
 
 /** The tables of consumer.db. */
 final class ConsumerRows {
   /** "INOC" in the header of the file. */
   static final int APPLICATION_ID = 0x494E4F43;
+
+  static final Map<String, String> LARGE_COLUMNS =
+      Map.of(
+          "inbox",
+          "body",
+          "typed_archive",
+          "body",
+          "projection_data",
+          "data",
+          "flow_type",
+          "definition");
 
   private static final String INBOX =
       """

@@ -19,6 +19,7 @@ import dev.inorder.kit.sqlite.FrozenFile;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -73,8 +74,8 @@ public final class LedgerCheck {
    * @throws DatabaseUnusable if one of them cannot be read or is not what it should be
    */
   public static Report of(Storage producerDb, Storage consumerDb, List<Answered> history) {
-    try (var before = freeze(producerDb, ProducerRows.APPLICATION_ID);
-        var consumer = freeze(consumerDb, ConsumerRows.APPLICATION_ID);
+    try (var before = freeze(producerDb, ProducerRows.APPLICATION_ID, ProducerRows.LARGE_COLUMNS);
+        var consumer = freeze(consumerDb, ConsumerRows.APPLICATION_ID, ConsumerRows.LARGE_COLUMNS);
         var after = before.later()) {
       var report = compare(before, consumer, after);
       if (report.count(Kind.DAMAGED_FILE) == 0) {
@@ -84,10 +85,11 @@ public final class LedgerCheck {
     }
   }
 
-  private static FrozenDatabase freeze(Storage storage, int service) {
+  private static FrozenDatabase freeze(
+      Storage storage, int service, Map<String, String> largeColumns) {
     return switch (storage) {
       case Storage.LocalFile(var file) -> FrozenFile.open(file, service);
-      case Storage.Server(var url) -> FrozenSchema.open(url, service);
+      case Storage.Server(var url) -> FrozenSchema.open(url, service, largeColumns);
     };
   }
 

@@ -4,12 +4,16 @@ import dev.inorder.check.Ledger.Place;
 import dev.inorder.kit.database.FrozenDatabase;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Rows;
+import java.util.Map;
 import java.util.Optional;
 
 /** The tables of producer.db. */
 final class ProducerRows {
   /** "INOP" in the header of the file. */
   static final int APPLICATION_ID = 0x494E4F50;
+
+  static final Map<String, String> LARGE_COLUMNS =
+      Map.of("outbox", "body", "typed_archive", "body", "flow_type", "definition");
 
   private static final String TYPED_FLOW =
       "SELECT flow_id, seq, state, amount, history, type FROM flow ORDER BY flow_id";

@@ -7,6 +7,7 @@ import dev.inorder.kit.database.Rows;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Map;
 
 /** One consistent state of the tables that a service has on a server. */
 public final class FrozenSchema implements FrozenDatabase {
@@ -17,16 +18,22 @@ public final class FrozenSchema implements FrozenDatabase {
       SELECT count(*) > 0 FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = ?\
       """;
 
-  /** The driver would read a whole result into memory, and a row can have 1 MiB. */
-  private static final int ROWS_AT_ONCE = 32;
+  /** Without a fetch size, the driver reads a whole result into memory. */
+  private static final int FETCH_ROWS = 1_000;
+
+  private static final int FETCH_BYTES = 8 << 20;
 
   private final String url;
   private final int service;
+  private final Map<String, String> largeColumns;
   private final Connection connection;
+  private int fetchSize = FETCH_ROWS;
 
-  private FrozenSchema(String url, int service, Connection connection) {
+  private FrozenSchema(
+      String url, int service, Map<String, String> largeColumns, Connection connection) {
     this.url = url;
     this.service = service;
+    this.largeColumns = largeColumns;
     this.connection = connection;
   }
 
@@ -35,11 +42,12 @@ public final class FrozenSchema implements FrozenDatabase {
    *
    * @param url as the driver takes it: {@code jdbc:postgresql://...}
    * @param service whose it must be, by the number of its schema
+   * @param largeColumns by table, the column whose longest value limits the fetch size
    * @throws DatabaseUnusable if it cannot be read, or is that of another service
    */
-  public static FrozenSchema open(String url, int service) {
+  public static FrozenSchema open(String url, int service, Map<String, String> largeColumns) {
     try {
-      var database = new FrozenSchema(url, service, DriverManager.getConnection(url));
+      var database = new FrozenSchema(url, service, largeColumns, DriverManager.getConnection(url));
       database.freeze();
       return database;
     } catch (SQLException e) {
@@ -55,9 +63,19 @@ public final class FrozenSchema implements FrozenDatabase {
         statement.execute(FREEZE);
       }
       requireService();
+      largeColumns.forEach(this::limitFetchSize);
     } catch (SQLException | DatabaseUnusable e) {
       close();
       throw e;
+    }
+  }
+
+  private void limitFetchSize(String table, String column) {
+    if (hasColumn(table, column)) {
+      var longest = "SELECT greatest(max(octet_length(%s)), 1) FROM %s".formatted(column, table);
+      try (var rows = rows(longest, row -> row.integer(1))) {
+        fetchSize = Math.clamp(FETCH_BYTES / rows.present().orElseThrow(), 1, fetchSize);
+      }
     }
   }
 
@@ -74,14 +92,14 @@ public final class FrozenSchema implements FrozenDatabase {
 
   @Override
   public FrozenSchema later() {
-    return open(url, service);
+    return open(url, service, largeColumns);
   }
 
   @Override
   public <T> Rows<T> rows(String sql, Row.Reader<T> reader, String... arguments) {
     try {
       var statement = connection.prepareStatement(sql);
-      statement.setFetchSize(ROWS_AT_ONCE);
+      statement.setFetchSize(fetchSize);
       for (int i = 0; i < arguments.length; i++) {
         statement.setString(i + 1, arguments[i]);
       }
