@@ -68,7 +68,7 @@ final class CanonicalForm {
         written = i + 1;
       }
     }
-    out.append(text, written, text.length()).append('"');
+    out.append(text.substring(written)).append('"');
   }
 
   private static String escaped(char c) {

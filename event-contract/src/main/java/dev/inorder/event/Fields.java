@@ -139,7 +139,12 @@ public final class Fields {
 
   /** One of a set of words. */
   public <W extends Enum<W> & Word> Optional<W> word(String name, Class<W> set) {
-    return spelled(name, Word.rule(set), text -> Word.parse(set, text));
+    return value(name)
+        .flatMap(value -> {
+          Optional<W> word =
+              value instanceof Json.Text(var text) ? Word.parse(set, text) : Optional.empty();
+          return word.or(() -> refused(name, Word.rule(set)));
+        });
   }
 
   /** The digest of a canonical form. */

@@ -21,11 +21,13 @@ final class Identifier {
       return false;
     }
     for (int i = 0; i < value.length(); i++) {
-      if (Character.isISOControl(value.charAt(i))) {
-        return false;
+      char c = value.charAt(i);
+      if (c < ' ' || c > '~') {
+        return value.chars().noneMatch(Character::isISOControl)
+            && !PayloadRule.hasLoneSurrogate(value);
       }
     }
-    return !PayloadRule.hasLoneSurrogate(value);
+    return true;
   }
 
   static boolean isBuiltInIdentifier(String value) {

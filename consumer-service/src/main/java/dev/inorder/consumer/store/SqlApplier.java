@@ -138,7 +138,7 @@ public final class SqlApplier implements Applier {
       var left = waiting.subList(effects.size(), waiting.size());
       var entry = next(projection, left).map(lazy -> lazy.load(tx));
       var next = entry.map(InboxEntry::event);
-      bytes += entry.map(read -> ByteBudget.sizeOf(read.body())).orElse(0);
+      bytes += next.map(Event::bytes).orElse(0);
       switch (projection.decide(next, !left.isEmpty(), supported, types::of)) {
         case Applied(var to, var effect) -> {
           done.add(entry.orElseThrow());

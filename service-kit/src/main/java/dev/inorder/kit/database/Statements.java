@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The statements of one connection, each compiled once. Every SQL text is a constant of a class.
@@ -135,8 +136,13 @@ public final class Statements implements Transaction {
     return known;
   }
 
-  /** Not every driver knows numbered parameters, so they are counted here. */
+  /** SQLite binds a numbered parameter once; PostgreSQL's driver needs it bound for each use. */
   private Compiled compile(String sql) throws SQLException {
+    if (dialect == Dialect.SQLITE) {
+      var statement = connection.prepareStatement(dialect.spell(sql));
+      int count = statement.getParameterMetaData().getParameterCount();
+      return new Compiled(statement, IntStream.range(0, count).boxed().toList());
+    }
     List<Integer> parameters = new ArrayList<>();
     var plain =
         PARAMETER

@@ -27,6 +27,8 @@ final class BodyReader implements AutoCloseable {
   /** The type of lines of JSON. */
   static final String LINES = "application/x-ndjson";
 
+  private static final int CHUNK = 8 * 1024;
+
   private static final Set<String> PARAMETERS = Set.of("", "charset=utf-8", "charset=\"utf-8\"");
 
   private static final String USE_JSON =
@@ -110,8 +112,9 @@ final class BodyReader implements AutoCloseable {
   private byte[] read(InputStream in, int limit, EndPoint connection) throws IOException {
     long end = System.nanoTime() + limits.deadline().toNanos();
     var body = new ByteArrayOutputStream();
-    var buffer = new byte[8 * 1024];
-    while (body.size() != request.getContentLengthLong()) {
+    long announced = request.getContentLengthLong();
+    var buffer = new byte[announced < 0 ? CHUNK : (int) Math.min(announced, CHUNK)];
+    while (body.size() != announced) {
       long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
       if (left <= 0) {
         throw tooSlow();

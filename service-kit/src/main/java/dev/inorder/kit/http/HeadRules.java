@@ -31,7 +31,7 @@ final class HeadRules implements HttpConfiguration.Customizer {
       throw refusal("only " + scheme + " is served here");
     }
     var path = request.getHttpURI().getPath();
-    if (path != null && ENCODED_CONTROL.matcher(path).find()) {
+    if (path != null && path.contains("%") && ENCODED_CONTROL.matcher(path).find()) {
       throw refusal("the path must not contain a control character");
     }
     boolean hasType = false;
