@@ -14,8 +14,6 @@ import dev.inorder.producer.dispatch.Claim;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.LocalDispatch;
 import dev.inorder.producer.dispatch.Report;
-import dev.inorder.scratch.Engine;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,9 +43,9 @@ abstract class BacklogDispatchContract {
   private final Dispatch dispatch;
   final RowCounter counter;
 
-  BacklogDispatchContract(Engine engine, Path folder) {
+  BacklogDispatchContract(Database database) {
     var lease = Duration.ofSeconds(10);
-    this.database = StoreFolder.open(engine, folder);
+    this.database = database;
     this.counter = new RowCounter(database);
     this.outbox = new SqlOutbox(database);
     this.dispatch =

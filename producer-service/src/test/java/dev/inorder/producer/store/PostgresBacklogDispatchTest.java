@@ -3,24 +3,35 @@ package dev.inorder.producer.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.scratch.Engine;
-import java.nio.file.Path;
+import dev.inorder.kit.postgres.PostgresDatabase;
+import dev.inorder.scratch.PostgresServer;
+import java.time.InstantSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
 class PostgresBacklogDispatchTest extends BacklogDispatchContract {
-  PostgresBacklogDispatchTest(@TempDir Path folder) {
-    super(Engine.POSTGRES, folder);
+  /** Not shared: any open transaction on a server makes scans read dead index entries again. */
+  @AutoClose private static PostgresServer server;
+
+  @BeforeAll
+  static void startServer() {
+    server = PostgresServer.with("fsync=off", "autovacuum=off");
+  }
+
+  PostgresBacklogDispatchTest() {
+    super(
+        PostgresDatabase.open(
+            server.place(), ProducerSchema.POSTGRES, InstantSource.system(), _ -> {}));
   }
 
   /** Statistics are absent, from an outbox without a backlog, or current. */
   @ParameterizedTest
   @ValueSource(strings = {"never", "before", "after"})
   void postgresReadsNoMoreForALongerBacklog(String analyzed) throws InterruptedException {
-    run("ALTER TABLE outbox SET (autovacuum_enabled = false)");
     run(APPEND, "long", LONG / 2, "{}", 1, 1);
     if (analyzed.equals("before")) {
       run("ANALYZE outbox");

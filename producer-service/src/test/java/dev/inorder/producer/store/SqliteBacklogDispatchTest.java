@@ -6,6 +6,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SqliteBacklogDispatchTest extends BacklogDispatchContract {
   SqliteBacklogDispatchTest(@TempDir Path folder) {
-    super(Engine.SQLITE, folder);
+    super(StoreFolder.open(Engine.SQLITE, folder));
   }
 }
