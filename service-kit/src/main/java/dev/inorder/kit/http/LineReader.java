@@ -98,7 +98,8 @@ final class LineReader implements AutoCloseable {
       var rule = "a line may be at most %d bytes".formatted(LONGEST);
       throw new Refused(ProblemCode.PAYLOAD_TOO_LARGE.problem(rule));
     }
-    place.arrived(CHUNK);
+    // The first chunk counts too, once the line is known to be long.
+    place.arrived(buffer.length == CHUNK + 1 ? 2 * CHUNK : CHUNK);
     buffer = Arrays.copyOf(buffer, buffer.length + CHUNK);
   }
 

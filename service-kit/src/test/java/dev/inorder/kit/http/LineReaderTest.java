@@ -55,10 +55,11 @@ class LineReaderTest {
             Refused.class, e -> assertThat(e.problem().code()).isEqualTo("payload_too_large"));
   }
 
-  @Test
-  void longLinesShareTheWorkingMemory() throws IOException {
-    var memory = new BodyMemory(LineReader.LONGEST, Duration.ZERO, Duration.ZERO);
-    var line = "x".repeat(LineReader.LONGEST);
+  @ParameterizedTest
+  @ValueSource(ints = {100_000, LineReader.LONGEST})
+  void longLinesShareTheWorkingMemory(int bytes) throws IOException {
+    var memory = new BodyMemory(bytes * 3 / 2, Duration.ZERO, Duration.ZERO);
+    var line = "x".repeat(bytes);
     var one = new LineReader(arriving(line), memory);
     var other = new LineReader(arriving(line), memory);
     var first = one.next();
