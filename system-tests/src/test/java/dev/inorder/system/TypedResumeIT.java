@@ -50,10 +50,11 @@ class TypedResumeIT extends StackTest {
     var backup = new Backup(folder.resolve("backup"));
     backup.make(stack.database(Service.PRODUCER), stack.database(Service.CONSUMER));
     stack.kill(Service.PRODUCER);
-    var event =
-        "{\"event_id\":\"L%d\",\"flow_id\":\"L\",\"seq\":%<d,\"kind\":\"log.line\",\"schema\":1,\"payload\":{}}";
     for (int seq = 30; seq > 1; seq--) {
-      consumer().post("/inbox", event.formatted(seq));
+      var event =
+          "{\"event_id\":\"L%d\",\"flow_id\":\"L\",\"seq\":%<d,\"kind\":\"log.line\",\"schema\":1,\"payload\":{}}"
+              .formatted(seq);
+      consumer().post("/inbox", event);
     }
     backup.restoreProducer(stack.database(Service.PRODUCER));
     stack.start(Service.PRODUCER);
