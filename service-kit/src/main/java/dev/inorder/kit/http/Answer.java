@@ -2,10 +2,15 @@ package dev.inorder.kit.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,6 +24,11 @@ import java.util.Optional;
 @SuppressWarnings("ArrayRecordComponent") // Responses are sent, never compared.
 public record Answer(
     int status, String type, Map<String, String> headers, byte[] body, Optional<Stream> stream) {
+  /** The buffers of {@code JsonNode.toString} are per thread, and each request has a new thread. */
+  private static final JsonMapper JSON =
+      new JsonMapper(
+          JsonFactory.builder().recyclerPool(JsonRecyclerPools.newBoundedPool(8)).build());
+
   /** Writes for as long as it has anything to say and the client listens. */
   @FunctionalInterface
   public interface Stream {
@@ -26,7 +36,11 @@ public record Answer(
   }
 
   public static Answer json(int status, JsonNode body) {
-    return text(status, "application/json", body.toString());
+    try {
+      return text(status, "application/json", JSON.writeValueAsString(body));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
