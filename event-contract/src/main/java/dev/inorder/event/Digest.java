@@ -44,7 +44,8 @@ public record Digest(String value) {
     }
     for (int i = PREFIX.length(); i < LENGTH; i++) {
       char c = value.charAt(i);
-      if (!('0' <= c && c <= '9') && !('a' <= c && c <= 'f')) {
+      // Bit 5 is clear only in A to F. Range checks would mispredict on every other digit.
+      if (!HexFormat.isHexDigit(c) || (c & 0x20) == 0) {
         return false;
       }
     }

@@ -204,7 +204,7 @@ public final class Fields {
       }
       scalar(at, json).ifPresent(scalar -> scalars.put(member, scalar));
     });
-    return faults.size() == before ? Optional.of(Payload.of(scalars)) : Optional.empty();
+    return faults.size() == before ? Optional.of(new Payload(scalars)) : Optional.empty();
   }
 
   private Optional<Scalar> scalar(String pointer, Json value) {
@@ -257,7 +257,10 @@ public final class Fields {
   private static Optional<Long> integer(String spelling) {
     // 2^53 has 16 digits: a longer spelling is out of every bound and need not be converted.
     boolean plain =
-        spelling.length() <= 17 && spelling.chars().noneMatch(c -> ".eE".indexOf(c) >= 0);
+        spelling.length() <= 17
+            && !spelling.contains(".")
+            && !spelling.contains("e")
+            && !spelling.contains("E");
     return plain ? Optional.of(Long.valueOf(spelling)) : Optional.empty();
   }
 }

@@ -21,9 +21,12 @@ public interface Word {
 
   /** The constant of {@code set} that is written so, or nothing. */
   static <W extends Enum<W> & Word> Optional<W> parse(Class<W> set, String written) {
-    return Arrays.stream(set.getEnumConstants())
-        .filter(constant -> constant.word().equals(written))
-        .findFirst();
+    for (var constant : set.getEnumConstants()) {
+      if (constant.word().equals(written)) {
+        return Optional.of(constant);
+      }
+    }
+    return Optional.empty();
   }
 
   /** What is said of a text that is no constant of {@code set}. */
