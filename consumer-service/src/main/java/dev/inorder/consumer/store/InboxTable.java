@@ -12,10 +12,12 @@ import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The table {@code inbox}. */
 final class InboxTable {
@@ -41,17 +43,19 @@ final class InboxTable {
   /** Looked up one by one, since a join of all might read the whole table. */
   private static final String FIND_HOLDERS =
       """
-      SELECT flow_id, seq, coalesce(
-        (SELECT event_id FROM inbox WHERE flow_id = step.flow_id AND seq = step.seq),
-        CASE WHEN (SELECT max(position) FROM typed_archive) > 0 THEN
-          (SELECT event_id FROM typed_archive WHERE flow_id = step.flow_id AND seq = step.seq)
-        END
-      )
-      FROM (
-        SELECT json_extract(value, '$[0]') AS flow_id,
-          CAST(json_extract(value, '$[1]') AS bigint) AS seq
-        FROM json_each(?)
-      ) AS step\
+      SELECT flow_id, seq, holder FROM (
+        SELECT flow_id, seq, coalesce(
+          (SELECT event_id FROM inbox WHERE flow_id = step.flow_id AND seq = step.seq),
+          CASE WHEN (SELECT max(position) FROM typed_archive) > 0
+            THEN (SELECT event_id FROM typed_archive WHERE flow_id = step.flow_id AND seq = step.seq)
+          END
+        ) AS holder
+        FROM (
+          SELECT json_extract(value, '$[0]') AS flow_id,
+            CAST(json_extract(value, '$[1]') AS bigint) AS seq
+          FROM json_each(?)
+        ) AS step
+      ) AS found WHERE holder IS NOT NULL\
       """;
 
   private static final String TO_APPLY =
@@ -78,8 +82,12 @@ final class InboxTable {
       INSERT INTO inbox (event_id, flow_id, seq, body, traceparent, received_at)
       VALUES (?, ?, ?, ?, ?, ?)\
       """;
+
+  /**
+   * By ranges, because SQLite builds a temporary index for the CHECK on state in each execution.
+   */
   private static final String MARK_APPLIED =
-      "UPDATE inbox SET state = 'applied', reason = NULL WHERE position = ?";
+      "UPDATE OR FAIL inbox SET state = 'applied', reason = NULL WHERE position BETWEEN ? AND ?";
 
   /** So that who applies it at the same moment is in the way, and looks again. */
   private static final String KEEP_WAITING =
@@ -150,15 +158,15 @@ final class InboxTable {
     Map<Step, EventId> holders = new HashMap<>();
     var places = events.stream().map(event -> List.of(event.flowId().value(), event.seq()));
     for (var found : view.list(FIND_HOLDERS, Holder::read, places.toList())) {
-      found.event.ifPresent(event -> holders.put(found.step, event));
+      holders.put(found.step, found.event);
     }
     return holders;
   }
 
-  private record Holder(Step step, Optional<EventId> event) {
+  private record Holder(Step step, EventId event) {
     static Holder read(Row row) {
       var step = new Step(new FlowId(row.text(1)), row.integer(2));
-      return new Holder(step, row.optionalText(3).map(EventId::new));
+      return new Holder(step, new EventId(row.text(3)));
     }
   }
 
@@ -199,8 +207,24 @@ final class InboxTable {
   }
 
   static void markApplied(Transaction tx, List<InboxEntry> entries) {
-    var positions = entries.stream().map(InboxEntry::position).map(List::of);
-    tx.changeOneEach(MARK_APPLIED, positions.toList());
+    var positions = entries.stream().mapToLong(InboxEntry::position).sorted().toArray();
+    int changed = IntStream.of(tx.changeEach(MARK_APPLIED, consecutiveRanges(positions))).sum();
+    if (changed != positions.length) {
+      throw new IllegalStateException(
+          "marked " + changed + " of " + positions.length + " events as applied");
+    }
+  }
+
+  private static List<List<Long>> consecutiveRanges(long[] sorted) {
+    List<List<Long>> ranges = new ArrayList<>();
+    int first = 0;
+    for (int next = 1; next <= sorted.length; next++) {
+      if (next == sorted.length || sorted[next] != sorted[next - 1] + 1) {
+        ranges.add(List.of(sorted[first], sorted[next - 1]));
+        first = next;
+      }
+    }
+    return ranges;
   }
 
   /** Makes sure that the first event of a flow that waits still does so at the commit. */

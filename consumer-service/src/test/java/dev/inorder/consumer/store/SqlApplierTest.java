@@ -15,6 +15,7 @@ import dev.inorder.consumer.StepOutcome.Gap;
 import dev.inorder.consumer.Store;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.scratch.Engine;
 import java.nio.file.Path;
@@ -68,6 +69,26 @@ class SqlApplierTest extends ApplierContract {
       assertThat(told.getLast().applied()).isEmpty();
       assertThat(told.getLast().stalls()).isEmpty();
       assertThat(told).hasSize(3);
+    }
+  }
+
+  @Test
+  void leavesEventsStoredBetweenAppliedOnesPending(@TempDir Path other) {
+    var events =
+        List.of(step("A", 2), step("A", 1), step("B", 1), step("C", 1), step("C", 3), step("A", 3));
+    try (var database = new SqlStores(engine, other).database()) {
+      new SqlSchemas(database).supportUndecided(Set.of(1));
+      new SqlInbox(database, InboxLimits.DEFAULT, InstantSource.system())
+          .receive(events, Map.of(), Provenance.UNKNOWN);
+
+      new SqlApplier(database, InstantSource.system(), _ -> {})
+          .apply(List.of(new FlowId("C"), new FlowId("A")), 9);
+
+      List<String> states =
+          database.read(
+              view -> view.list("SELECT state FROM inbox ORDER BY position", row -> row.text(1)));
+      assertThat(states)
+          .containsExactly("applied", "applied", "pending", "applied", "pending", "applied");
     }
   }
 

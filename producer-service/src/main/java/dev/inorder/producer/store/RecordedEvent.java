@@ -33,6 +33,16 @@ record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Eve
       FROM outbox WHERE event_id = ?1\
       """;
 
+  /**
+   * Most ids are new. This is cheaper than FIND, for which the driver fetches five column names.
+   */
+  private static final String MAY_EXIST =
+      """
+      SELECT 1 FROM outbox WHERE event_id = ?1
+      UNION ALL SELECT 1 FROM typed_archive WHERE event_id = ?1
+      UNION ALL SELECT 1 FROM archive WHERE flow_id = ?2\
+      """;
+
   private static final String FIND_ALL =
       """
       SELECT event_id, flow_id, seq, octet_length(body),
@@ -49,6 +59,11 @@ record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Eve
 
   /** The event with the requested id, unless it is an archived one of another built-in flow. */
   static Optional<RecordedEvent> find(Snapshot view, Event requested) {
+    return view.find(MAY_EXIST, _ -> true, requested.eventId().value(), requested.flowId().value())
+        .flatMap(_ -> load(view, requested));
+  }
+
+  private static Optional<RecordedEvent> load(Snapshot view, Event requested) {
     return view.find(
         FIND,
         RecordedEvent::read,
@@ -71,7 +86,7 @@ record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Eve
   /** Reads the body that {@link #findAll} omitted, if the request could be its retry. */
   RecordedEvent loadFor(Snapshot view, Event requested) {
     return event.isEmpty() && bytes <= requested.bytes() + SEQ_DIGITS
-        ? find(view, requested).orElseThrow()
+        ? load(view, requested).orElseThrow()
         : this;
   }
 

@@ -2,22 +2,28 @@ package dev.inorder.kit.database;
 
 import java.util.regex.Pattern;
 
-/** How a database spells that a value is one of a list that an argument names. */
+/**
+ * Translates the two constructs that differ between the databases: {@code IN (?)} with a list
+ * argument, and {@code UPDATE OR FAIL}. The latter spares SQLite a statement journal, which is not
+ * needed because a failed write is rolled back as a whole.
+ */
 public enum Dialect {
-  SQLITE("IN (SELECT value FROM json_each($1))"),
+  SQLITE("IN (SELECT value FROM json_each($1))", "UPDATE OR FAIL"),
   /** Only what it takes for an array it looks up by an index, whatever it believes of the table. */
-  POSTGRES("= ANY (ARRAY(SELECT value FROM json_each($1)))");
+  POSTGRES("= ANY (ARRAY(SELECT value FROM json_each($1)))", "UPDATE");
 
   private static final Pattern IN_LIST = Pattern.compile("IN \\((\\?\\d*)\\)");
 
   private final String inList;
+  private final String updateOrFail;
 
-  Dialect(String inList) {
+  Dialect(String inList, String updateOrFail) {
     this.inList = inList;
+    this.updateOrFail = updateOrFail;
   }
 
   /** A statement as the database takes it. */
   String spell(String sql) {
-    return IN_LIST.matcher(sql).replaceAll(inList);
+    return IN_LIST.matcher(sql).replaceAll(inList).replace("UPDATE OR FAIL", updateOrFail);
   }
 }

@@ -176,6 +176,8 @@ final class Connections {
     var config = new SQLiteConfig();
     Arrays.stream(SQLiteOpenMode.values()).forEach(config::resetOpenMode);
     Arrays.stream(modes).forEach(config::setOpenMode);
+    // The driver already serialises the calls on a connection.
+    config.setOpenMode(SQLiteOpenMode.NOMUTEX);
     // Otherwise the driver asks SQLite for the new row's id after each insert, by a new statement.
     config.setGetGeneratedKeys(false);
     try {
