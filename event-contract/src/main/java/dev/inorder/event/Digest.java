@@ -44,7 +44,7 @@ public record Digest(String value) {
     }
     for (int i = PREFIX.length(); i < LENGTH; i++) {
       char c = value.charAt(i);
-      // Bit 5 is clear only in A to F. Range checks would mispredict on every other digit.
+      // Among hex digits only A to F lack bit 5. Range checks would often mispredict here.
       if (!HexFormat.isHexDigit(c) || (c & 0x20) == 0) {
         return false;
       }

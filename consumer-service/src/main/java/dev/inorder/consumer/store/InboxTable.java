@@ -85,9 +85,13 @@ final class InboxTable {
 
   /**
    * By ranges, because SQLite builds a temporary index for the CHECK on state in each execution.
+   * The subqueries keep PostgreSQL from planning each execution again.
    */
   private static final String MARK_APPLIED =
-      "UPDATE OR FAIL inbox SET state = 'applied', reason = NULL WHERE position BETWEEN ? AND ?";
+      """
+      UPDATE OR FAIL inbox SET state = 'applied', reason = NULL
+      WHERE position BETWEEN (SELECT ?) AND (SELECT ?)\
+      """;
 
   /** So that who applies it at the same moment is in the way, and looks again. */
   private static final String KEEP_WAITING =

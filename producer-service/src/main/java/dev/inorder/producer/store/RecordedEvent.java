@@ -34,7 +34,8 @@ record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Eve
       """;
 
   /**
-   * Most ids are new. This is cheaper than FIND, for which the driver fetches five column names.
+   * Most ids are new. This is cheaper than FIND, for which the driver fetches five column names. It
+   * matches any id of an archived built-in flow.
    */
   private static final String MAY_EXIST =
       """

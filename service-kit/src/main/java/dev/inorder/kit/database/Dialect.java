@@ -3,9 +3,9 @@ package dev.inorder.kit.database;
 import java.util.regex.Pattern;
 
 /**
- * Translates the two constructs that differ between the databases: {@code IN (?)} with a list
- * argument, and {@code UPDATE OR FAIL}. The latter spares SQLite a statement journal, which is not
- * needed because a failed write is rolled back as a whole.
+ * Translates two constructs that differ between the databases: {@code IN (?)} with a list argument,
+ * and {@code UPDATE OR FAIL}. The latter spares SQLite a statement journal, which is not needed
+ * because a failed write is rolled back as a whole.
  */
 public enum Dialect {
   SQLITE("IN (SELECT value FROM json_each($1))", "UPDATE OR FAIL"),
