@@ -131,7 +131,7 @@ public final class CloudEvent {
     switch (StrictJson.read(json)) {
       case StrictJson.Reading.NotJson(var fault) -> fields.fault(fault.within("/" + DATA));
       case StrictJson.Reading.Read(var value) -> {
-        var text = new String(json, UTF_8);
+        var text = StrictJson.withoutBom(new String(json, UTF_8));
         var members = (ParsedMembers) fields.members();
         members.put(DATA, value);
         members.setSource(DATA, new ParsedMembers.Source(text, 0, text.length(), 0));

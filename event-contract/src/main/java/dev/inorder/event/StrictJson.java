@@ -73,11 +73,16 @@ public final class StrictJson {
     record NotJson(Fault fault) implements Reading {}
   }
 
-  /** Reads a whole text. */
+  /** Reads a whole text, ignoring a byte order mark at its start. */
   public static Reading read(byte[] utf8) {
     return decode(utf8)
+        .map(StrictJson::withoutBom)
         .map(StrictJson::read)
         .orElseGet(() -> new Reading.NotJson(new Fault("", "is not valid UTF-8")));
+  }
+
+  static String withoutBom(String text) {
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
   /** Decodes UTF-8; empty if it is malformed. */

@@ -38,7 +38,8 @@ class DocumentsTest {
   @ParameterizedTest
   @MethodSource("json")
   void aDocumentGetsTheSameAnswerAsAnElementOfABatch(Document document) {
-    var batch = "{\"events\":[1," + new String(document.utf8(), UTF_8) + ",null]}";
+    var batch =
+        "{\"events\":[1," + StrictJson.withoutBom(new String(document.utf8(), UTF_8)) + ",null]}";
     var fields = Fields.of(Texts.json(batch), Set.of("events"));
     var element = fields.elements("events", 3, 3).orElseThrow().get(1);
 

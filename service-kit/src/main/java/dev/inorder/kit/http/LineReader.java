@@ -1,5 +1,7 @@
 package dev.inorder.kit.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -8,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads the lines of a body in groups, as they arrive. Empty lines are passed over, and the last
+ * Reads the lines of a body in groups, as they arrive. Blank lines are passed over, and the last
  * one need not be ended.
  */
 final class LineReader implements AutoCloseable {
@@ -22,6 +24,7 @@ final class LineReader implements AutoCloseable {
   private static final int CHUNK = BodyMemory.SHORT;
 
   private static final int LARGEST_GROUP = 1_000;
+  private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
 
   private final InputStream in;
   private final BodyMemory memory;
@@ -52,8 +55,10 @@ final class LineReader implements AutoCloseable {
       place = memory.place();
     }
     var lines = take();
-    while (lines.isEmpty() && !isAtEnd) {
-      fill();
+    while (lines.isEmpty() && (searched < filled || !isAtEnd)) {
+      if (searched == filled) {
+        fill();
+      }
       lines = take();
     }
     return lines;
@@ -76,7 +81,7 @@ final class LineReader implements AutoCloseable {
     for (; at < filled && lines.size() < LARGEST_GROUP && start <= CHUNK; at++) {
       if (buffer[at] == '\n') {
         int end = at > start && buffer[at - 1] == '\r' ? at - 1 : at;
-        if (start < end) {
+        if (!isBlank(start, end)) {
           lines.add(Arrays.copyOfRange(buffer, start, end));
         }
         start = at + 1;
@@ -86,6 +91,16 @@ final class LineReader implements AutoCloseable {
     filled -= start;
     searched = at - start;
     return lines;
+  }
+
+  private boolean isBlank(int start, int end) {
+    boolean hasBom =
+        Arrays.equals(buffer, start, Math.min(end, start + BOM.length), BOM, 0, BOM.length);
+    int at = hasBom ? start + BOM.length : start;
+    while (at < end && Character.isWhitespace(buffer[at])) {
+      at++;
+    }
+    return at == end;
   }
 
   @Override

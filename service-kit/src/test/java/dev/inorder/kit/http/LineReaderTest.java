@@ -29,6 +29,13 @@ class LineReaderTest {
   }
 
   @Test
+  void blankLinesAreIgnoredWhateverTheirLength() throws IOException {
+    assertThat(groups(arriving("\uFEFF\r\n \t\r\r\na\n  "))).containsExactly("a");
+    assertThat(groups(arriving(" ".repeat(100_000) + "\na\nb"))).containsExactly("a", "b");
+    assertThat(groups(arriving(" \n".repeat(100_000) + "a"))).containsExactly("a");
+  }
+
+  @Test
   void aGroupIsBounded() throws IOException {
     var reader = new LineReader(arriving("x\n".repeat(2_500)), BodyMemory.ofHeap());
     assertThat(reader.next()).hasSize(1_000);
