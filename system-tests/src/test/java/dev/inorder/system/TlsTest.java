@@ -50,6 +50,23 @@ class TlsTest {
     }
   }
 
+  @Test
+  void probeByAnAddressThatTheCertificateLacksIsAnswered() throws Exception {
+    var pem = PemFiles.make(folder, "server", "EC");
+    var entrance = EntranceSettings.read(settings(pem.certificate(), pem.key()), "X", 0);
+    var route = Route.get(Role.ANYBODY, "/probe", _ -> answer(new byte[0]));
+    try (var server = HttpServer.start(entrance, List.of(route), _ -> {});
+        var socket =
+            Authorities.read(pem.certificate())
+                .sockets()
+                .createSocket("127.0.0.1", server.port())) {
+      socket
+          .getOutputStream()
+          .write("GET /probe HTTP/1.0\r\nHost: 127.0.0.2\r\n\r\n".getBytes(UTF_8));
+      assertThat(socket.getInputStream()).asString(UTF_8).startsWith("HTTP/1.1 200");
+    }
+  }
+
   private static Answer answer(byte[] body) {
     return Answer.text(200, "text/plain", new String(body, UTF_8));
   }

@@ -3,6 +3,7 @@ package dev.inorder.kit.http;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
@@ -16,6 +17,10 @@ final class TlsConnector {
       Entrance entrance, SSLContext context, Server server, HttpConfiguration http) {
     var tls = new SslContextFactory.Server();
     tls.setSslContext(context);
+    // Probes and proxies connect by IP address. There is one certificate, and clients verify it.
+    var secure = new SecureRequestCustomizer();
+    secure.setSniHostCheck(false);
+    http.addCustomizer(secure);
     var connector =
         new ServerConnector(
             server, new SslConnectionFactory(tls, "http/1.1"), new HttpConnectionFactory(http));
