@@ -74,7 +74,9 @@ public record Answer(
   }
 
   static Answer stream(String type, Stream stream) {
-    return new Answer(200, type, Map.of(), new byte[0], Optional.of(stream));
+    // Without this header nginx holds a response back until its buffer is full.
+    return new Answer(
+        200, type, Map.of("X-Accel-Buffering", "no"), new byte[0], Optional.of(stream));
   }
 
   public Answer with(String header, String value) {

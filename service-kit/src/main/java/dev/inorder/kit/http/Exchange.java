@@ -156,7 +156,8 @@ final class Exchange implements AutoCloseable {
   private void answerLines(Route route, Context context, Route.Lines answering, OutputStream to)
       throws IOException {
     try (var in = lines.open(context.req());
-        var reader = new LineReader(in, limits.memory())) {
+        var ahead = limits.memory().place();
+        var reader = new LineReader(Proxied.readAhead(context.req(), in, ahead), limits.memory())) {
       for (var group = reader.next(); !group.isEmpty(); group = reader.next()) {
         var answers = reader.process(group, answering::answer).iterator();
         while (answers.hasNext()) {

@@ -1,5 +1,6 @@
 package dev.inorder.kit.http;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Keeps the pages of other sites, open in a browser that reaches us, from doing anything here. */
@@ -25,15 +26,18 @@ final class OtherSites {
     if (!isOurs) {
       var detail =
           "the page of another site has sent this, or one that is open under a name of its own:"
-              + " use localhost or an IP address";
+              + " use HTTPS, localhost or an IP address";
       throw new Refused(ProblemCode.FORBIDDEN.problem(detail));
     }
   }
 
+  /**
+   * A proxy may replace Host. JSON then shows that the page is ours: for another origin a browser
+   * sends it only after a CORS preflight, which is never granted.
+   */
   private static boolean isHere(String origin, Request request) {
-    return request
-        .header("Host")
-        .filter(host -> origin.endsWith("://" + host) && OWN_HOST.matcher(host).matches())
-        .isPresent();
+    var host = origin.replaceFirst("^https?://", "");
+    return OWN_HOST.matcher(host).matches()
+        && (request.header("Host").equals(Optional.of(host)) || request.isProxiedJson());
   }
 }

@@ -85,6 +85,10 @@ public final class Request {
         .map(_ -> String.join(",", Collections.list(context.req().getHeaders(name))));
   }
 
+  boolean isProxiedJson() {
+    return Proxied.isLikely(context.req()) && body.isOf(JSON);
+  }
+
   /** Whether the client names this type, and not JSON before it, as one that it would have. */
   public boolean prefers(String type) {
     var accepted = new QuotedQualityCSV();
