@@ -60,8 +60,11 @@ final class OneByOne {
       return answered(inbox.deliver(event, time).result());
     } catch (OtherSideFailed e) {
       return switch (e.kind()) {
-        case REFUSED -> answered(RelayWord.INVALID_EVENT);
-        case BROKEN -> {
+        case REFUSED, BROKEN -> {
+          // Neither is a verdict on the event: a proxy may have responded.
+          if (e.kind() == OtherSideFailed.Kind.REFUSED) {
+            failure = Optional.of(e);
+          }
           broken++;
           if (broken == MOST_BROKEN) {
             giveUp(e);

@@ -35,8 +35,8 @@ final class Pace {
   /** Where it may be the events, as many are tried as it takes to get past some bad ones. */
   private static int afterFailure(OtherSideFailed.Kind kind) {
     return switch (kind) {
-      case PASSING, MISCONFIGURED, UNKNOWN_SOURCE, REFUSED -> 1;
-      case BROKEN -> OneByOne.MOST_BROKEN;
+      case PASSING, MISCONFIGURED, UNKNOWN_SOURCE -> 1;
+      case REFUSED, BROKEN -> OneByOne.MOST_BROKEN;
     };
   }
 

@@ -3,7 +3,6 @@ package dev.inorder.relay;
 import static dev.inorder.event.RelayWord.ACCEPTED;
 import static dev.inorder.event.RelayWord.DEFERRED;
 import static dev.inorder.event.RelayWord.INBOX_FULL;
-import static dev.inorder.event.RelayWord.INVALID_EVENT;
 import static dev.inorder.event.RelayWord.RETURNED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,11 +73,11 @@ class CourierTest {
   }
 
   @Test
-  void anEventThatIsRefusedByItselfIsNoEventForTheConsumer() {
+  void refusalWithoutVerdictDefersOnlyThatEvent() {
     together = Kind.REFUSED;
     failures.put(A1, Kind.REFUSED);
     var delivery = deliver(A1, B1);
-    assertThat(results(delivery)).containsExactly(INVALID_EVENT, ACCEPTED);
+    assertThat(results(delivery)).containsExactly(DEFERRED, ACCEPTED);
     assertThat(delivery.failure()).isEmpty();
   }
 

@@ -12,10 +12,12 @@ import dev.inorder.relay.Receipt;
 import dev.inorder.relay.Verdict;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,13 +33,23 @@ public final class HttpInbox implements Inbox, AutoCloseable {
 
   @Override
   public List<Receipt> deliver(List<ClaimedEvent> events, Duration longest) {
+    long begin = System.nanoTime();
     var query = query(events.getFirst());
     var body = batch(events);
-    var reply =
-        consumer
-            .post(address("inbox/batch", query), body, seal(query, body), longest)
-            .requireOk("the consumer");
-    return Verdict.ofBatch(events, reply.json())
+    var reply = consumer.post(address("inbox/batch", query), body, seal(query, body), longest);
+    if (reply.isTooLarge() && events.size() > 1) {
+      List<Receipt> receipts = new ArrayList<>();
+      int middle = events.size() / 2;
+      for (var half : List.of(events.subList(0, middle), events.subList(middle, events.size()))) {
+        var left = longest.minusNanos(System.nanoTime() - begin);
+        if (!left.isPositive()) {
+          throw reply.failed("and no time is left to split the batch");
+        }
+        receipts.addAll(deliver(half, left));
+      }
+      return receipts;
+    }
+    return Verdict.ofBatch(events, reply.requireOk("the consumer").json())
         .orElseThrow(() -> reply.failed("an answer to other events"));
   }
 
@@ -47,10 +59,18 @@ public final class HttpInbox implements Inbox, AutoCloseable {
     Map<String, String> headers = new HashMap<>(seal(query, event.body()));
     event.trace().ifPresent(trace -> headers.put(TraceParent.NAME, trace.value()));
     var reply = consumer.post(address("inbox", query), event.body(), headers, longest);
+    if (reply.exceedsServiceLimit()) {
+      return new Receipt(event, RelayWord.INVALID_EVENT);
+    }
     return switch (reply.status()) {
       case 200, 202 -> Verdict.ofSingle(event, "result", reply.json());
-      case 409 -> Verdict.ofSingle(event, "code", reply.json());
-      case 429 -> inboxFull(event, reply);
+      case 400 -> refusal(event, reply, Set.of(RelayWord.INVALID_EVENT));
+      case 409 ->
+          refusal(
+              event,
+              reply,
+              Set.of(RelayWord.ID_CONFLICT, RelayWord.SEQUENCE_CONFLICT, RelayWord.DEFERRED));
+      case 429 -> refusal(event, reply, Set.of(RelayWord.INBOX_FULL));
       default -> throw reply.failed("from the consumer");
     };
   }
@@ -78,12 +98,12 @@ public final class HttpInbox implements Inbox, AutoCloseable {
     return query.isEmpty() ? path : path + "?" + query;
   }
 
-  /** Others say 429, too, and mean all that they are sent. */
-  private static Receipt inboxFull(ClaimedEvent event, Reply reply) {
+  /** Proxies use the same statuses. Only a result code that fits the status is a verdict. */
+  private static Receipt refusal(ClaimedEvent event, Reply reply, Set<RelayWord> fitting) {
     return reply
         .body()
         .map(answer -> Verdict.ofSingle(event, "code", answer))
-        .filter(receipt -> receipt.result() == RelayWord.INBOX_FULL)
+        .filter(receipt -> fitting.contains(receipt.result()))
         .orElseThrow(() -> reply.failed("from the consumer"));
   }
 

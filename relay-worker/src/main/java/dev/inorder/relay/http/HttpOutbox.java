@@ -68,6 +68,13 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
     var receipts = body.putArray("receipts");
     report.receipts().forEach(receipt -> receipts.add(receipt(receipt)));
     var reply = producer.post("outbox/receipts", body.toString(), LONGEST_REQUEST);
+    if (reply.isTooLarge() && receipts.size() > 1) {
+      // Only the last part names the claim, because that ends the lease.
+      var all = report.receipts();
+      int middle = all.size() / 2;
+      report(new Report(Optional.empty(), all.subList(0, middle), report.failure()));
+      return report(new Report(report.claim(), all.subList(middle, all.size()), report.failure()));
+    }
     return kept(reply.requireOk(PRODUCER), receipts.size());
   }
 

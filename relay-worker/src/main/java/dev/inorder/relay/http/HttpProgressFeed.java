@@ -13,8 +13,13 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   private static final String PATH = "progress";
   private static final String POSITION = "[A-Za-z0-9._:-]{0,200}";
 
+  private static final int FULL_PAGE = 500;
+
   private final Side producer;
   private final Side consumer;
+
+  /** Changes per page: halved when a proxy refuses a page as too large, and raised slowly. */
+  private int pageSize = FULL_PAGE;
 
   public HttpProgressFeed(Contact producer, Contact consumer) {
     this.producer = new Side(producer);
@@ -34,7 +39,8 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   @Override
   public Changes changes(Position since, Duration patience) {
     var source = since.source().map(id -> "&source=" + id).orElse("");
-    var query = "?after=" + since.text() + "&wait_ms=" + patience.toMillis() + source;
+    var limit = pageSize < FULL_PAGE ? "&limit=" + pageSize : "";
+    var query = "?after=" + since.text() + "&wait_ms=" + patience.toMillis() + source + limit;
     try {
       var reply = consumer.get(PATH + query, patience.plus(HttpOutbox.LONGEST_REQUEST));
       return new Changes(position(reply.requireOk("the consumer"), "next"), reply.text());
@@ -51,6 +57,7 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   public Position keep(Position since, Changes changes) {
     var path = PATH + "?after=" + since.text();
     var reply = producer.post(path, changes.text(), HttpOutbox.LONGEST_REQUEST);
+    pageSize = Math.clamp(reply.isTooLarge() ? pageSize / 2 : pageSize + 1, 1, FULL_PAGE);
     var next = position(reply.requireOk("the producer"), "position");
     return new Position(next, since.source(), isAwaited(reply));
   }

@@ -6,6 +6,7 @@ import dev.inorder.relay.OtherSideFailed;
 import dev.inorder.relay.OtherSideFailed.Kind;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What a side answered, read to its end.
@@ -16,6 +17,8 @@ import java.util.Optional;
  */
 public record Reply(
     int status, String type, Optional<Duration> retryAfter, String text, Optional<Json> body) {
+
+  private static final Pattern TITLE = Pattern.compile("<title>([ -;=-~]{1,200})</title>");
 
   /**
    * The answer as JSON.
@@ -38,14 +41,31 @@ public record Reply(
     return this;
   }
 
+  /**
+   * Whether the service itself refused the size. Gateways use the same code, so the detail decides.
+   */
+  boolean exceedsServiceLimit() {
+    return isTooLarge()
+        && text("code").equals(Optional.of("payload_too_large"))
+        && text("detail").orElse("").startsWith("the body may be at most ");
+  }
+
+  boolean isTooLarge() {
+    return status == 413;
+  }
+
   OtherSideFailed failed(String what) {
     var line = "status %d, %s%s".formatted(status, what, reason());
     return new OtherSideFailed(line, kind(), retryAfter);
   }
 
-  /** What a problem document says to people, for whoever has to put it right. */
+  /** The cause as a problem document, a readiness probe or the error page of a proxy gives it. */
   private String reason() {
-    return text("detail").map(": "::concat).orElse("");
+    return text("detail")
+        .or(() -> text("reason"))
+        .or(() -> TITLE.matcher(text).results().map(title -> title.group(1)).findFirst())
+        .map(": "::concat)
+        .orElse("");
   }
 
   private Optional<String> text(String field) {

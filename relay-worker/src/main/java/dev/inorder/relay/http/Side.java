@@ -123,6 +123,22 @@ public final class Side implements AutoCloseable {
     return send(new Request.Builder().url(base + pathAndQuery), longest);
   }
 
+  /**
+   * Checks that the service is reachable and does not report a failure. A proxy need not expose the
+   * route, so a 403 or 404 proves nothing.
+   *
+   * @throws OtherSideFailed with the cause
+   */
+  public void probe() {
+    // A stale pooled connection is no outage, and this request is safe to repeat.
+    var retrying = client.newBuilder().retryOnConnectionFailure(true).build();
+    var url = base + "health/ready";
+    var reply = send(retrying.newCall(new Request.Builder().url(url).build()), CONNECT);
+    if (Set.of(400, 502, 503, 504).contains(reply.status())) {
+      throw reply.failed("from " + url);
+    }
+  }
+
   boolean isClosed() {
     return calls.isClosed();
   }
@@ -141,7 +157,10 @@ public final class Side implements AutoCloseable {
 
   private Reply send(Request.Builder request, Duration longest) {
     authorization.get().ifPresent(shown -> request.header("Authorization", shown));
-    var call = client.newCall(request.build());
+    return send(client.newCall(request.build()), longest);
+  }
+
+  private Reply send(Call call, Duration longest) {
     call.timeout().timeout(longest.toNanos(), TimeUnit.NANOSECONDS);
     calls.begin(call);
     try (var response = call.execute()) {

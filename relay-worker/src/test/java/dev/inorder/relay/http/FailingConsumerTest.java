@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inorder.event.RelayWord;
 import dev.inorder.kit.program.Loop;
 import dev.inorder.relay.ClaimedEvent;
 import dev.inorder.relay.Courier;
@@ -97,6 +98,39 @@ class FailingConsumerTest {
     try (var producer = new ScriptedServer(outbox);
         var consumer = new ScriptedServer(_ -> busy)) {
       assertThat(relay(producer, consumer).step()).isEqualTo(Duration.ofSeconds(7));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {400, 403, 409, 411, 413, 414, 415, 421, 422, 431})
+  void proxyErrorQuarantinesNothing(int status) {
+    for (var error :
+        List.of(
+            new Answer(status, "text/html", Map.of(), "<html>No</html>"),
+            Answer.json(status, "{\"code\":\"id_conflict\"}"),
+            Answer.problem(status, "{\"code\":\"invalid_request\"}"))) {
+      try (var consumer = new ScriptedServer(_ -> error)) {
+        var delivery =
+            new Courier(new HttpInbox(Contact.open(consumer.url())), () -> 0)
+                .deliver(List.of(A1), Duration.ofSeconds(8));
+        assertThat(delivery.receipts().getFirst().result())
+            .isIn(RelayWord.DEFERRED, RelayWord.RETURNED);
+        assertThat(delivery.failure().orElseThrow()).hasMessageContaining("status " + status);
+      }
+    }
+  }
+
+  @Test
+  void batchOverTheBodyLimitIsHalved() {
+    try (var producer = new ScriptedServer(outbox);
+        var consumer =
+            new ScriptedServer(asked ->
+                asked.body().length() > 3 * A1.body().length()
+                    ? Answer.json(413, "")
+                    : accept(asked))) {
+      relay(producer, consumer).step();
+      assertThat(outbox.waiting).isEmpty();
+      assertThat(consumer.asked).hasSize(3).extracting(Asked::path).containsOnly("/inbox/batch");
     }
   }
 

@@ -143,7 +143,7 @@ class HttpInboxTest {
             .hasMessageContaining("status " + status)
             .isInstanceOfSatisfying(
                 OtherSideFailed.class, e -> assertThat(e.kind()).isEqualTo(kind));
-        assertThat(server.asked).hasSize(1);
+        assertThat(server.asked).hasSize(status.equals("413") ? 2 : 1).doesNotHaveDuplicates();
       }
     }
   }
@@ -251,6 +251,23 @@ class HttpInboxTest {
   void whoeverAnswers429WithoutThatWordMeansAllThatIsSent() {
     var busy = Answer.problem(429, "{\"code\":\"busy\"}");
     assertThatThrownBy(() -> alone(busy)).isInstanceOf(OtherSideFailed.class);
+  }
+
+  @Test
+  void invalidEventCountsOnlyWithItsOwnStatus() {
+    var verdict = "{\"code\":\"invalid_event\"}";
+    assertThat(alone(Answer.problem(400, verdict))).isEqualTo(RelayWord.INVALID_EVENT);
+    assertThatThrownBy(() -> alone(Answer.problem(409, verdict)))
+        .isInstanceOf(OtherSideFailed.class);
+  }
+
+  @Test
+  void tooLargeIsAVerdictOnlyInTheConsumersOwnWords() {
+    var problem = "{\"code\":\"payload_too_large\",\"detail\":\"%s\"}";
+    assertThat(alone(Answer.problem(413, problem.formatted("the body may be at most 65536 bytes"))))
+        .isEqualTo(RelayWord.INVALID_EVENT);
+    assertThatThrownBy(() -> alone(Answer.problem(413, problem.formatted("gateway limit"))))
+        .isInstanceOf(OtherSideFailed.class);
   }
 
   @Test
