@@ -25,11 +25,15 @@ public final class Relay {
   /** Keeps a producer that is stopping, and answers at once, from being hammered. */
   private static final Duration AFTER_NOTHING = Duration.ofMillis(100);
 
+  /** These take longer than a flow's longest backoff, so no failed event is left for this relay. */
+  private static final int EMPTY_CLAIMS_UNTIL_IDLE = 2;
+
   private final Outbox outbox;
   private final Courier courier;
   private final Pace pace = new Pace();
   private final Sides sides;
   private Optional<Report> unreported = Optional.empty();
+  private int emptyClaims;
 
   public Relay(
       Outbox outbox, Courier courier, RandomGenerator random, Consumer<RelayEvent> events) {
@@ -55,10 +59,14 @@ public final class Relay {
       return sides.failed(Side.PRODUCER, e);
     }
     if (!claim.events().isEmpty()) {
+      emptyClaims = 0;
       return deliver(claim);
     }
     if (!claim.goesOn()) {
       return AFTER_NOTHING;
+    }
+    if (sides.isFailing(courier.side()) && ++emptyClaims >= EMPTY_CLAIMS_UNTIL_IDLE) {
+      sides.answered(courier.side());
     }
     sides.answered(Side.PRODUCER);
     return Duration.ZERO;

@@ -38,9 +38,6 @@ public sealed interface RelayEvent {
    */
   record PassedOver(int records, String first) implements RelayEvent {}
 
-  /** The relay's own code failed; it goes on. */
-  record Stumbled(Throwable cause) implements RelayEvent {}
-
   /** One of those that a relay talks to. */
   enum Side {
     PRODUCER,

@@ -3,7 +3,9 @@ package dev.inorder.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
+import dev.inorder.launcher.Step;
 import dev.inorder.launcher.Surroundings;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events go by a real broker, and everything on their way fails once. */
 @Tag("proof")
@@ -76,7 +79,7 @@ class KafkaRoadIT extends StackTest {
       await().until(() -> isWhole(first));
 
       meddler.growTo(7);
-      stack.startAnotherRelay().url();
+      var another = new Client(stack.startAnotherRelay().url());
       var inFlight = commit().getFirst();
       await().until(() -> accepted(inFlight) > 0);
       stack.kill(Service.RELAY);
@@ -84,6 +87,7 @@ class KafkaRoadIT extends StackTest {
 
       commit();
       broker.kill();
+      awaitHealth(another, "the broker fails");
       commit();
       broker.start();
       stack.kill(Service.CONSUMER);
@@ -118,6 +122,46 @@ class KafkaRoadIT extends StackTest {
     stack.startAnotherRelay().url();
     commit();
     await().atMost(Duration.ofMinutes(2)).until(() -> flows.stream().allMatch(this::isWhole));
+  }
+
+  @Test
+  void consumerProtocolAndGzipWorkAndATopicLimitIsReportedUntilItIsRaised() throws Exception {
+    var relay = startWith("group.protocol=consumer\ncompression.type=gzip");
+    awaitHealth(relay, "\"ready\"");
+    try (var meddler = new TopicMeddler(broker.address(), topic)) {
+      meddler.set("max.message.bytes", "100");
+      advanceUntilHealth(relay, "max.message.bytes");
+      meddler.set("max.message.bytes", "1000000");
+      await().until(() -> consumerTables().count("effect") == producerTables().count("outbox"));
+      awaitHealth(relay, "\"ready\"");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"max.request.size=100", "delivery.timeout.ms=1"})
+  void settingThatPreventsWritesIsNamedByReadiness(String setting) throws Exception {
+    advanceUntilHealth(startWith(setting), setting.substring(0, setting.indexOf('=')));
+  }
+
+  private Client startWith(String properties) throws IOException {
+    Files.writeString(folder.resolve("kafka.properties"), properties);
+    return stack.startAll().client(Service.RELAY);
+  }
+
+  /** A broker applies a changed setting some time after it has confirmed the change. */
+  private void advanceUntilHealth(Client relay, String text) {
+    await()
+        .pollInterval(Duration.ofMillis(300))
+        .untilAsserted(() -> {
+          advance(Step.of(UUID.randomUUID().toString(), AMOUNT).getFirst());
+          assertThat(relay.get("/health/ready").body().toString()).contains(text);
+        });
+  }
+
+  private static void awaitHealth(Client relay, String text) {
+    await()
+        .untilAsserted(
+            () -> assertThat(relay.get("/health/ready").body().toString()).contains(text));
   }
 
   private static Map<String, String> databases(Engine engine) {

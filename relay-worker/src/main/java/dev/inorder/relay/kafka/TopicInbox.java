@@ -1,5 +1,6 @@
 package dev.inorder.relay.kafka;
 
+import dev.inorder.event.EventId;
 import dev.inorder.event.RelayWord;
 import dev.inorder.relay.ClaimedEvent;
 import dev.inorder.relay.Inbox;
@@ -9,13 +10,16 @@ import dev.inorder.relay.RelayEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -27,9 +31,17 @@ import org.apache.kafka.common.KafkaException;
  * whether the consumer accepts them is heard at the other end.
  */
 public final class TopicInbox implements Inbox, AutoCloseable {
+  /** Longer than a flow's longest backoff: by then another relay has written the event. */
+  private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(40);
+
   private final Topic topic;
+  private final Client<Admin> admin;
   private final Client<Producer<String, String>> client;
   private final Consumer<RelayEvent> events;
+  private Optional<Unwritten> unwritten = Optional.empty();
+
+  /** The latest event that could not be written, which keeps the relay not ready. */
+  private record Unwritten(EventId event, long nanoTime) {}
 
   public TopicInbox(Topic topic, Consumer<RelayEvent> events) {
     this(topic, settled -> new KafkaProducer<>(settled.toWrite()), events);
@@ -40,6 +52,33 @@ public final class TopicInbox implements Inbox, AutoCloseable {
     this.topic = topic;
     this.events = events;
     this.client = new Client<>(() -> open.apply(topic), old -> old.close(Duration.ZERO));
+    this.admin = new Client<>(() -> Admin.create(topic.toProbe()), old -> old.close(Duration.ZERO));
+  }
+
+  public Topic topic() {
+    return topic;
+  }
+
+  /**
+   * Checks that the settings yield a writer, and that a broker responds and has the topic.
+   *
+   * @throws OtherSideFailed with the cause
+   */
+  public void probe() {
+    clearFailure(List.of());
+    try {
+      client.get();
+      admin
+          .get()
+          .describeTopics(List.of(topic.name()))
+          .allTopicNames()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .join();
+    } catch (KafkaException | CompletionException e) {
+      admin.drop();
+      throw BrokerFailure.of(e, topic);
+    }
   }
 
   @Override
@@ -66,11 +105,30 @@ public final class TopicInbox implements Inbox, AutoCloseable {
       if (failure.kind() == OtherSideFailed.Kind.MISCONFIGURED && written == 0) {
         throw failure;
       }
-      events.accept(
-          new RelayEvent.NotWritten(
-              claimed.size() - Math.toIntExact(written), String.valueOf(failure.getMessage())));
+      var receipts = receipts(claimed, writes);
+      recordFailure(receipts, failure);
+      return receipts;
     }
+    clearFailure(claimed);
     return receipts(claimed, writes);
+  }
+
+  private synchronized void recordFailure(List<Receipt> receipts, OtherSideFailed failure) {
+    var failed = receipts.stream().filter(receipt -> receipt.result() != RelayWord.SENT).toList();
+    if (!failed.isEmpty()) {
+      unwritten =
+          Optional.of(new Unwritten(failed.getFirst().event().eventId(), System.nanoTime()));
+      events.accept(new RelayEvent.NotWritten(failed.size(), String.valueOf(failure.getMessage())));
+    }
+  }
+
+  private synchronized void clearFailure(List<ClaimedEvent> written) {
+    if (unwritten.orElse(null) instanceof Unwritten(var id, long since)
+        && (System.nanoTime() - since > FAILURE_LIFETIME.toNanos()
+            || written.stream().anyMatch(event -> event.eventId().equals(id)))) {
+      unwritten = Optional.empty();
+      events.accept(new RelayEvent.Answered(side()));
+    }
   }
 
   /** Where there is no topic, this waits once, and not for each event. */
@@ -94,6 +152,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   @Override
   public void close() {
     client.close();
+    admin.close();
   }
 
   /** Where only some partitions can be written, the flows of the others wait by themselves. */

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
@@ -29,10 +30,14 @@ public final class TopicRoad implements Road, AutoCloseable {
   /** Polls are small, so a take repeats them until it has this many events, or a claim's bytes. */
   private static final int TAKE_EVENTS = 480;
 
+  /** Time for a new client to join the group and fetch, and so to meet a lasting failure again. */
+  private static final Duration REJOIN = Duration.ofSeconds(10);
+
   private final Topic topic;
   private final Client<Consumer<String, String>> client;
   private final java.util.function.Consumer<RelayEvent> events;
   private volatile boolean stopping;
+  private boolean mustRejoin;
 
   public TopicRoad(Topic topic, java.util.function.Consumer<RelayEvent> events) {
     this(topic, settled -> new KafkaConsumer<>(settled.toRead()), events);
@@ -49,7 +54,8 @@ public final class TopicRoad implements Road, AutoCloseable {
 
   @Override
   public List<ClaimedEvent> take(Duration patience) {
-    var polled = await(patience);
+    var polled = await(mustRejoin ? REJOIN : patience);
+    mustRejoin = false;
     var taken = new ArrayList<>(polled);
     long bytes = bytes(polled);
     while (!polled.isEmpty() && taken.size() < TAKE_EVENTS && bytes < Limits.CLAIM_BYTES) {
@@ -127,7 +133,8 @@ public final class TopicRoad implements Road, AutoCloseable {
         // It is thrown once, at whatever was being asked.
         return question.apply(consumer);
       }
-    } catch (KafkaException e) {
+    } catch (KafkaException | LinkageError e) {
+      mustRejoin = !(e instanceof RetriableException);
       client.drop();
       throw BrokerFailure.of(e, topic);
     }

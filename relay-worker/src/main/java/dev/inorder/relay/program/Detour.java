@@ -3,13 +3,10 @@ package dev.inorder.relay.program;
 import dev.inorder.kit.program.Loop;
 import dev.inorder.relay.Courier;
 import dev.inorder.relay.Outbox;
-import dev.inorder.relay.RelayEvent;
 import dev.inorder.relay.RoadReader;
 import dev.inorder.relay.Sides;
-import dev.inorder.relay.kafka.Topic;
 import dev.inorder.relay.kafka.TopicInbox;
 import dev.inorder.relay.kafka.TopicRoad;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,17 +22,13 @@ final class Detour implements AutoCloseable {
    *
    * @param courier to the inbox itself
    */
-  Detour(Topic topic, Courier courier, Outbox outbox, Consumer<RelayEvent> events) {
-    this.entry = new TopicInbox(topic, events);
-    this.exit = new TopicRoad(topic, events);
+  Detour(TopicInbox entry, Courier courier, Outbox outbox, RelayTelemetry telemetry) {
+    var events = telemetry.listener();
+    this.entry = entry;
+    this.exit = new TopicRoad(entry.topic(), events);
     var sides = new Sides(RandomGenerator.getDefault(), events);
     var read = new RoadReader(exit, courier, outbox, sides, System::nanoTime);
-    this.reader = Loop.start("road", read::step, e -> events.accept(new RelayEvent.Stumbled(e)));
-  }
-
-  /** Where the relay delivers to. */
-  TopicInbox entry() {
-    return entry;
+    this.reader = telemetry.loop("road", read::step);
   }
 
   /** Takes nothing more out. What was taken is delivered and reported to its end. */

@@ -14,11 +14,14 @@ import dev.inorder.relay.console.Console;
 import dev.inorder.relay.http.HttpInbox;
 import dev.inorder.relay.http.HttpOutbox;
 import dev.inorder.relay.http.HttpProgressFeed;
+import dev.inorder.relay.http.Side;
+import dev.inorder.relay.kafka.TopicInbox;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -36,24 +39,37 @@ public final class RelayService implements AutoCloseable {
   private final Console console;
   private final HttpServer server;
 
-  private RelayService(
-      RelaySettings settings, RelayTelemetry telemetry, Console console, HttpServer server) {
-    this.console = console;
-    this.server = server;
+  private RelayService(RelaySettings settings, KitTelemetry kit) {
+    var telemetry = new RelayTelemetry(kit);
+    var writer = settings.road().map(topic -> new TopicInbox(topic, telemetry.listener()));
+    var probes = probes(settings, writer);
+    var operations =
+        new OperationsRoutes(
+            kit.registry(),
+            () -> {
+              var probed = probes.failure();
+              return telemetry.notReady().or(() -> probed);
+            });
+    this.console = new Console(settings.producer(), settings.consumer());
+    var api = new ApiRoutes(RelayService.class);
+    var routes =
+        Stream.of(operations.routes(), api.routes(), console.routes())
+            .flatMap(List::stream)
+            .toList();
+    this.server = HttpServer.start(settings.entrance(), routes, kit::on);
     this.outbox = new HttpOutbox(settings.producer());
     this.inbox = new HttpInbox(settings.consumer());
     this.feed = new HttpProgressFeed(settings.producer(), settings.consumer());
     var random = RandomGenerator.getDefault();
     var courier = new Courier(inbox, System::nanoTime);
-    this.detour =
-        settings.road().map(topic -> new Detour(topic, courier, outbox, telemetry.listener()));
-    var first = detour.map(road -> new Courier(road.entry(), System::nanoTime)).orElse(courier);
+    this.detour = writer.map(entry -> new Detour(entry, courier, outbox, telemetry));
+    var first = writer.map(entry -> new Courier(entry, System::nanoTime)).orElse(courier);
     var events = telemetry.listener();
     var relay = new Relay(outbox, first, random, events);
     telemetry.show(relay);
     var carrier = new ProgressCarrier(feed, random, events);
-    this.deliveries = loop("relay", relay::step, events);
-    this.progress = loop("progress", carrier::step, events);
+    this.deliveries = telemetry.loop("relay", relay::step);
+    this.progress = telemetry.loop("progress", carrier::step);
   }
 
   /**
@@ -63,16 +79,7 @@ public final class RelayService implements AutoCloseable {
    * @throws HttpServer.CannotListen if something else listens on the port
    */
   public static RelayService start(RelaySettings settings, KitTelemetry kit) {
-    var telemetry = new RelayTelemetry(kit);
-    var operations = new OperationsRoutes(kit.registry(), telemetry::notReady);
-    var console = new Console(settings.producer(), settings.consumer());
-    var api = new ApiRoutes(RelayService.class);
-    var routes =
-        Stream.of(operations.routes(), api.routes(), console.routes())
-            .flatMap(List::stream)
-            .toList();
-    var server = HttpServer.start(settings.entrance(), routes, kit::on);
-    return new RelayService(settings, telemetry, console, server);
+    return new RelayService(settings, kit);
   }
 
   public int port() {
@@ -104,7 +111,11 @@ public final class RelayService implements AutoCloseable {
     server.close();
   }
 
-  private static Loop loop(String name, Loop.Step step, Consumer<RelayEvent> events) {
-    return Loop.start(name, step, e -> events.accept(new RelayEvent.Stumbled(e)));
+  private static Probes probes(RelaySettings settings, Optional<TopicInbox> writer) {
+    Map<RelayEvent.Side, Runnable> checks = new EnumMap<>(RelayEvent.Side.class);
+    checks.put(RelayEvent.Side.PRODUCER, new Side(settings.producer())::probe);
+    checks.put(RelayEvent.Side.CONSUMER, new Side(settings.consumer())::probe);
+    writer.ifPresent(topic -> checks.put(RelayEvent.Side.BROKER, topic::probe));
+    return new Probes(checks);
   }
 }

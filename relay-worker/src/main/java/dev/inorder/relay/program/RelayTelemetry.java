@@ -6,6 +6,7 @@ import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.kit.operations.Tally;
+import dev.inorder.kit.program.Loop;
 import dev.inorder.kit.tracing.Tracing;
 import dev.inorder.kit.tracing.Tracing.Kind;
 import dev.inorder.relay.Receipt;
@@ -45,6 +46,7 @@ final class RelayTelemetry {
   /** Why which sides fail, for each listener. */
   private final List<Map<Side, String>> failing = new CopyOnWriteArrayList<>();
 
+  private final Map<String, String> crashed = new ConcurrentHashMap<>();
   private final AtomicReference<String> progressFailure = new AtomicReference<>("");
 
   RelayTelemetry(KitTelemetry kit) {
@@ -94,10 +96,12 @@ final class RelayTelemetry {
       case RelayEvent.Answered(var side) -> answered(side, own);
       case RelayEvent.ProgressCarried() -> progressCarried();
       case RelayEvent.ProgressFailed(var why, var pause) -> progressFailed(why, pause);
-      case RelayEvent.NotWritten(int events, var why) ->
-          log.warn("{} events were not written: {}", events, why);
+      case RelayEvent.NotWritten(int events, var why) -> {
+        failures.count(Side.BROKER);
+        own.put(Side.BROKER, why);
+        log.warn("{} events were not written: {}", events, why);
+      }
       case RelayEvent.PassedOver(int records, var first) -> passedOver(records, first);
-      case RelayEvent.Stumbled(var cause) -> log.error("a step failed; the relay goes on", cause);
     }
   }
 
@@ -106,7 +110,30 @@ final class RelayTelemetry {
     return failing.stream()
         .flatMap(each -> each.entrySet().stream())
         .findFirst()
-        .map(side -> "the %s fails: %s".formatted(word(side.getKey()), side.getValue()));
+        .map(side -> failure(side.getKey(), side.getValue()))
+        .or(() -> crashed.values().stream().findFirst());
+  }
+
+  static String failure(Side side, String why) {
+    return "the %s fails: %s".formatted(word(side), why);
+  }
+
+  /** Starts a loop. After an unexpected exception the relay is not ready until a step completes. */
+  Loop loop(String name, Loop.Step step) {
+    return Loop.start(
+        name,
+        () -> {
+          var pause = step.run();
+          crashed.remove(name);
+          return pause;
+        },
+        e -> {
+          crashed.put(
+              name,
+              "the %s loop fails with %s; see the log"
+                  .formatted(name, e.getClass().getSimpleName()));
+          log.error("a step failed; the relay goes on", e);
+        });
   }
 
   private void settled(List<Receipt> receipts) {

@@ -9,6 +9,7 @@ import dev.inorder.relay.Events;
 import dev.inorder.relay.OtherSideFailed;
 import dev.inorder.relay.Receipt;
 import dev.inorder.relay.RelayEvent;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +27,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a topic, with the stand-ins that come with Kafka's client. */
 class TopicTest {
@@ -167,6 +171,17 @@ class TopicTest {
             OtherSideFailed.class,
             e -> assertThat(e.kind()).isEqualTo(OtherSideFailed.Kind.PASSING))
         .hasMessage("Kafka at 127.0.0.1:1: TimeoutException: nobody answers");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lz4", "snappy", "zstd"})
+  void unreadableCompressionIsNamed(String codec) {
+    assign();
+    consumer.schedulePollTask(
+        () -> Compression.of(codec).build().wrapForInput(ByteBuffer.allocate(16), (byte) 2, null));
+    assertThatThrownBy(() -> road.take(Duration.ZERO))
+        .isInstanceOf(OtherSideFailed.class)
+        .hasMessageContaining("compression.type");
   }
 
   private static MockProducer<String, String> producer(boolean confirms) {

@@ -16,6 +16,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +56,38 @@ class RelayServiceTest {
                   .contains("inorder_relay_reports_total{result=\"stale_lease\"} 0"));
       await().until(() -> producer.asked.contains(new Asked("/progress", "")));
       assertThat(get(relay, "health/ready")).contains("\"ready\"");
+    }
+  }
+
+  @Test
+  void idleRelayReportsAConsumerThatFailsOrHangs() {
+    outbox.waiting.clear();
+    var thawed = new CountDownLatch(1);
+    var health = new AtomicReference<>(Answer.json(503, "{\"reason\":\"disk full\"}"));
+    try (var producer = new ScriptedServer(outbox);
+        var consumer =
+            new ScriptedServer(_ -> {
+              thawed.await();
+              return health.get();
+            });
+        var relay = start(producer, consumer)) {
+      await()
+          .until(() -> get(relay, "health/ready").contains("the consumer fails: no answer within"));
+      thawed.countDown();
+      await().until(() -> get(relay, "health/ready").contains("disk full"));
+      health.set(Answer.json(200, "{}"));
+      await().until(() -> get(relay, "health/ready").contains("\"ready\""));
+    }
+  }
+
+  @Test
+  void deliveryFailureEndsOnceAnotherRelayHasDeliveredTheEvent() {
+    try (var producer = new ScriptedServer(outbox);
+        var consumer = new ScriptedServer(_ -> Answer.json(500, "{}"));
+        var relay = start(producer, consumer)) {
+      await().until(() -> get(relay, "health/ready").contains("status 500"));
+      outbox.waiting.clear();
+      await().until(() -> get(relay, "health/ready").contains("\"ready\""));
     }
   }
 

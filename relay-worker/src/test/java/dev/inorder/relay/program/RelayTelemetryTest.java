@@ -6,6 +6,7 @@ import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.relay.RelayEvent;
 import dev.inorder.relay.RelayEvent.Side;
 import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class RelayTelemetryTest {
@@ -21,5 +22,19 @@ class RelayTelemetryTest {
     assertThat(telemetry.notReady()).contains("the broker fails: no such group");
     reader.accept(new RelayEvent.Answered(Side.BROKER));
     assertThat(telemetry.notReady()).isEmpty();
+  }
+
+  @Test
+  void crashingLoopMakesTheRelayNotReady() {
+    var telemetry = new RelayTelemetry(KitTelemetry.silent());
+    try (var _ =
+        telemetry.loop(
+            "relay",
+            () -> {
+              throw new NoClassDefFoundError();
+            })) {
+      Awaitility.await().until(() -> telemetry.notReady().isPresent());
+      assertThat(telemetry.notReady().orElseThrow()).contains("NoClassDefFoundError");
+    }
   }
 }

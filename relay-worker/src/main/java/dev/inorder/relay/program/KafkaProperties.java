@@ -1,0 +1,99 @@
+package dev.inorder.relay.program;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+
+import dev.inorder.event.StrictJson;
+import dev.inorder.kit.program.Settings;
+import dev.inorder.kit.program.SettingsInvalid;
+import dev.inorder.relay.kafka.Topic;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads and checks the file that RELAY_KAFKA_PROPERTIES names. */
+final class KafkaProperties {
+  private static final String VARIABLE = "RELAY_KAFKA_PROPERTIES";
+  private static final String PROTOCOL = "security.protocol";
+  private static final Logger LOG = LoggerFactory.getLogger("inorder");
+
+  private KafkaProperties() {}
+
+  /** The topic with the file's client settings, if there is a file. */
+  static Topic topic(String servers, String name, Settings settings) {
+    if (!settings.has(VARIABLE)) {
+      return new Topic(servers, name, Map.of());
+    }
+    var file = settings.file(VARIABLE, "");
+    var topic = new Topic(servers, name, read(file));
+    for (var fixed : Topic.FIXED) {
+      if (topic.overrides(fixed)) {
+        throw invalid(file, "sets " + fixed + "; that is for the relay alone");
+      }
+    }
+    var fault = topic.fault();
+    if (fault.isPresent()) {
+      throw invalid(file, "cannot be used: " + fault.get());
+    }
+    checkNames(file, topic.client());
+    return topic;
+  }
+
+  private static Map<String, String> read(Path file) {
+    var given = new Properties();
+    try {
+      given.load(new StringReader(decode(Files.readAllBytes(file))));
+    } catch (IOException | IllegalArgumentException e) {
+      throw invalid(file, "cannot be read: " + e);
+    }
+    Map<String, String> client = new HashMap<>();
+    given.stringPropertyNames().forEach(name -> client.put(name, given.getProperty(name).trim()));
+    return client;
+  }
+
+  /** Falls back to ISO 8859-1, in which Kafka's own tools read the file. */
+  private static String decode(byte[] bytes) {
+    var latin = new String(bytes, ISO_8859_1);
+    return latin.startsWith("\u00FF\u00FE") || latin.startsWith("\u00FE\u00FF")
+        ? new String(bytes, UTF_16)
+        : StrictJson.decode(bytes).orElse(latin).replace("\uFEFF", "");
+  }
+
+  /**
+   * Plug-ins have settings of their own, so an unknown name is no error. It may be part of a
+   * password, so it is not shown.
+   */
+  private static void checkNames(Path file, Map<String, String> client) {
+    var known = Topic.settingNames();
+    client.forEach((name, value) -> {
+      if (known.contains(name)) {
+        return;
+      }
+      boolean meansProtocol =
+          letters(name + value).matches(".*securityprotocol(sasl|ssl).*")
+              || value.matches("(?i)(SASL_)?SSL|SASL_PLAINTEXT");
+      if (meansProtocol && !client.containsKey(PROTOCOL)) {
+        throw invalid(file, "misspells " + PROTOCOL + ", so that TLS and SASL would be off");
+      }
+      known.stream()
+          .filter(each -> letters(each).equals(letters(name)))
+          .forEach(meant ->
+              LOG.warn("{} has a setting that Kafka ignores; did you mean {}?", file, meant));
+    });
+  }
+
+  private static String letters(String text) {
+    return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+  }
+
+  private static SettingsInvalid invalid(Path file, String why) {
+    return new SettingsInvalid("%s is \"%s\", which %s".formatted(VARIABLE, file, why));
+  }
+}
