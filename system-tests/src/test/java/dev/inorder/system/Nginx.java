@@ -12,16 +12,6 @@ import java.nio.file.Path;
 final class Nginx implements AutoCloseable {
   private static final String PROGRAM =
       Files.exists(Path.of("/usr/sbin/nginx")) ? "/usr/sbin/nginx" : "nginx";
-  private static final String CONFIGURATION =
-      """
-      daemon off; master_process off; pid pid; events {}
-      http {
-        access_log off;
-        client_body_temp_path body; proxy_temp_path proxy;
-        fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;
-        server { listen 127.0.0.1:%d; %s location / { proxy_pass http://%s; } }
-      }
-      """;
 
   private final int port = FreePort.find();
   private final Process process;
@@ -41,7 +31,16 @@ final class Nginx implements AutoCloseable {
     var folder = Files.createTempDirectory(parent, "nginx");
     Files.writeString(
         folder.resolve("nginx.conf"),
-        CONFIGURATION.formatted(port, directives, service.url().getAuthority()));
+        """
+        daemon off; master_process off; pid pid; events {}
+        http {
+          access_log off;
+          client_body_temp_path body; proxy_temp_path proxy;
+          fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;
+          server { listen 127.0.0.1:%d; %s location / { proxy_pass http://%s; } }
+        }
+        """
+            .formatted(port, directives, service.url().getAuthority()));
     process =
         new ProcessBuilder(PROGRAM, "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr")
             .redirectError(folder.resolve("log").toFile())
