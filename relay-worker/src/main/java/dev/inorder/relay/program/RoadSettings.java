@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** By which road events go to the consumer (configuration.md, Variables). */
 final class RoadSettings {
 
-  private static final Pattern SERVERS = Pattern.compile("[^\\s,:]+:\\d+(,[^\\s,:]+:\\d+)*");
+  private static final Pattern SERVERS = Pattern.compile("[^\\s,:]+:\\d+( *, *[^\\s,:]+:\\d+)*");
   private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,248}");
 
   private RoadSettings() {}
