@@ -52,6 +52,8 @@ final class Forwarding {
         to.get("/outbox", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/acts", "flow_id", "limit", "cursor"),
         to.act(Role.WRITE, "POST", "/flows/{flow_id}/advance"),
+        to.act(Role.OPERATE, "POST", "/outbox/redeliver"),
+        to.act(Role.OPERATE, "POST", "/outbox/{event_id}/acknowledge"),
         to.act(Role.OPERATE, "POST", "/outbox/{event_id}/redeliver"));
   }
 
@@ -66,6 +68,9 @@ final class Forwarding {
         to.get("/inbox/{event_id}"),
         to.get("/effects", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/acts", "flow_id", "limit", "cursor"),
+        to.get("/evicted", "flow_id", "limit", "cursor"),
+        to.act(Role.OPERATE, "POST", "/inbox/{event_id}/void"),
+        to.act(Role.OPERATE, "POST", "/inbox/{event_id}/evict"),
         to.act(Role.OPERATE, "POST", "/projection/{flow_id}/apply"),
         to.act(Role.OPERATE, "PUT", "/schemas/{schema}"));
   }
