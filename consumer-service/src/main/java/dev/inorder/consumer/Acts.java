@@ -1,5 +1,7 @@
 package dev.inorder.consumer;
 
+import dev.inorder.event.Digest;
+import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
@@ -32,12 +34,18 @@ public interface Acts {
       What what,
       Optional<FlowId> flow,
       Optional<Integer> schema,
-      Signature by) {}
+      Signature by,
+      Optional<Target> target) {}
+
+  /** The event that was voided or evicted, and the digest of its stored body. */
+  record Target(EventId eventId, long seq, Digest digest) {}
 
   /** What can be done by hand. */
   enum What implements Word {
     APPLY,
     SUPPORT_SCHEMA,
-    END_SCHEMA_SUPPORT
+    END_SCHEMA_SUPPORT,
+    VOID,
+    EVICT
   }
 }

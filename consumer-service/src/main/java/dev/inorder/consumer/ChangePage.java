@@ -17,6 +17,7 @@ import java.util.SequencedMap;
  * @param latest the latest mark that came with events, if any came with one
  * @param isFromStart whether a position was given that is not of this store, and this page is the
  *     first of all
+ * @param interventions the voids and evictions
  */
 public record ChangePage(
     SequencedMap<FlowId, Applied> applied,
@@ -24,13 +25,27 @@ public record ChangePage(
     String next,
     boolean hasMore,
     Optional<Mark> latest,
-    boolean isFromStart) {
+    boolean isFromStart,
+    List<Intervened> interventions) {
+  /** A page without interventions. */
+  public ChangePage(
+      SequencedMap<FlowId, Applied> applied,
+      List<Stall> stalls,
+      String next,
+      boolean hasMore,
+      Optional<Mark> latest,
+      boolean isFromStart) {
+    this(applied, stalls, next, hasMore, latest, isFromStart, List.of());
+  }
+
+  /** A void or an eviction, and whether its flow is stalled now. */
+  public record Intervened(Acts.Act act, boolean isStalled) {}
 
   /** Up to which seq a flow is applied, and what its steps were. */
   public record Applied(long seq, History history) {}
 
   /** Whether it says no more than the page before it. */
   boolean isNothing() {
-    return applied.isEmpty() && stalls.isEmpty() && !isFromStart;
+    return applied.isEmpty() && stalls.isEmpty() && interventions.isEmpty() && !isFromStart;
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param position its place in the order in which steps were done; 0 before it has one
  * @param held what the flow held after it
  * @param at when it was done; nothing before it is on disk, and in old databases
+ * @param voidedTo if the event was voided, the state that this left the flow in
  */
 public record Effect(
     long position,
@@ -20,10 +21,11 @@ public record Effect(
     long seq,
     Kind kind,
     long held,
-    Optional<Instant> at) {
+    Optional<Instant> at,
+    Optional<String> voidedTo) {
 
   /** One that has yet to be done. */
   public Effect(long position, EventId eventId, FlowId flowId, long seq, Kind kind, long held) {
-    this(position, eventId, flowId, seq, kind, held, Optional.empty());
+    this(position, eventId, flowId, seq, kind, held, Optional.empty(), Optional.empty());
   }
 }

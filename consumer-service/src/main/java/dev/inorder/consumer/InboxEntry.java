@@ -1,13 +1,12 @@
 package dev.inorder.consumer;
 
-import dev.inorder.event.BlockReason;
 import dev.inorder.event.Digest;
-import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
-import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
+import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
+import dev.inorder.event.Word;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,8 +27,9 @@ public record InboxEntry(
     String body,
     Optional<TraceParent> trace,
     InboxState state,
-    Optional<BlockReason> reason,
-    Optional<Instant> receivedAt) {
+    Optional<Word> reason,
+    Optional<Instant> receivedAt)
+    implements StoredBody {
 
   /** One whose time is not known. */
   public InboxEntry(
@@ -40,16 +40,11 @@ public record InboxEntry(
       String body,
       Optional<TraceParent> trace,
       InboxState state,
-      Optional<BlockReason> reason) {
+      Optional<Word> reason) {
     this(position, eventId, flowId, seq, body, trace, state, reason, Optional.empty());
   }
 
   public Digest digest() {
     return Digest.of(body);
-  }
-
-  /** The event that the body spells. */
-  public Event event() {
-    return EventReader.readStored(body);
   }
 }

@@ -1,9 +1,9 @@
 package dev.inorder.consumer;
 
-import dev.inorder.event.BlockReason;
+import dev.inorder.event.Word;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,12 +32,11 @@ public interface Overview {
       Optional<Instant> oldestToApply,
       long gapFlows,
       Optional<Instant> oldestGap,
-      Map<BlockReason, Long> blocked) {
+      Map<Word, Long> blocked) {
 
     /** These and others together. */
     public Totals plus(Totals others) {
-      var blockedFlows = new EnumMap<BlockReason, Long>(BlockReason.class);
-      blockedFlows.putAll(blocked);
+      var blockedFlows = new HashMap<>(blocked);
       others.blocked.forEach((reason, flows) -> blockedFlows.merge(reason, flows, Long::sum));
       return new Totals(
           accepted + others.accepted,

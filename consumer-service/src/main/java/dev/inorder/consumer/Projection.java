@@ -11,6 +11,7 @@ import dev.inorder.event.History;
 import dev.inorder.event.Kind;
 import dev.inorder.event.Standing;
 import dev.inorder.types.FlowType;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -67,6 +68,41 @@ public record Projection(
         .apply(event.kind())
         .map(rules -> decide(event, rules))
         .orElseGet(() -> blocked(event, BlockReason.UNKNOWN_KIND));
+  }
+
+  /**
+   * The rule for a voided next event: it counts as a step and its payload is ignored.
+   *
+   * @param rules the definition of the event's type, if that is registered
+   */
+  public Applied skip(Event event, Optional<FlowType> rules) {
+    var flowType = lastSeq == 0 ? event.kind().type() : type;
+    var from =
+        lastSeq == 0
+            ? rules.map(known -> known.shape().start()).orElse(FlowType.UNKNOWN_STATE)
+            : standing;
+    var to = rules.map(known -> known.skip(from, event.kind())).orElse(from);
+    var moved = new Projection(flowId, event.seq(), to, history.then(event), flowType);
+    return new Applied(
+        moved,
+        new Effect(
+            0,
+            event.eventId(),
+            flowId,
+            event.seq(),
+            event.kind(),
+            moved.held(),
+            Optional.empty(),
+            Optional.of(to.state())));
+  }
+
+  /** Works out the state of a flow whose events were all voided before its type was registered. */
+  public Projection afterVoided(List<Kind> kinds, FlowType rules) {
+    var state = rules.shape().start();
+    for (var kind : kinds) {
+      state = rules.skip(state, kind);
+    }
+    return new Projection(flowId, lastSeq, state, history, type);
   }
 
   private StepOutcome decide(Event event, FlowType rules) {

@@ -1,7 +1,10 @@
 package dev.inorder.consumer;
 
+import dev.inorder.event.Event;
 import dev.inorder.event.Mark;
+import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,8 +12,11 @@ import java.util.Optional;
  *
  * @param source the producer's database
  * @param mark the latest place in its outbox among them
+ * @param voided those that an operator voided after an earlier delivery
  */
-public record Provenance(Optional<SourceId> source, Optional<Mark> mark) {
+public record Provenance(
+    Optional<SourceId> source, Optional<Mark> mark, Map<Event, Signature> voided) {
   /** Of events whose sender says nothing of it. */
-  public static final Provenance UNKNOWN = new Provenance(Optional.empty(), Optional.empty());
+  public static final Provenance UNKNOWN =
+      new Provenance(Optional.empty(), Optional.empty(), Map.of());
 }

@@ -1,7 +1,7 @@
 package dev.inorder.consumer;
 
-import dev.inorder.event.BlockReason;
 import dev.inorder.event.EventId;
+import dev.inorder.event.Word;
 
 /** What the next step of a flow comes to (protocol.md, Consumer). */
 public sealed interface StepOutcome {
@@ -13,7 +13,7 @@ public sealed interface StepOutcome {
   sealed interface Stalled extends StepOutcome, ApplyRun.Stop {}
 
   /** It is here and cannot be applied. */
-  record Blocked(EventId eventId, long seq, BlockReason reason) implements Stalled {}
+  record Blocked(EventId eventId, long seq, Word reason) implements Stalled {}
 
   /** It is not here, and something beyond it is. */
   record Gap(long waitingFor) implements Stalled {}

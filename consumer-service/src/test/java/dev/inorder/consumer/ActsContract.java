@@ -31,9 +31,17 @@ public abstract class ActsContract extends StoreContract {
                 What.END_SCHEMA_SUPPORT,
                 Optional.empty(),
                 Optional.of(2),
-                new Signature("ben", "too early")),
-            new Act(2, NOW, What.SUPPORT_SCHEMA, Optional.empty(), Optional.of(2), ANNA),
-            new Act(1, NOW, What.APPLY, Optional.of(A), Optional.empty(), ANNA));
+                new Signature("ben", "too early"),
+                Optional.empty()),
+            new Act(
+                2,
+                NOW,
+                What.SUPPORT_SCHEMA,
+                Optional.empty(),
+                Optional.of(2),
+                ANNA,
+                Optional.empty()),
+            new Act(1, NOW, What.APPLY, Optional.of(A), Optional.empty(), ANNA, Optional.empty()));
     assertThat(positions(Optional.empty(), 3, 1)).containsExactly(2L);
   }
 

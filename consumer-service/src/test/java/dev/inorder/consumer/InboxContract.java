@@ -40,7 +40,7 @@ public abstract class InboxContract extends StoreContract {
     var a1 = step("A", 1);
     assertThat(receiveAll(a1)).containsExactly(new Accepted(a1));
     var entry = entry(a1);
-    assertThat(entry.event()).isEqualTo(a1);
+    assertThat(entry.intact().orElseThrow()).isEqualTo(a1);
     assertThat(entry.body()).isEqualTo(a1.body());
     assertThat(entry.digest()).isEqualTo(a1.digest());
     assertThat(entry.state()).isEqualTo(InboxState.PENDING);
@@ -53,7 +53,7 @@ public abstract class InboxContract extends StoreContract {
     var payload = Payload.of(Map.of(text, new Scalar.Text(text)));
     var event = event("A", (1L << 53) - 1, "k", 65_535, payload);
     given(event);
-    assertThat(entry(event).event()).isEqualTo(event);
+    assertThat(entry(event).intact().orElseThrow()).isEqualTo(event);
     assertThat(entry(event).body()).isEqualTo(event.body());
   }
 
@@ -61,7 +61,9 @@ public abstract class InboxContract extends StoreContract {
   void whatIsAcceptedIsThereAfterTheStoreWasClosed() {
     given(steps("A"));
     reopen();
-    assertThat(inbox().list(ALL, 0, MANY)).extracting(InboxEntry::event).isEqualTo(steps("A"));
+    assertThat(inbox().list(ALL, 0, MANY))
+        .extracting(stored -> stored.intact().orElseThrow())
+        .isEqualTo(steps("A"));
   }
 
   @Test
@@ -123,7 +125,9 @@ public abstract class InboxContract extends StoreContract {
             new SequenceConflict(other, a1.eventId()),
             new Accepted(a2),
             new SequenceConflict(other, a1.eventId()));
-    assertThat(inbox().list(ALL, 0, MANY)).extracting(InboxEntry::event).containsExactly(a1, a2);
+    assertThat(inbox().list(ALL, 0, MANY))
+        .extracting(stored -> stored.intact().orElseThrow())
+        .containsExactly(a1, a2);
   }
 
   @Test

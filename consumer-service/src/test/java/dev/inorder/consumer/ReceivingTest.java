@@ -18,6 +18,7 @@ import dev.inorder.event.History;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Standing;
+import dev.inorder.event.Word;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,7 +110,7 @@ class ReceivingTest {
   }
 
   private static InboxEntry entry(Event event, InboxState state) {
-    Optional<BlockReason> reason =
+    Optional<Word> reason =
         state == InboxState.BLOCKED ? Optional.of(BlockReason.UNKNOWN_KIND) : Optional.empty();
     return new InboxEntry(
         1,

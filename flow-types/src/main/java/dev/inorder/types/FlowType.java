@@ -26,6 +26,10 @@ public final class FlowType {
 
   public static final String NAME_RULE =
       "must be 1 to 64 characters of A-Z a-z 0-9 _ -, the first a letter or digit";
+
+  /** Where a flow stands whose events were all voided before its type was registered. */
+  public static final Standing UNKNOWN_STATE = new Standing("(unknown)", 0);
+
   static final String SIZE_RULE =
       "a definition may be at most " + DEFINITION_BYTES + " bytes, also with its aliases expanded";
 
@@ -159,9 +163,18 @@ public final class FlowType {
     if (event.seq() == 1) {
       return shape.step(shape.start(), event.kind(), amount);
     }
+    // A built-in flow whose first event was voided takes its amount from the next one.
+    var standing = from.amount() == 0 ? new Standing(from.state(), amount) : from;
     return type.equals(event.kind().type())
-        ? shape.step(from, event.kind(), amount)
+        ? shape.step(standing, event.kind(), amount)
         : Optional.empty();
+  }
+
+  /**
+   * Where a voided event leaves its flow: the transition is taken if legal, the payload ignored.
+   */
+  public Standing skip(Standing from, Kind kind) {
+    return shape.step(from, kind, from.amount()).orElse(from);
   }
 
   /** The kinds that have a schema here, and none in an earlier definition. */

@@ -24,6 +24,15 @@ public final class MergedData {
     this.bound = json.getBytes(UTF_8).length;
   }
 
+  /** Empty if the stored text is damaged. */
+  public static Optional<MergedData> ofStored(String json) {
+    try {
+      return Optional.of(new MergedData(json)).filter(data -> data.tree.isObject());
+    } catch (RuntimeException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Merges an event's payload, unless the limit was exceeded before. */
   public void add(Event event) {
     if (bound > BYTES) {

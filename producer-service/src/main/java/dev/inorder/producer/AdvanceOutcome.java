@@ -49,6 +49,14 @@ public sealed interface AdvanceOutcome {
     }
   }
 
+  /** The id belongs to an event whose stored body is damaged, so this may or may not be a retry. */
+  record Damaged(EventId eventId) implements Refusal {
+    @Override
+    public Word word() {
+      return () -> "damaged_event";
+    }
+  }
+
   /** The producer was restored, and might give the step a number that another event has. */
   record Restored() implements Refusal {
     @Override

@@ -2,10 +2,15 @@ package dev.inorder.producer;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.event.Digest;
+import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Mark;
+import dev.inorder.event.Signature;
+import dev.inorder.event.Word;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +26,7 @@ import java.util.Set;
  *     what it said before is void
  * @param latest the latest mark that it has of this outbox, if it has one
  * @param acceptsTypedEvents whether it announces the capability {@code typed_events}
+ * @param interventions the events that operators voided or evicted there
  */
 public record Changes(
     Map<FlowId, Applied> applied,
@@ -29,14 +35,31 @@ public record Changes(
     String next,
     boolean fromStart,
     Optional<Mark> latest,
-    boolean acceptsTypedEvents) {
+    boolean acceptsTypedEvents,
+    List<Intervened> interventions) {
+  /** What an operator can do to an event at the consumer. */
+  public enum Action implements Word {
+    VOID,
+    EVICT
+  }
+
+  /** An action on an event with this digest, and whether its flow is stalled now. */
+  public record Intervened(
+      Action action,
+      FlowId flow,
+      long seq,
+      EventId event,
+      Digest digest,
+      Signature by,
+      boolean isStalled) {}
 
   /** Up to which seq a flow is applied, and what its steps were. */
   public record Applied(long seq, History history) {}
 
   /** Nothing changed at this position. */
   public static Changes none(String position) {
-    return new Changes(Map.of(), Map.of(), true, position, false, Optional.empty(), false);
+    return new Changes(
+        Map.of(), Map.of(), true, position, false, Optional.empty(), false, List.of());
   }
 
   /** Up to which seq each flow is applied. */
@@ -49,6 +72,7 @@ public record Changes(
   public Set<FlowId> flows() {
     Set<FlowId> flows = new HashSet<>(applied.keySet());
     flows.addAll(stalls.keySet());
+    interventions.forEach(each -> flows.add(each.flow()));
     return flows;
   }
 }

@@ -2,11 +2,9 @@ package dev.inorder.producer;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.event.BlockReason;
 import dev.inorder.event.Holder;
 import dev.inorder.event.Kind;
 import dev.inorder.event.ReceiveWord;
-import dev.inorder.event.Word;
 import dev.inorder.producer.FlowReport.Quarantined;
 import dev.inorder.producer.Situation.NextStep;
 import java.time.Instant;
@@ -21,13 +19,39 @@ import java.util.Optional;
  * @param since since when it stands like this, where that is known
  * @param movedBy what would make it go on
  * @param then what happens then
+ * @param remedy the operator action that fits, if one does
  */
 public record Explanation(
-    Holder holder, long seq, Optional<Instant> since, String why, String movedBy, String then) {
+    Holder holder,
+    long seq,
+    Optional<Instant> since,
+    String why,
+    String movedBy,
+    String then,
+    Optional<Remedy> remedy) {
 
   private static final String OTHER_EVENT =
       " It has another event of this id or step, which may have taken effect.";
   private static final String THEN_APPLIED = "The consumer applies it, and the steps behind it.";
+
+  private Explanation(
+      Holder holder, long seq, Optional<Instant> since, String why, String movedBy, String then) {
+    this(holder, seq, since, why, movedBy, then, Optional.empty());
+  }
+
+  private static Explanation stalled(long seq, Optional<Instant> since, String why, Remedy remedy) {
+    var then =
+        switch (remedy.action()) {
+          case VOID -> "The step is applied, or skipped if you void it. Later steps follow.";
+          case EVICT ->
+              "The consumer's event is kept as evidence, and the producer's takes its place.";
+          case ACKNOWLEDGE -> "Later events are delivered. This one stays unaccepted.";
+          case REPAIR -> "The event can be delivered again.";
+          case RETRY -> "It is sent again. If it is refused again, the flow stays where it is.";
+        };
+    return new Explanation(
+        Holder.OPERATOR, seq, since, why, remedy.advice(), then, Optional.of(remedy));
+  }
 
   /**
    * Explains where a flow stands; first match first.
@@ -41,17 +65,26 @@ public record Explanation(
     if (situation.hasForeignSteps() && report.quarantined().isEmpty()) {
       return foreign(report);
     }
-    if (report.diverged().isPresent() && report.quarantined().isEmpty()) {
+    if (report.diverged().isPresent()
+        && report.quarantined().isEmpty()
+        && report.stall().isEmpty()) {
       return diverged(report.diverged().get());
     }
     if (situation.next().isEmpty()) {
       return ofCaller(situation, seq, restored);
     }
     var next = situation.next().get();
+    if (next.isDamaged()) {
+      return stalled(
+          seq,
+          next.committedAt(),
+          "The body of step %d (%s) is damaged in the outbox.".formatted(seq, next.eventId()),
+          Remedy.ofDamaged(next.eventId()));
+    }
     if (seq > report.accepted()) {
       return report
           .quarantined()
-          .map(refused -> refused(refused, seq))
+          .map(refused -> refused(report, refused, seq))
           .orElseGet(() -> delivery.isHeld() ? held(next, seq) : toDeliver(next, seq, delivery));
     }
     return report.stall().orElse(null) instanceof Stall.Blocked blocked
@@ -71,14 +104,17 @@ public record Explanation(
   }
 
   private static Explanation foreign(FlowReport report) {
+    if (report.ahead() <= report.flow().seq()) {
+      var stall = report.stall().orElseThrow();
+      return stalled(
+          stall.seq(), Optional.of(stall.since()), foreign(stall), Remedy.ofForeign(stall));
+    }
     return new Explanation(
         Holder.OPERATOR,
         report.stall().map(Stall::seq).orElse(report.ahead() + 1),
         report.stall().map(Stall::since),
-        report.ahead() > report.flow().seq()
-            ? "The consumer has applied step %d of this flow, and the producer has committed %d in all."
-                .formatted(report.ahead(), report.flow().seq())
-            : report.stall().map(Explanation::foreign).orElseThrow(),
+        "The consumer has applied step %d of this flow, and the producer has committed %d in all."
+            .formatted(report.ahead(), report.flow().seq()),
         "Find out which of the two was restored from a backup, or who else sends steps of this flow.",
         "Nothing by itself. A step that is committed now may meet another in its place, or let"
             + " others take effect.");
@@ -98,13 +134,17 @@ public record Explanation(
   private static Explanation ofCaller(
       Situation situation, long seq, Optional<Epoch.Restored> restored) {
     var state = situation.report().flow().standing().state();
+    var exceptions = situation.report().exceptions();
+    var except =
+        (exceptions.voided().isEmpty() ? "" : " or voided")
+            + (exceptions.acknowledged().isEmpty() ? "" : " or acknowledged as a conflict");
     var kinds = situation.shape().stepsFrom(state);
     if (situation.shape().isFinal(state)) {
       return new Explanation(
           Holder.NOBODY,
           seq - 1,
           situation.report().appliedAt(),
-          "The flow is " + state + " and finished: all its steps are applied.",
+          "The flow is " + state + " and finished: all its steps are applied" + except + ".",
           "Nothing: no step leads on from here.",
           "Nothing.");
     }
@@ -121,7 +161,7 @@ public record Explanation(
         Holder.CALLER,
         seq,
         situation.report().appliedAt(),
-        "All that is committed is applied; step %d is not committed yet.".formatted(seq),
+        "All that is committed is applied%s; step %d is not committed yet.".formatted(except, seq),
         "An advance with expected_seq %d and %s."
             .formatted(
                 seq - 1,
@@ -131,17 +171,14 @@ public record Explanation(
         "It is committed, and a relay delivers it.");
   }
 
-  private static Explanation refused(Quarantined refused, long seq) {
+  private static Explanation refused(FlowReport report, Quarantined refused, long seq) {
     boolean isInvalid = refused.reason().equals(ReceiveWord.INVALID_EVENT.word());
-    return new Explanation(
-        Holder.OPERATOR,
+    return stalled(
         seq,
         Optional.of(refused.since()),
         "The consumer refuses %s: %s.%s Nothing of this flow is sent on."
             .formatted(refused.eventId(), refused.reason(), isInvalid ? "" : OTHER_EVENT),
-        "Find out which side is right; then POST /outbox/%s/redeliver."
-            .formatted(refused.eventId().encoded()),
-        "It is sent again. If it is refused again, the flow stays where it is.");
+        Remedy.ofRefused(report, refused));
   }
 
   private static Explanation held(NextStep next, long seq) {
@@ -184,33 +221,12 @@ public record Explanation(
   }
 
   private static Explanation blocked(Stall.Blocked blocked, NextStep step, Optional<String> type) {
-    return new Explanation(
-        Holder.OPERATOR,
+    return stalled(
         blocked.seq(),
         Optional.of(blocked.since()),
         "The consumer has step %d (%s) and cannot apply it: %s."
             .formatted(blocked.seq(), blocked.eventId(), blocked.reason()),
-        Word.parse(BlockReason.class, blocked.reason())
-            .map(reason -> type.map(Explanation::register).orElseGet(() -> remedy(reason, step)))
-            .orElse("A producer that is as new as the consumer knows more."),
-        THEN_APPLIED);
-  }
-
-  /** The producer validated the event, so the consumer's definition is missing or differs. */
-  private static String register(String type) {
-    return "Register the producer's definition of %s at the consumer: PUT /flow-types/%<s, or ./inorder types register."
-        .formatted(type);
-  }
-
-  private static String remedy(BlockReason reason, NextStep step) {
-    return switch (reason) {
-      case UNSUPPORTED_SCHEMA ->
-          "Turn its schema on at the consumer: PUT /schemas/%d with {\"supported\":true}."
-              .formatted(step.schema());
-      case INVALID_PAYLOAD, UNKNOWN_KIND -> "A newer consumer that understands the step.";
-      case INVALID_TRANSITION ->
-          "Find out where the steps before it came from: this producer commits no such step.";
-    };
+        Remedy.ofBlocked(blocked, step, type));
   }
 
   private static Explanation toApply(NextStep next, long seq) {

@@ -5,6 +5,7 @@ import dev.inorder.event.GapCause;
 import dev.inorder.event.Ledger;
 import dev.inorder.event.Progress;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param quarantined the event that stops its delivery, if one does
  * @param stall why the consumer cannot go on, if it cannot
  * @param diverged that the consumer has applied other steps, if it has
+ * @param exceptions the steps that {@code accepted} and {@code applied} pass over
  */
 public record FlowReport(
     Flow flow,
@@ -27,7 +29,18 @@ public record FlowReport(
     Optional<Instant> appliedAt,
     Optional<Quarantined> quarantined,
     Optional<Stall> stall,
-    Optional<Diverged> diverged) {
+    Optional<Diverged> diverged,
+    Exceptions exceptions) {
+  /**
+   * The steps that did not take effect as committed.
+   *
+   * @param voided the seqs that the consumer skipped
+   * @param acknowledged the seqs at which an operator let another event stand
+   * @param consumerSeq up to which seq the consumer has applied events from anywhere
+   */
+  public record Exceptions(List<Long> voided, List<Long> acknowledged, long consumerSeq) {
+    static final Exceptions NONE = new Exceptions(List.of(), List.of(), 0);
+  }
 
   /** When the consumer was seen to have applied other steps, and at which one. */
   public record Diverged(long seq, Instant since) {}
@@ -46,7 +59,15 @@ public record FlowReport(
   /** A flow before its first step. */
   public static FlowReport of(Flow flow) {
     return new FlowReport(
-        flow, 0, 0, 0, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        flow,
+        0,
+        0,
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Exceptions.NONE);
   }
 
   /** Whether either side has a step of it, as far as is known. */
@@ -56,24 +77,42 @@ public record FlowReport(
 
   /** Whether nothing but the ledgers differs. */
   public boolean standsLike(FlowReport other) {
-    return quarantined.equals(other.quarantined) && stall.equals(other.stall);
+    return quarantined.equals(other.quarantined)
+        && stall.equals(other.stall)
+        && exceptions.acknowledged.equals(other.exceptions.acknowledged);
   }
 
+  /** The ledgers as they are shown: none ends on an acknowledged step. */
   public Ledgers ledgers() {
-    return new Ledgers(flow.seq(), accepted, applied);
+    return new Ledgers(flow.seq(), lastOwn(accepted), lastOwn(applied));
   }
 
-  /** Up to which seq a ledger has come. */
-  public long in(Ledger ledger) {
-    return switch (ledger) {
-      case COMMITTED -> flow.seq();
-      case ACCEPTED -> accepted;
-      case APPLIED -> applied;
-    };
+  private long lastOwn(long upTo) {
+    long seq = upTo;
+    while (isAcknowledged(seq)) {
+      seq--;
+    }
+    return seq;
+  }
+
+  public boolean isAcknowledged(long seq) {
+    return exceptions.acknowledged.contains(seq);
+  }
+
+  public boolean isVoided(long seq) {
+    return exceptions.voided.contains(seq);
+  }
+
+  /** Whether a step is in a ledger. */
+  public boolean has(Ledger ledger, long seq) {
+    return seq <= flow.seq() && reached(seq).compareTo(ledger) >= 0;
   }
 
   /** The furthest ledger that a committed step has reached. */
   public Ledger reached(long seq) {
+    if (isAcknowledged(seq)) {
+      return Ledger.COMMITTED;
+    }
     if (seq <= applied) {
       return Ledger.APPLIED;
     }

@@ -38,7 +38,28 @@ public record Happening(
     LOST,
 
     /** Somebody had the event sent again. */
-    REDELIVERED
+    REDELIVERED,
+
+    /** An operator had the consumer skip the event. */
+    VOIDED,
+
+    /** An operator removed the event from the inbox. */
+    EVICTED,
+
+    /** An operator gave up delivering the event, whose rival is applied. */
+    ACKNOWLEDGED,
+
+    /** An operator restored the event's damaged body. */
+    REPAIRED
+  }
+
+  public static Happening intervened(Changes.Intervened act) {
+    var what =
+        switch (act.action()) {
+          case VOID -> What.VOIDED;
+          case EVICT -> What.EVICTED;
+        };
+    return of(what, act.flow(), act.seq(), act.event()).because(act.by().reason());
   }
 
   public static Happening committed(Event event) {
@@ -57,8 +78,13 @@ public record Happening(
 
   public static Happening redelivered(Outbox.Released released) {
     var entry = released.entry();
-    return of(What.REDELIVERED, entry.flowId(), entry.seq(), entry.eventId())
-        .because(released.by().reason());
+    var what =
+        switch (released.action()) {
+          case REDELIVER -> What.REDELIVERED;
+          case ACKNOWLEDGE -> What.ACKNOWLEDGED;
+          case REPAIR -> What.REPAIRED;
+        };
+    return of(what, entry.flowId(), entry.seq(), entry.eventId()).because(released.by().reason());
   }
 
   public static Happening applied(Map.Entry<FlowId, Changes.Applied> flow) {

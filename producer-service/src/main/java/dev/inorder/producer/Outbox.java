@@ -6,6 +6,7 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Signature;
+import dev.inorder.event.Word;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -103,13 +104,30 @@ public interface Outbox {
   /** An event that the consumer refuses for good, and its word for why. */
   record Refused(OutboxEntry entry, ReceiveWord reason) {}
 
-  /** An event that is to be sent again, as it stood before, and who wanted that. */
-  record Released(OutboxEntry entry, Signature by) {}
+  /** What an operator can do to an event at the producer. */
+  enum Action implements Word {
+    REDELIVER,
+    ACKNOWLEDGE,
+    REPAIR
+  }
+
+  /** An event that no longer holds its flow back, as it stood before, and who decided that. */
+  record Released(OutboxEntry entry, Signature by, Action action) {
+    /** By how many events this changes the backlog. */
+    public int backlogChange() {
+      return switch (action) {
+        case REDELIVER -> entry.accepted() ? 1 : 0;
+        case ACKNOWLEDGE -> -1;
+        case REPAIR -> 0;
+      };
+    }
+  }
 
   /**
-   * That somebody had an event sent again.
+   * An operator's action on an event.
    *
    * @param position its place in the order in which that was asked for
    */
-  record Redelivery(long position, Instant at, FlowId flow, EventId event, Signature by) {}
+  record Redelivery(
+      long position, Instant at, FlowId flow, EventId event, Signature by, Action action) {}
 }

@@ -3,9 +3,12 @@ package dev.inorder.producer;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Signature;
+import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A committed event in the outbox.
@@ -14,6 +17,8 @@ import java.util.Optional;
  * @param body its canonical form; empty if a bulk read omitted it because of its size
  * @param trace where its advance stands in a trace, if that is known
  * @param quarantined why and since when it is refused for good; read only where it is shown
+ * @param voided who voided it at the consumer; read only where it is shown
+ * @param isAcknowledged whether an operator gave up its delivery; read only where it is shown
  */
 public record OutboxEntry(
     long position,
@@ -24,7 +29,10 @@ public record OutboxEntry(
     Optional<TraceParent> trace,
     boolean accepted,
     Optional<FlowReport.Quarantined> quarantined,
-    Times times) {
+    Times times,
+    Optional<Signature> voided,
+    boolean isAcknowledged)
+    implements StoredBody {
 
   /** When an event came how far, where that is known. */
   public record Times(Optional<Instant> committedAt, Optional<Instant> acceptedAt) {
@@ -40,12 +48,23 @@ public record OutboxEntry(
       String body,
       Optional<TraceParent> trace,
       boolean accepted) {
-    this(position, eventId, flowId, seq, body, trace, accepted, Optional.empty(), Times.UNKNOWN);
+    this(
+        position,
+        eventId,
+        flowId,
+        seq,
+        body,
+        trace,
+        accepted,
+        Optional.empty(),
+        Times.UNKNOWN,
+        Optional.empty(),
+        false);
   }
 
   /** Whether the consumer has said its last word of it: it has the event, or refuses it. */
   public boolean isSettled() {
-    return accepted || quarantined.isPresent();
+    return accepted || isAcknowledged || quarantined.isPresent();
   }
 
   /** False if the body was omitted: {@link Outbox#find} returns the complete entry. */
@@ -59,6 +78,33 @@ public record OutboxEntry(
 
   /** The same entry with what the consumer says against it. */
   public OutboxEntry refusedFor(Optional<FlowReport.Quarantined> refusal) {
-    return new OutboxEntry(position, eventId, flowId, seq, body, trace, accepted, refusal, times);
+    return new OutboxEntry(
+        position,
+        eventId,
+        flowId,
+        seq,
+        body,
+        trace,
+        accepted,
+        refusal,
+        times,
+        voided,
+        isAcknowledged);
+  }
+
+  /** The same entry with what operators decided about it. */
+  public OutboxEntry resolved(Optional<Signature> voidedBy, Set<Long> acknowledgedPositions) {
+    return new OutboxEntry(
+        position,
+        eventId,
+        flowId,
+        seq,
+        body,
+        trace,
+        accepted,
+        quarantined,
+        times,
+        voidedBy,
+        acknowledgedPositions.contains(position));
   }
 }

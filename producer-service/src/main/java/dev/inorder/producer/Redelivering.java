@@ -5,6 +5,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.producer.Outbox.Released;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -13,7 +14,7 @@ public final class Redelivering {
   private final Outbox outbox;
   private final Watches watches;
   private final InstantSource clock;
-  private final Consumer<Released> released;
+  private final Consumer<List<Released>> released;
 
   /**
    * Prepares to have events sent again.
@@ -21,7 +22,7 @@ public final class Redelivering {
    * @param released told of each event that may go again, once that is on disk
    */
   public Redelivering(
-      Outbox outbox, Watches watches, InstantSource clock, Consumer<Released> released) {
+      Outbox outbox, Watches watches, InstantSource clock, Consumer<List<Released>> released) {
     this.outbox = outbox;
     this.watches = watches;
     this.clock = clock;
@@ -40,7 +41,7 @@ public final class Redelivering {
     if (going.isEmpty()) {
       return Optional.empty();
     }
-    released.accept(going.get());
+    released.accept(List.of(going.get()));
     return Optional.of(
         watches.await(
             going.get().entry().flowId(),

@@ -1,5 +1,6 @@
 package dev.inorder.producer;
 
+import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowShape;
 import java.time.Instant;
@@ -14,7 +15,22 @@ public record Situation(FlowReport report, FlowShape shape, Optional<NextStep> n
 
   /** A committed step that is not applied, and when it came how far. */
   public record NextStep(
-      EventId eventId, long schema, Optional<Instant> committedAt, Optional<Instant> acceptedAt) {}
+      EventId eventId,
+      Optional<Integer> schema,
+      Optional<Instant> committedAt,
+      Optional<Instant> acceptedAt) {
+    public static NextStep of(OutboxEntry entry) {
+      return new NextStep(
+          entry.eventId(),
+          entry.intact().map(Event::schema),
+          entry.times().committedAt(),
+          entry.times().acceptedAt());
+    }
+
+    boolean isDamaged() {
+      return schema.isEmpty();
+    }
+  }
 
   /** Whether the consumer has applied, or stands at, an event that did not come from here. */
   boolean hasForeignSteps() {

@@ -67,7 +67,11 @@ public final class Watches implements AutoCloseable {
    */
   public FlowReport await(FlowId flow, Ledger ledger, long seq, Duration longest)
       throws InterruptedException {
-    return await(flow, Watch::report, report -> report.in(ledger) >= seq, longest);
+    return await(
+        flow,
+        Watch::report,
+        report -> report.has(ledger, seq) || report.isAcknowledged(seq),
+        longest);
   }
 
   /**

@@ -1,10 +1,12 @@
 package dev.inorder.producer;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.http.Refused;
 import dev.inorder.producer.FlowReport.Quarantined;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -137,8 +139,9 @@ public final class MemoryOutbox implements Outbox {
         .map(entry -> {
           replace(entry, false, Optional.empty());
           redeliveries.addFirst(
-              new Redelivery(redeliveries.size() + 1, now, entry.flowId(), event, by));
-          return new Released(entry, by);
+              new Redelivery(
+                  redeliveries.size() + 1, now, entry.flowId(), event, by, Action.REDELIVER));
+          return new Released(entry, by, Action.REDELIVER);
         });
   }
 
@@ -194,7 +197,9 @@ public final class MemoryOutbox implements Outbox {
             entry.trace(),
             accepted,
             quarantined,
-            entry.times());
+            entry.times(),
+            Optional.empty(),
+            false);
     entries.set(Math.toIntExact(entry.position()) - 1, replaced);
     return replaced;
   }

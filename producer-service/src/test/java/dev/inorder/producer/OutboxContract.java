@@ -193,9 +193,9 @@ public abstract class OutboxContract {
   protected void whoHadAnEventSentAgainIsKeptTheNewestFirst() {
     var anna = new Signature("anna", "it is repaired");
     List.of(a1, b1, a2).forEach(event -> outbox().redeliver(event.eventId(), anna, NOW));
-    var third = new Redelivery(3, NOW, a2.flowId(), a2.eventId(), anna);
-    var second = new Redelivery(2, NOW, b1.flowId(), b1.eventId(), anna);
-    var first = new Redelivery(1, NOW, a1.flowId(), a1.eventId(), anna);
+    var third = new Redelivery(3, NOW, a2.flowId(), a2.eventId(), anna, Outbox.Action.REDELIVER);
+    var second = new Redelivery(2, NOW, b1.flowId(), b1.eventId(), anna, Outbox.Action.REDELIVER);
+    var first = new Redelivery(1, NOW, a1.flowId(), a1.eventId(), anna, Outbox.Action.REDELIVER);
     assertThat(outbox().redeliveries(Optional.empty(), Long.MAX_VALUE, 2))
         .containsExactly(third, second);
     assertThat(outbox().redeliveries(Optional.of(a1.flowId()), 3, MANY)).containsExactly(first);

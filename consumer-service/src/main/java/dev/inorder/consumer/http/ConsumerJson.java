@@ -12,23 +12,28 @@ import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome;
+import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.types.MergedData;
+import dev.inorder.types.http.EventBodies;
+import java.util.Set;
 
 /** The consumer's answers as JSON (protocol.md, Consumer). */
 final class ConsumerJson {
   private static final String DATA_ERROR =
-      "the merged data exceeded %d bytes and is no longer kept; GET /inbox?flow_id= has every event"
+      "the merged data exceeded %d bytes or is damaged, and is no longer kept; GET /inbox?flow_id= has every event"
           .formatted(MergedData.BYTES);
 
   private ConsumerJson() {}
 
-  static ObjectNode entry(InboxEntry entry) {
-    var body = object();
-    body.putRawValue("event", new RawValue(entry.body()));
+  static ObjectNode entry(InboxEntry entry, Set<Digest> voided) {
+    var body = EventBodies.item(entry);
+    if (!voided.isEmpty() && voided.contains(entry.digest())) {
+      body.put("voided", true);
+    }
     body.put("digest", entry.digest().value()).put("state", entry.state().word());
     entry.reason().ifPresent(reason -> body.put("reason", reason.word()));
     entry.trace().ifPresent(trace -> body.put(TraceParent.NAME, trace.value()));
@@ -68,6 +73,7 @@ final class ConsumerJson {
         .put("seq", effect.seq())
         .put("kind", effect.kind().value())
         .put("held", effect.held());
+    effect.voidedTo().ifPresent(_ -> body.put("voided", true));
     effect.at().ifPresent(at -> body.put("at", Timestamp.of(at)));
     return body;
   }
@@ -75,6 +81,11 @@ final class ConsumerJson {
   static ObjectNode act(Act act) {
     var body = object().put("at", Timestamp.of(act.at())).put("act", act.what().word());
     act.flow().ifPresent(flow -> body.put("flow_id", flow.value()));
+    act.target()
+        .ifPresent(target ->
+            body.put("event_id", target.eventId().value())
+                .put("seq", target.seq())
+                .put("digest", target.digest().value()));
     act.schema().ifPresent(schema -> body.put("schema", schema));
     return body.put("actor", act.by().actor()).put("reason", act.by().reason());
   }
@@ -89,6 +100,10 @@ final class ConsumerJson {
         });
     var stalls = body.putArray("stalls");
     page.stalls().forEach(stall -> stalls.add(stall(stall)));
+    page.interventions()
+        .forEach(each ->
+            body.withArrayProperty("interventions")
+                .add(act(each.act()).put("stalled", each.isStalled())));
     if (page.hasMore()) {
       body.put("more", true);
     }

@@ -2,10 +2,12 @@ package dev.inorder.consumer.http;
 
 import dev.inorder.consumer.Inbox;
 import dev.inorder.consumer.InboxEntry;
+import dev.inorder.consumer.InboxInterventions;
 import dev.inorder.consumer.Provenance;
 import dev.inorder.consumer.ReceiveOutcome;
 import dev.inorder.consumer.UnknownSource;
 import dev.inorder.event.CloudEvent;
+import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader;
@@ -13,6 +15,7 @@ import dev.inorder.event.Fields;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Mark;
+import dev.inorder.event.Signature;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Paging;
@@ -22,8 +25,10 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.types.http.EventBodies;
+import dev.inorder.types.http.Interventions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +45,7 @@ public final class InboxRoutes {
   private static final String MARK = "mark";
 
   private final Inbox inbox;
+  private final InboxInterventions interventions;
   private final Received received;
 
   /**
@@ -47,15 +53,16 @@ public final class InboxRoutes {
    *
    * @param received told of the outcomes of each request once they are on disk
    */
-  public InboxRoutes(Inbox inbox, Received received) {
+  public InboxRoutes(Inbox inbox, InboxInterventions interventions, Received received) {
     this.inbox = inbox;
+    this.interventions = interventions;
     this.received = received;
   }
 
-  /** Hears what became of the events of a request, and which traces came with them. */
+  /** Hears what became of the events of a request, and which traces and voids came with them. */
   @FunctionalInterface
   public interface Received {
-    void told(List<ReceiveOutcome> outcomes, Map<EventId, TraceParent> traces);
+    void told(List<ReceiveOutcome> outcomes, Map<EventId, TraceParent> traces, Set<Event> voided);
   }
 
   public List<Route> routes() {
@@ -68,21 +75,22 @@ public final class InboxRoutes {
 
   private Answer receive(Request request) {
     var trace = request.header(TraceParent.NAME).flatMap(TraceParent::parse);
-    var outcomes = receive(List.of(read(request)), from(request), _ -> trace);
+    var outcomes = receive(List.of(read(request)), request, _ -> trace);
     return ReceiveAnswers.single(outcomes.getFirst());
   }
 
-  private static EventReader.Reading read(Request request) {
+  private static DeliveredEvent read(Request request) {
     int limit = Limits.TYPED_BODY_BYTES;
     if (isBinaryCloudEvent(request)) {
       boolean isTyped = request.header("ce-type").filter(kind -> kind.contains(".")).isPresent();
-      return CloudEvent.readBinary(
-          request::header, request.body(isTyped ? limit : Limits.BODY_BYTES));
+      return new DeliveredEvent(
+          CloudEvent.readBinary(
+              request::header, request.body(isTyped ? limit : Limits.BODY_BYTES)));
     }
     return request
         .jsonOf(CloudEvent.MEDIA_TYPE, limit)
-        .map(body -> CloudEvent.read(EventBodies.check(body, "type")))
-        .orElseGet(() -> EventReader.read(EventBodies.check(request.json(limit), "kind")));
+        .map(body -> new DeliveredEvent(CloudEvent.read(EventBodies.check(body, "type"))))
+        .orElseGet(() -> DeliveredEvent.read(EventBodies.check(request.json(limit), "kind")));
   }
 
   static boolean isBinaryCloudEvent(Request request) {
@@ -97,14 +105,13 @@ public final class InboxRoutes {
     var readings =
         EventBodies.readBatch(
             elements.orElseThrow(),
-            EventReader::read,
-            reading -> reading instanceof EventReader.Reading.Read(var event) ? event.bytes() : 0);
-    return ReceiveAnswers.batch(
-        receive(readings, from(request), at -> fields.trace("traceparents", at)));
+            DeliveredEvent::read,
+            delivered -> delivered.event().map(Event::bytes).orElse(0));
+    return ReceiveAnswers.batch(receive(readings, request, at -> fields.trace("traceparents", at)));
   }
 
   /** A mark is a place in the outbox of somebody, who must be named. */
-  private static Provenance from(Request request) {
+  private static Provenance from(Request request, Map<Event, Signature> voided) {
     var source =
         Optional.ofNullable(request.query().get(SourceRoutes.SOURCE)).map(SourceRoutes::source);
     var mark =
@@ -113,33 +120,33 @@ public final class InboxRoutes {
                 Mark.parse(text)
                     .filter(_ -> source.isPresent())
                     .orElseThrow(() -> Request.invalid(MARK, Mark.RULE + ", beside a source")));
-    return new Provenance(source, mark);
+    return new Provenance(source, mark, voided);
   }
 
   /** Receives those that are events together, and answers all in their order. */
   private List<ReceiveOutcome> receive(
-      List<EventReader.Reading> readings,
-      Provenance from,
-      IntFunction<Optional<TraceParent>> traceAt) {
+      List<DeliveredEvent> readings, Request request, IntFunction<Optional<TraceParent>> traceAt) {
     List<Event> events = new ArrayList<>();
     Map<EventId, TraceParent> traces = new HashMap<>();
+    Map<Event, Signature> voided = new LinkedHashMap<>();
     for (int i = 0; i < readings.size(); i++) {
-      if (readings.get(i) instanceof EventReader.Reading.Read(var event)) {
+      if (readings.get(i).reading() instanceof EventReader.Reading.Read(var event)) {
         events.add(event);
+        readings.get(i).voided().ifPresent(by -> voided.put(event, by));
         traceAt.apply(i).ifPresent(trace -> traces.putIfAbsent(event.eventId(), trace));
       }
     }
-    var decided = keep(events, traces, from).iterator();
+    var decided = keep(events, traces, from(request, voided)).iterator();
     List<ReceiveOutcome> answered = new ArrayList<>();
     for (var reading : readings) {
       answered.add(
-          switch (reading) {
+          switch (reading.reading()) {
             case EventReader.Reading.Read _ -> decided.next();
             case EventReader.Reading.NotAnEvent(var faults) ->
                 new ReceiveOutcome.InvalidEvent(faults);
           });
     }
-    received.told(answered, traces);
+    received.told(answered, traces, voided.keySet());
     return answered;
   }
 
@@ -153,12 +160,12 @@ public final class InboxRoutes {
   }
 
   private Answer show(Request request) {
-    var event =
-        EventId.parse(request.path("event_id"))
-            .orElseThrow(() -> Request.invalid("event_id", EventId.RULE));
+    var event = Interventions.eventId(request);
     return inbox
         .find(event)
-        .map(entry -> Answer.json(200, ConsumerJson.entry(entry)))
+        .map(entry ->
+            Answer.json(
+                200, ConsumerJson.entry(entry, interventions.voided(List.of(entry.flowId())))))
         .orElseThrow(() ->
             new Refused(
                 ProblemCode.NOT_FOUND.problem(
@@ -173,9 +180,10 @@ public final class InboxRoutes {
         paging.isBySeq()
             ? inbox.listBySeq(filter.flow().orElseThrow(), paging.afterPosition(), paging.toRead())
             : inbox.list(filter, paging.afterPosition(), paging.toRead());
+    var voided = interventions.voided(found.stream().map(InboxEntry::flowId).toList());
     return paging.answer(
         found,
-        ConsumerJson::entry,
+        entry -> ConsumerJson.entry(entry, voided),
         entry -> paging.keyOf(entry.position(), entry.seq()),
         InboxEntry::body);
   }

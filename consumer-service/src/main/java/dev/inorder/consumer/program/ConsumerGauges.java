@@ -1,8 +1,8 @@
 package dev.inorder.consumer.program;
 
+import dev.inorder.consumer.BlockReasons;
 import dev.inorder.consumer.Overview;
 import dev.inorder.consumer.Overview.Totals;
-import dev.inorder.event.BlockReason;
 import dev.inorder.kit.operations.Gauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -37,7 +37,7 @@ final class ConsumerGauges {
                 "inorder.gap.oldest.seconds",
                 "How long a flow has waited for a missing step",
                 totals -> Gauges.secondsSince(clock, totals.oldestGap()));
-    for (var reason : BlockReason.values()) {
+    for (var reason : BlockReasons.ALL) {
       gauges.show(
           "inorder.flows.blocked",
           "Flows whose next step cannot be applied",

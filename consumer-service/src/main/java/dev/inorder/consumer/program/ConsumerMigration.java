@@ -16,6 +16,7 @@ final class ConsumerMigration {
           Table.byNumber("schema_support", "schema"),
           Table.byNumber("stall", "position"),
           Table.byNumber("act", "position"),
+          Table.byNumber("evicted", "position"),
           Table.byNumber("audit", "position"),
           Table.byText("flow_type", "type"),
           Table.byText("flow_type_event", "kind"),

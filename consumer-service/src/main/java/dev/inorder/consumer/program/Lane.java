@@ -5,6 +5,7 @@ import dev.inorder.consumer.Applying;
 import dev.inorder.consumer.ChangeFeed;
 import dev.inorder.consumer.Changes;
 import dev.inorder.consumer.Inbox;
+import dev.inorder.consumer.InboxInterventions;
 import dev.inorder.consumer.Origin;
 import dev.inorder.consumer.Overview;
 import dev.inorder.consumer.ReceiveOutcome;
@@ -13,20 +14,24 @@ import dev.inorder.consumer.http.ActRoutes;
 import dev.inorder.consumer.http.ApplyRoutes;
 import dev.inorder.consumer.http.ChangeRoutes;
 import dev.inorder.consumer.http.InboxRoutes;
+import dev.inorder.consumer.http.InterventionRoutes;
 import dev.inorder.consumer.http.OverviewRoutes;
 import dev.inorder.consumer.http.ProjectionRoutes;
 import dev.inorder.consumer.http.SchemaRoutes;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.store.InboxArchive;
+import dev.inorder.consumer.store.InterventionChanges;
 import dev.inorder.consumer.store.SharedChanges;
 import dev.inorder.consumer.store.SqlActs;
 import dev.inorder.consumer.store.SqlApplier;
 import dev.inorder.consumer.store.SqlChanges;
 import dev.inorder.consumer.store.SqlInbox;
+import dev.inorder.consumer.store.SqlInboxInterventions;
 import dev.inorder.consumer.store.SqlOrigin;
 import dev.inorder.consumer.store.SqlOverview;
 import dev.inorder.consumer.store.SqlProjections;
 import dev.inorder.consumer.store.SqlSchemas;
+import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.http.Route;
@@ -98,7 +103,7 @@ record Lane(
     var inbox = new SqlInbox(database, settings.limits(), clock);
     var origin = new SqlOrigin(database, clock);
     var acts = new SqlActs(database);
-    var feed = new ChangeFeed(changes(database));
+    var feed = new ChangeFeed(new InterventionChanges(database, changes(database)));
     var applier =
         new SqlApplier(
             database,
@@ -107,6 +112,7 @@ record Lane(
               telemetry.on(round);
               feed.changed();
             });
+    var interventions = new SqlInboxInterventions(database, applier, clock);
     var overview = new SqlOverview(database);
     Optional<ApplyLoop> loop =
         switch (settings.apply()) {
@@ -124,7 +130,14 @@ record Lane(
             });
     var routes =
         Stream.of(
-                inboxRoutes(inbox, telemetry, loop),
+                inboxRoutes(inbox, interventions, telemetry, loop),
+                new InterventionRoutes(
+                        interventions,
+                        flow -> {
+                          feed.changed();
+                          loop.ifPresent(apply -> apply.received(List.of(flow)));
+                        })
+                    .routes(),
                 new ProjectionRoutes(new SqlProjections(database), types).routes(),
                 new ApplyRoutes(new Applying(applier, inbox), acts, clock).routes(),
                 new ActRoutes(acts).routes(),
@@ -160,23 +173,28 @@ record Lane(
   }
 
   private static List<Route> inboxRoutes(
-      Inbox inbox, ConsumerTelemetry telemetry, Optional<ApplyLoop> loop) {
+      Inbox inbox,
+      InboxInterventions interventions,
+      ConsumerTelemetry telemetry,
+      Optional<ApplyLoop> loop) {
     return new InboxRoutes(
             inbox,
-            (outcomes, traces) -> {
+            interventions,
+            (outcomes, traces, voided) -> {
               telemetry.on(outcomes, traces);
-              loop.ifPresent(apply -> apply.received(accepted(outcomes)));
+              loop.ifPresent(apply -> apply.received(toApply(outcomes, voided)));
             })
         .routes();
   }
 
-  private static Set<FlowId> accepted(List<ReceiveOutcome> outcomes) {
+  private static Set<FlowId> toApply(List<ReceiveOutcome> outcomes, Set<Event> voided) {
     Set<FlowId> flows = new LinkedHashSet<>();
     for (var outcome : outcomes) {
       if (outcome instanceof Accepted(var event)) {
         flows.add(event.flowId());
       }
     }
+    voided.forEach(event -> flows.add(event.flowId()));
     return flows;
   }
 }

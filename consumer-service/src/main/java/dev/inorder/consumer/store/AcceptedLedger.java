@@ -7,7 +7,6 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.Snapshot;
-import dev.inorder.kit.database.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,15 +81,15 @@ final class AcceptedLedger {
             InboxState.PENDING,
             Optional.empty(),
             Optional.of(now));
-    events.put(event.eventId(), new LazyEntry(entry));
+    events.put(event.eventId(), new LazyEntry(entry, false));
     holders.put(Step.of(event), event.eventId());
     added.add(entry);
     addedOfFlow.merge(event.flowId(), 1L, Long::sum);
   }
 
-  /** Writes what was added. */
-  void write(Transaction tx) {
-    InboxTable.keep(tx, added);
+  /** The events that were accepted and are yet to be written. */
+  List<InboxEntry> added() {
+    return added;
   }
 
   /** What is archived counts in its own flow alone: since then another may have used the id. */

@@ -1,7 +1,11 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.Acts;
 import dev.inorder.consumer.Acts.Act;
 import dev.inorder.consumer.Acts.What;
+import dev.inorder.consumer.InboxEntry;
+import dev.inorder.event.Digest;
+import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
@@ -13,6 +17,7 @@ import dev.inorder.kit.database.Transaction;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The table {@code act}. */
 final class ActTable {
@@ -22,16 +27,59 @@ final class ActTable {
       "INSERT INTO act (act, schema, at, actor, reason) VALUES (?, ?, ?, ?, ?)";
   private static final String LIST =
       """
-      SELECT position, at, act, flow_id, schema, actor, reason FROM act
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest FROM act
       WHERE position < ? ORDER BY position DESC LIMIT ?\
       """;
   private static final String LIST_ON_FLOW =
       """
-      SELECT position, at, act, flow_id, schema, actor, reason FROM act
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest FROM act
       WHERE flow_id = ? AND position < ? ORDER BY position DESC LIMIT ?\
       """;
 
+  private static final String ADD_ON_EVENT =
+      """
+      INSERT INTO act (act, flow_id, event_id, seq, digest, at, actor, reason)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?)\
+      """;
+
+  private static final String ON_EVENTS =
+      """
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest FROM act
+      WHERE event_id IS NOT NULL AND position >= ? ORDER BY position LIMIT ?\
+      """;
+
+  private static final String VOIDED =
+      "SELECT digest FROM act WHERE act = 'void' AND flow_id IN (?)";
+
   private ActTable() {}
+
+  /** The audit chain makes these transactions commit in the order of their positions. */
+  static void addOnEvent(Transaction tx, What what, InboxEntry event, Signature by, Instant now) {
+    tx.changeOne(
+        ADD_ON_EVENT,
+        what.word(),
+        event.flowId().value(),
+        event.eventId().value(),
+        event.seq(),
+        event.digest().value(),
+        now.toEpochMilli(),
+        by.actor(),
+        by.reason());
+    AuditTable.add(
+        tx, now, new Entry(what.word(), "event " + event.eventId(), by.actor(), by.reason()));
+  }
+
+  /** Voids and evictions from a position on, the oldest first. */
+  static List<Act> onEvents(Snapshot view, long from, int limit) {
+    return view.list(ON_EVENTS, ActTable::act, from, limit);
+  }
+
+  /** The digests of the voided events of some flows. */
+  static Set<Digest> voided(Snapshot view, List<FlowId> flows) {
+    return Set.copyOf(
+        view.list(
+            VOIDED, row -> new Digest(row.text(1)), flows.stream().map(FlowId::value).toList()));
+  }
 
   static void addApplying(Transaction tx, FlowId flow, Signature by, Instant now) {
     tx.changeOne(
@@ -50,13 +98,15 @@ final class ActTable {
         : view.list(LIST, ActTable::act, before, limit);
   }
 
-  private static Act act(Row row) {
+  static Act act(Row row) {
     return new Act(
         row.integer(1),
         Instant.ofEpochMilli(row.integer(2)),
         Word.parse(What.class, row.text(3)).orElseThrow(),
         row.optionalText(4).map(FlowId::new),
         row.optionalText(5).map(Integer::valueOf),
-        new Signature(row.text(6), row.text(7)));
+        new Signature(row.text(6), row.text(7)),
+        row.optionalText(8)
+            .map(id -> new Acts.Target(new EventId(id), row.integer(9), new Digest(row.text(10)))));
   }
 }

@@ -23,7 +23,8 @@ public final class ConsumerSchema {
               "sqlite/008-archive.sql",
               "sqlite/009-ledgers.sql",
               "sqlite/010-flow-types.sql",
-              "sqlite/011-typed-archive.sql"));
+              "sqlite/011-typed-archive.sql",
+              "sqlite/012-interventions.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -32,7 +33,8 @@ public final class ConsumerSchema {
           List.of(
               "postgres/001-consumer.sql",
               "postgres/002-flow-types.sql",
-              "postgres/003-typed-archive.sql"));
+              "postgres/003-typed-archive.sql",
+              "postgres/004-interventions.sql"));
 
   private ConsumerSchema() {}
 }

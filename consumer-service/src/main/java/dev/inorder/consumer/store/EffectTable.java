@@ -17,7 +17,7 @@ final class EffectTable {
       "INSERT INTO effect (event_id, flow_id, seq, kind, held, at) VALUES (?, ?, ?, ?, ?, ?)";
   private static final String LIST =
       """
-      SELECT position, event_id, flow_id, seq, kind, held, at FROM effect
+      SELECT position, event_id, flow_id, seq, kind, held, at, voided_to FROM effect
       WHERE position > ? ORDER BY position LIMIT ?\
       """;
 
@@ -27,7 +27,7 @@ final class EffectTable {
    */
   private static final String LIST_OF_FLOW =
       """
-      SELECT position, event_id, flow_id, seq, kind, held, at FROM effect
+      SELECT position, event_id, flow_id, seq, kind, held, at, voided_to FROM effect
       WHERE flow_id = ?1 AND position + 0 > ?2
       AND seq > coalesce((SELECT CASE WHEN flow_id = ?1 THEN seq END FROM effect WHERE position = ?2), 0)
       ORDER BY seq LIMIT (SELECT ?3)\
@@ -35,16 +35,31 @@ final class EffectTable {
 
   private static final String LIST_BY_SEQ =
       """
-      SELECT position, event_id, flow_id, seq, kind, held, at FROM effect
+      SELECT position, event_id, flow_id, seq, kind, held, at, voided_to FROM effect
       WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)\
       """;
 
   private static final String FIND_EVENT = "SELECT event_id FROM effect WHERE position = ?";
 
+  private static final String MARK_VOIDED =
+      "UPDATE effect SET voided_to = ? WHERE flow_id = ? AND seq = ?";
+
+  private static final String KINDS = "SELECT kind FROM effect WHERE flow_id = ? ORDER BY seq";
+
   private EffectTable() {}
 
   static void add(Transaction tx, List<Effect> effects, Instant now) {
     tx.changeOneEach(ADD, effects.stream().map(effect -> row(effect, now)).toList());
+    for (var effect : effects) {
+      effect
+          .voidedTo()
+          .ifPresent(
+              state -> tx.changeOne(MARK_VOIDED, state, effect.flowId().value(), effect.seq()));
+    }
+  }
+
+  static List<Kind> kinds(Snapshot view, FlowId flow) {
+    return view.list(KINDS, row -> new Kind(row.text(1)), flow.value());
   }
 
   private static List<?> row(Effect effect, Instant now) {
@@ -84,6 +99,7 @@ final class EffectTable {
         row.integer(4),
         new Kind(row.text(5)),
         row.integer(6),
-        row.time(7));
+        row.time(7),
+        row.optionalText(8));
   }
 }

@@ -28,9 +28,14 @@ public final class InboxArchive {
       AND NOT EXISTS (
         SELECT 1 FROM inbox AS step WHERE step.flow_id = first.flow_id
         AND (step.state <> 'applied' OR step.received_at >= ?3
+            OR NOT json_valid(step.body)
           OR step.position = (SELECT max(position) FROM inbox))
       )\
       """;
+
+  /** A flow with a damaged body stays where it can be repaired. PostgreSQL sees only a cut one. */
+  private static final String FINISHED_SHARED =
+      FINISHED.replace("json_valid(step.body)", "step.body LIKE '{%}'");
 
   private static final String ADD =
       """
@@ -86,7 +91,10 @@ public final class InboxArchive {
     return new Archive(
         LAST,
         List.of(
-            new Archive.Rule(FINISHED, database.isShared() ? ADD_SHARED : ADD, REMOVE_FROM_INBOX),
+            new Archive.Rule(
+                database.isShared() ? FINISHED_SHARED : FINISHED,
+                database.isShared() ? ADD_SHARED : ADD,
+                REMOVE_FROM_INBOX),
             new Archive.Rule(DUE_TYPED, ADD_TYPED, REMOVE_TYPED_FROM_INBOX)),
         FlowShape.RESERVATION.endStates());
   }

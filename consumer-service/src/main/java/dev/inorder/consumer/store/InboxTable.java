@@ -1,7 +1,7 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.BlockReasons;
 import dev.inorder.consumer.InboxEntry;
-import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -31,12 +31,12 @@ final class InboxTable {
       """
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at
+        traceparent, state, reason, received_at, voided
       FROM inbox WHERE event_id IN (?1)
       UNION ALL
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at
+        traceparent, state, reason, received_at, 0
       FROM typed_archived WHERE event_id IN (?1) AND (SELECT max(position) FROM typed_archive) > 0\
       """;
 
@@ -62,7 +62,7 @@ final class InboxTable {
       """
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at
+        traceparent, state, reason, received_at, voided
       FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT (SELECT ?)\
       """;
 
@@ -138,6 +138,12 @@ final class InboxTable {
       """
       SELECT flow_id FROM inbox
       WHERE state = 'blocked' AND flow_id > ? ORDER BY flow_id LIMIT ?\
+      """;
+
+  private static final String MARK_VOIDED =
+      """
+      UPDATE inbox SET voided = 1, state = 'pending', reason = NULL
+      WHERE event_id = ? AND state <> 'applied' AND voided = 0\
       """;
 
   private static final String ANY = "SELECT 1 FROM inbox LIMIT 1";
@@ -236,7 +242,12 @@ final class InboxTable {
     tx.changeOne(KEEP_WAITING, flow.value());
   }
 
-  static void markBlocked(Transaction tx, InboxEntry entry, BlockReason reason) {
+  /** Has the applier skip an event; false if it is applied or marked already. */
+  static boolean markVoided(Transaction tx, EventId event) {
+    return tx.change(MARK_VOIDED, event.value()) == 1;
+  }
+
+  static void markBlocked(Transaction tx, InboxEntry entry, Word reason) {
     tx.changeOne(MARK_BLOCKED, reason.word(), entry.position());
   }
 
@@ -261,9 +272,9 @@ final class InboxTable {
         new FlowId(row.text(3)),
         row.integer(4),
         row.text(5),
-        row.optionalText(6).map(TraceParent::new),
+        row.optionalText(6).flatMap(TraceParent::parse),
         Word.parse(InboxState.class, row.text(7)).orElseThrow(),
-        row.optionalText(8).flatMap(reason -> Word.parse(BlockReason.class, reason)),
+        row.optionalText(8).map(BlockReasons::parse),
         row.time(9));
   }
 }

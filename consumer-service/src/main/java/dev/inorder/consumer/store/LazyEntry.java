@@ -9,7 +9,7 @@ import dev.inorder.kit.database.Snapshot;
  *
  * @param header the entry, with an empty body if that was left out
  */
-record LazyEntry(InboxEntry header) {
+record LazyEntry(InboxEntry header, boolean isVoided) {
   private static final String LOAD =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
@@ -18,7 +18,7 @@ record LazyEntry(InboxEntry header) {
       """;
 
   static LazyEntry read(Row row) {
-    return new LazyEntry(InboxTable.entry(row));
+    return new LazyEntry(InboxTable.entry(row), row.flag(10));
   }
 
   /** The entry with its body. */

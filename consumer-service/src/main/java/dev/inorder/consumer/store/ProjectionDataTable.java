@@ -28,7 +28,12 @@ ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
   private ProjectionDataTable() {}
 
   static Optional<FlowProgress.Merged> find(Snapshot view, FlowId flow) {
-    return view.find(FIND, row -> new FlowProgress.Merged(row.optionalText(1)), flow.value());
+    return view.find(
+        FIND,
+        row ->
+            new FlowProgress.Merged(
+                row.optionalText(1).flatMap(MergedData::ofStored).flatMap(MergedData::text)),
+        flow.value());
   }
 
   /** The bytes of merged data, for the flows that have some. */
@@ -46,9 +51,12 @@ ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
   static void merge(Transaction tx, List<Event> events) {
     var first = events.getFirst();
     var before =
-        first.seq() == 1 ? Optional.of("{}") : find(tx, first.flowId()).orElseThrow().json();
+        first.seq() == 1
+            ? Optional.of("{}")
+            : tx.find(FIND, row -> row.optionalText(1), first.flowId().value())
+                .orElse(Optional.of("{}"));
     before
-        .map(MergedData::new)
+        .flatMap(MergedData::ofStored)
         .ifPresent(merged -> {
           events.forEach(merged::add);
           tx.changeOne(PUT, first.flowId().value(), merged.text());

@@ -44,6 +44,7 @@ WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
       VALUES (?, ?, ?, ?, ?, ?, ?)
       ON CONFLICT (flow_id) DO UPDATE
       SET last_seq = excluded.last_seq, state = excluded.state, held = excluded.held,
+        amount = excluded.amount,
         history = excluded.history
       WHERE projection.last_seq = ?\
       """;

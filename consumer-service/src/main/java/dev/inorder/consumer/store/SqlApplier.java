@@ -14,12 +14,15 @@ import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome;
 import dev.inorder.consumer.StepOutcome.Applied;
 import dev.inorder.consumer.StepOutcome.Blocked;
+import dev.inorder.event.Damage;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Database;
+import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.types.FlowType;
 import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -65,6 +68,11 @@ public final class SqlApplier implements Applier {
     return round.runs();
   }
 
+  /** Announces a round that another class's transaction has committed. */
+  void committed(Round round) {
+    rounds.accept(round);
+  }
+
   /** What a look at one flow came to. */
   private record Turn(
       Projection from,
@@ -80,7 +88,7 @@ public final class SqlApplier implements Applier {
   }
 
   /** All flows are read and written at once where that can be, since a server is far. */
-  private Round apply(Transaction tx, List<FlowId> flows, int most) {
+  Round apply(Transaction tx, List<FlowId> flows, int most) {
     var now = clock.instant();
     var lookup = types.in(tx);
     var turns = turns(tx, flows, most, lookup);
@@ -96,8 +104,8 @@ public final class SqlApplier implements Applier {
   }
 
   /** The turns of the leading flows, until their events and merged data exceed the byte budget. */
-  private static List<Turn> turns(
-      Transaction tx, List<FlowId> flows, int most, FlowTypeTable.Lookup types) {
+  private List<Turn> turns(
+      Transaction tx, List<FlowId> flows, int most, FlowTypeTable.Lookup lookup) {
     var supported = SchemaSupportTable.supported(tx);
     var known = ProjectionTable.findAll(tx, flows);
     var dataBytes = ProjectionDataTable.sizes(tx, known.values());
@@ -106,16 +114,31 @@ public final class SqlApplier implements Applier {
     while (turns.size() < flows.size() && !budget.isExceeded()) {
       var flow = flows.get(turns.size());
       var turn =
-          turn(tx, known.getOrDefault(flow, Projection.unknown(flow)), most, supported, types);
+          turn(
+              tx,
+              withState(tx, known.getOrDefault(flow, Projection.unknown(flow))),
+              most,
+              supported,
+              lookup);
       budget.spend(turn.bytes + dataBytes.getOrDefault(flow, 0L));
       turns.add(turn);
     }
     return turns;
   }
 
+  /** The projection with its state worked out, if that had to wait for the flow's type. */
+  Projection withState(Snapshot view, Projection flow) {
+    return flow.standing().equals(FlowType.UNKNOWN_STATE)
+        ? types
+            .find(view, flow.type())
+            .map(rules -> flow.afterVoided(EffectTable.kinds(view, flow.flowId()), rules))
+            .orElse(flow)
+        : flow;
+  }
+
   private static void keepTyped(Transaction tx, List<Event> applied, FlowTypeTable.Lookup types) {
     applied.forEach(event -> types.markUsed(event.kind()));
-    if (types.of(applied.getFirst().kind()).orElseThrow().merges()) {
+    if (!applied.isEmpty() && types.of(applied.getFirst().kind()).orElseThrow().merges()) {
       ProjectionDataTable.merge(tx, applied);
     }
   }
@@ -137,12 +160,20 @@ public final class SqlApplier implements Applier {
     while (effects.size() < most && bytes < BYTES_PER_TURN && stopped.isEmpty()) {
       var left = waiting.subList(effects.size(), waiting.size());
       var entry = next(projection, left).map(lazy -> lazy.load(tx));
-      var next = entry.map(InboxEntry::event);
+      var next = entry.flatMap(InboxEntry::intact);
       bytes += next.map(Event::bytes).orElse(0);
-      switch (projection.decide(next, !left.isEmpty(), supported, types::of)) {
+      StepOutcome step;
+      if (entry.isPresent() && next.isEmpty()) {
+        step = new Blocked(entry.get().eventId(), entry.get().seq(), Damage.DAMAGED);
+      } else if (next.isPresent() && left.getFirst().isVoided()) {
+        step = skip(projection, next.get(), types);
+      } else {
+        step = projection.decide(next, !left.isEmpty(), supported, types::of);
+      }
+      switch (step) {
         case Applied(var to, var effect) -> {
           done.add(entry.orElseThrow());
-          events.add(next.orElseThrow());
+          next.filter(_ -> effect.voidedTo().isEmpty()).ifPresent(events::add);
           effects.add(effect);
           projection = to;
         }
@@ -154,6 +185,14 @@ public final class SqlApplier implements Applier {
     }
     var run = new ApplyRun(effects.size(), stopped.orElseGet(ApplyRun.Limit::new));
     return new Turn(start, projection, done, events, effects, run, bytes);
+  }
+
+  private static Applied skip(Projection flow, Event event, FlowTypeTable.Lookup types) {
+    var step = flow.skip(event, types.of(event.kind()));
+    if (!step.moved().standing().equals(flow.standing())) {
+      types.markUsed(event.kind());
+    }
+    return step;
   }
 
   private static Optional<LazyEntry> next(Projection projection, List<LazyEntry> waiting) {

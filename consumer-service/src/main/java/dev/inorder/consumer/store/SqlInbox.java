@@ -1,5 +1,7 @@
 package dev.inorder.consumer.store;
 
+import ch.qos.logback.core.filter.Filter;
+import dev.inorder.consumer.Acts;
 import dev.inorder.consumer.Inbox;
 import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.InboxLimits;
@@ -12,6 +14,8 @@ import dev.inorder.consumer.Room;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.InboxState;
+import dev.inorder.event.Signature;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Transaction;
@@ -52,15 +56,20 @@ public final class SqlInbox implements Inbox {
       long waiting = database.isShared() ? this.waiting.count(tx) : InboxTable.waiting(tx);
       for (var event : events) {
         var room = room(tx, ledger, event.flowId(), waiting);
-        var outcome =
-            Receiving.decide(event, ledger.recorded(tx, event), ledger.holder(event), room);
+        var recorded = ledger.recorded(tx, event);
+        var outcome = Receiving.decide(event, recorded, ledger.holder(event), room);
+        if (outcome instanceof ReceiveOutcome.IdConflict
+            && EvictedTable.replace(tx, recorded.orElseThrow(), event)) {
+          outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
+        }
         if (outcome instanceof Accepted(var accepted)) {
           ledger.add(accepted, Optional.ofNullable(traces.get(accepted.eventId())), now);
           waiting++;
         }
         outcomes.add(outcome);
       }
-      ledger.write(tx);
+      keep(tx, ledger.added());
+      from.voided().forEach((event, by) -> markVoided(tx, event, by, now));
       if (outcomes.stream().anyMatch(SqlInbox::isHere)) {
         from.source().ifPresent(source -> SqlOrigin.settle(tx, source, now));
       }
@@ -92,6 +101,22 @@ public final class SqlInbox implements Inbox {
   /** Flows whose next step came before a time, and was not tried. */
   public List<FlowId> leftToApply(Instant before, int limit) {
     return database.read(view -> InboxTable.leftToApply(view, before, limit));
+  }
+
+  private void keep(Transaction tx, List<InboxEntry> accepted) {
+    if (database.isShared()) {
+      InboxTable.keep(tx, accepted);
+    } else {
+      EvictedTable.keepAfterEvicted(tx, accepted);
+    }
+  }
+
+  private static void markVoided(Transaction tx, Event event, Signature by, Instant now) {
+    var stored =
+        InboxTable.find(tx, event.eventId()).filter(entry -> entry.body().equals(event.body()));
+    if (stored.isPresent() && InboxTable.markVoided(tx, event.eventId())) {
+      ActTable.addOnEvent(tx, Acts.What.VOID, stored.get(), by, now);
+    }
   }
 
   private int rowForMark() {

@@ -1,12 +1,12 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.BlockReasons;
 import dev.inorder.consumer.Overview;
-import dev.inorder.event.BlockReason;
 import dev.inorder.event.Word;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Row;
-import java.time.Instant;
-import java.util.EnumMap;
+import dev.inorder.types.store.StoredTime;
+import java.util.HashMap;
 import java.util.Map;
 
 /** The overview of consumer.db. */
@@ -43,12 +43,12 @@ public final class SqlOverview implements Overview {
     this.database = database;
   }
 
-  private record Blocks(BlockReason reason, long flows) {}
+  private record Blocks(Word reason, long flows) {}
 
   @Override
   public Totals totals() {
     return database.read(view -> {
-      Map<BlockReason, Long> blocked = new EnumMap<>(BlockReason.class);
+      Map<Word, Long> blocked = new HashMap<>();
       view.list(COUNT_BLOCKED, SqlOverview::blocks, COUNTED_UP_TO)
           .forEach(blocks -> blocked.put(blocks.reason(), blocks.flows()));
       return view.find(TOTALS, row -> totals(row, blocked), COUNTED_UP_TO).orElseThrow();
@@ -56,17 +56,17 @@ public final class SqlOverview implements Overview {
   }
 
   private static Blocks blocks(Row row) {
-    return new Blocks(Word.parse(BlockReason.class, row.text(1)).orElseThrow(), row.integer(2));
+    return new Blocks(BlockReasons.parse(row.text(1)), row.integer(2));
   }
 
-  private static Totals totals(Row row, Map<BlockReason, Long> blocked) {
+  private static Totals totals(Row row, Map<Word, Long> blocked) {
     return new Totals(
         row.integer(1),
         row.integer(2),
         row.time(3),
         row.time(4),
         row.integer(5),
-        row.optionalText(6).map(Instant::parse),
+        row.optionalText(6).map(StoredTime::parse),
         blocked);
   }
 }

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.store;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.consumer.Effect;
 import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.FlowProgress.Next;
@@ -121,7 +122,13 @@ public final class SqlProjections implements Projections {
     var next = first.map(entry -> next(projection, entry.header())).orElseGet(Next.Idle::new);
     return Optional.of(
         new FlowProgress(
-            known.orElseGet(() -> beforeFirst(view, first.orElseThrow().load(view).event())),
+            known.orElseGet(() ->
+                first
+                    .orElseThrow()
+                    .load(view)
+                    .intact()
+                    .map(event -> beforeFirst(view, event))
+                    .orElse(projection)),
             next,
             since(view, flow, next),
             Optional.empty()));

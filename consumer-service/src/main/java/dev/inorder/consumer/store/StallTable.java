@@ -1,5 +1,6 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.BlockReasons;
 import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome.Blocked;
@@ -13,6 +14,7 @@ import dev.inorder.event.Word;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.types.store.StoredTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -82,10 +84,10 @@ final class StallTable {
   }
 
   /** Which schema of the built-in flow a flow waits for, where it waits for one. */
-  private static Optional<Integer> awaitedSchema(Snapshot view, EventId event, BlockReason reason) {
-    return reason == BlockReason.UNSUPPORTED_SCHEMA
+  private static Optional<Integer> awaitedSchema(Snapshot view, EventId event, Word reason) {
+    return reason.equals(BlockReason.UNSUPPORTED_SCHEMA)
         ? InboxTable.find(view, event)
-            .map(InboxEntry::event)
+            .flatMap(InboxEntry::intact)
             .filter(blocked -> blocked.kind().type().isEmpty())
             .map(Event::schema)
         : Optional.empty();
@@ -97,13 +99,13 @@ final class StallTable {
 
   static Stall stall(Row row) {
     return new Stall(
-        row.integer(1), new FlowId(row.text(2)), step(row), Instant.parse(row.text(6)));
+        row.integer(1), new FlowId(row.text(2)), step(row), StoredTime.parse(row.text(6)));
   }
 
   private static Stalled step(Row row) {
     long seq = row.integer(3);
     return row.optionalText(5)
-        .map(reason -> Word.parse(BlockReason.class, reason).orElseThrow())
+        .map(BlockReasons::parse)
         .<Stalled>map(reason -> new Blocked(new EventId(row.text(4)), seq, reason))
         .orElseGet(() -> new Gap(seq));
   }

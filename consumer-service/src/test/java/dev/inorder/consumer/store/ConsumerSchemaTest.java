@@ -20,7 +20,7 @@ class ConsumerSchemaTest {
       List.of(
           "INSERT INTO inbox (event_id, flow_id, seq, body) VALUES ('A1', 'A', 1, '{}')",
           "INSERT INTO projection VALUES ('A', 1, 'reserved', 3, 3, NULL, NULL)",
-          "INSERT INTO effect VALUES (1, 'A1', 'A', 1, 'reserved', 3, 1)",
+          "INSERT INTO effect (position, event_id, flow_id, seq, kind, held, at) VALUES (1, 'A1', 'A', 1, 'reserved', 3, 1)",
           "INSERT INTO schema_support VALUES (1, 1)",
           "INSERT INTO stall (flow_id, seq, since) VALUES ('A', 2, '2026-12-01T04:22:17Z')");
 

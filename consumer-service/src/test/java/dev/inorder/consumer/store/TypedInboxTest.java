@@ -88,7 +88,7 @@ class TypedInboxTest {
     receive(arrived);
     applier.apply(FLOW, 30);
     var before = page(0, 100);
-    assertThat(before).extracting(InboxEntry::event).isEqualTo(arrived);
+    assertThat(before).extracting(stored -> stored.intact().orElseThrow()).isEqualTo(arrived);
     assertThat(archive(0)).isZero();
     assertThat(archive(1)).as("all applied events but the newest row").isEqualTo(29);
     for (int after = 0; after < 40; after += 4) {

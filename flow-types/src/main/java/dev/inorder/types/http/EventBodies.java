@@ -1,8 +1,12 @@
 package dev.inorder.types.http;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.event.EventFields;
 import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
+import dev.inorder.event.StoredBody;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import java.util.ArrayList;
@@ -10,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** The size limit of a request with one event, which is larger only for a typed event. */
+/** Events in HTTP bodies: their size limits, and how stored ones are shown. */
 public final class EventBodies {
   private EventBodies() {}
 
@@ -45,5 +49,24 @@ public final class EventBodies {
       }
     }
     return readings;
+  }
+
+  /** An item with the member {@code event}. A damaged body is shown as a string beside it. */
+  public static ObjectNode item(StoredBody row) {
+    var item = JsonNodeFactory.instance.objectNode();
+    if (row.isDamaged()) {
+      item.set("event", ids(row));
+      return item.put("damaged", true).put("stored_body", row.body());
+    }
+    return item.putRawValue("event", new RawValue(row.body()));
+  }
+
+  /** An object with the row's event_id, flow_id and seq. */
+  public static ObjectNode ids(StoredBody row) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("event_id", row.eventId().value())
+        .put("flow_id", row.flowId().value())
+        .put("seq", row.seq());
   }
 }

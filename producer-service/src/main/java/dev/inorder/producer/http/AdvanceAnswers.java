@@ -30,7 +30,7 @@ final class AdvanceAnswers {
   private AdvanceAnswers() {}
 
   /** How far a step has come, and how far it was waited for. */
-  record Reached(Ledger ledger, Ledger awaited) {
+  record Reached(Ledger ledger, Ledger awaited, ObjectNode exception) {
     boolean isEnough() {
       return ledger.compareTo(awaited) >= 0;
     }
@@ -73,7 +73,7 @@ final class AdvanceAnswers {
   }
 
   private static Answer done(int status, ObjectNode body, Optional<Reached> reached) {
-    reached.ifPresent(far -> body.put("reached", far.ledger().word()));
+    reached.ifPresent(far -> body.put("reached", far.ledger().word()).setAll(far.exception()));
     boolean isEnough = reached.map(Reached::isEnough).orElse(true);
     return Answer.json(isEnough ? status : 202, body);
   }
@@ -83,6 +83,13 @@ final class AdvanceAnswers {
     return switch (refusal) {
       case Conflict _ ->
           new Problem(409, word, "The event_id is another event's", "nothing was written");
+      case AdvanceOutcome.Damaged(var event) ->
+          new Problem(
+              409,
+              word,
+              "The committed event is damaged",
+              "%s is committed, but its stored body is damaged and cannot be compared; restore it with ./inorder repair"
+                  .formatted(event));
       case Restored _ -> {
         var detail =
             "this producer was restored to an older state; nothing is committed until it goes on:"

@@ -70,10 +70,11 @@ public final class AdvanceRoutes {
   private Reached await(Event event, Ledger awaited, Duration longest) throws InterruptedException {
     try {
       var report = watches.await(event.flowId(), awaited, event.seq(), longest);
-      return new Reached(report.reached(event.seq()), awaited);
+      return new Reached(
+          report.reached(event.seq()), awaited, ProducerJson.exception(report, event.seq()));
     } catch (RuntimeException e) {
       // The step is committed, whatever fails from here on.
-      return new Reached(Ledger.COMMITTED, awaited);
+      return new Reached(Ledger.COMMITTED, awaited, ProducerJson.object());
     }
   }
 

@@ -8,6 +8,7 @@ import dev.inorder.event.History;
 import dev.inorder.event.Json;
 import dev.inorder.event.Mark;
 import dev.inorder.event.Progress;
+import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
 import dev.inorder.producer.Changes;
 import dev.inorder.producer.Changes.Applied;
@@ -53,12 +54,22 @@ final class ChangesReader {
             ? fields.spelled("mark", Mark.RULE, Mark::parse)
             : Optional.<Mark>empty();
     boolean acceptsTypedEvents = announces(fields, "typed_events");
+    var interventions =
+        fields.has("interventions")
+            ? fields.elements("interventions", 0, MOST)
+            : Optional.of(List.<Json>of());
     note(fields, "");
     Bodies.requireNone(faults);
     Map<FlowId, Applied> appliedFlows = new HashMap<>();
     Map<FlowId, Stall> stalledFlows = new HashMap<>();
     each(applied.orElseThrow(), "/applied/", each -> applied(each, appliedFlows));
     each(stalls.orElseThrow(), "/stalls/", each -> stall(each, stalledFlows));
+    List<Changes.Intervened> intervened = new ArrayList<>();
+    each(
+        interventions.orElseThrow(),
+        "/interventions/",
+        each ->
+            action(each).flatMap(action -> intervened(action, each)).ifPresent(intervened::add));
     Bodies.requireNone(faults);
     return new Changes(
         appliedFlows,
@@ -67,7 +78,35 @@ final class ChangesReader {
         next.orElseThrow(),
         fromStart.orElseThrow(),
         latest,
-        acceptsTypedEvents);
+        acceptsTypedEvents,
+        intervened);
+  }
+
+  /** Empty for an action that only a newer consumer knows. */
+  private static Optional<Changes.Action> action(Fields fields) {
+    return fields
+        .spelled("act", "must be an action", Optional::of)
+        .flatMap(word -> Word.parse(Changes.Action.class, word));
+  }
+
+  private static Optional<Changes.Intervened> intervened(Changes.Action action, Fields fields) {
+    var flow = fields.flowId("flow_id");
+    var seq = fields.seq("seq");
+    var event = fields.eventId("event_id");
+    var digest = fields.digest("digest");
+    var by = Signature.read(fields);
+    return fields
+        .flag("stalled")
+        .filter(_ -> fields.faults().isEmpty())
+        .map(isStalled ->
+            new Changes.Intervened(
+                action,
+                flow.orElseThrow(),
+                seq.orElseThrow(),
+                event.orElseThrow(),
+                digest.orElseThrow(),
+                by.orElseThrow(),
+                isStalled));
   }
 
   private static boolean announces(Fields fields, String capability) {

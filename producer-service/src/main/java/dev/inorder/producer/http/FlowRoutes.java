@@ -59,8 +59,10 @@ public final class FlowRoutes {
   private Answer await(FlowId flow, WaitQuery.Target target, Duration longest)
       throws InterruptedException {
     var report = watches.await(flow, target.ledger(), target.seq(), longest);
-    boolean isReached = report.in(target.ledger()) >= target.seq();
-    return answer(isReached ? 200 : 202, report);
+    int status = report.has(target.ledger(), target.seq()) ? 200 : 202;
+    var body = ProducerJson.report(report);
+    body.setAll(ProducerJson.exception(report, target.seq()));
+    return SeqTag.on(Answer.json(status, body), report.flow().seq());
   }
 
   private static Answer answer(int status, FlowReport report) {

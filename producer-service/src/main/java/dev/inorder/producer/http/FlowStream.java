@@ -1,5 +1,6 @@
 package dev.inorder.producer.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.http.EventStream;
 import dev.inorder.kit.http.Request;
@@ -59,7 +60,14 @@ final class FlowStream implements EventStream.Source {
     var at = told.orElse(now);
     for (var change = at.nextTo(now); change.isPresent(); change = at.nextTo(now)) {
       at = change.get().after();
-      to.send(change.get().ledger().word(), id(at), ProducerJson.change(flow, change.get()));
+      var step = change.get();
+      if (report.has(step.ledger(), step.seq())) {
+        to.send(
+            step.ledger().word(),
+            id(at),
+            ProducerJson.change(flow, step)
+                .<ObjectNode>setAll(ProducerJson.exception(report, step.seq())));
+      }
     }
     boolean isAllTold = shown.filter(report::standsLike).isPresent() && at.equals(now);
     if (!isAllTold) {

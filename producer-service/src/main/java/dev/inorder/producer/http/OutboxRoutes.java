@@ -1,7 +1,6 @@
 package dev.inorder.producer.http;
 
 import dev.inorder.event.CloudEvent;
-import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
@@ -18,6 +17,7 @@ import dev.inorder.producer.Outbox;
 import dev.inorder.producer.Outbox.Which;
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.Redelivering;
+import dev.inorder.types.http.Interventions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +51,8 @@ public final class OutboxRoutes {
   }
 
   private Answer show(Request request) {
-    var entry = outbox.find(eventId(request)).orElseThrow(OutboxRoutes::notFound);
-    return request.prefers(CloudEvent.MEDIA_TYPE)
+    var entry = outbox.find(Interventions.eventId(request)).orElseThrow(OutboxRoutes::notFound);
+    return request.prefers(CloudEvent.MEDIA_TYPE) && !entry.isDamaged()
         ? cloudEvent(entry)
         : Answer.json(200, ProducerJson.entry(entry));
   }
@@ -63,7 +63,7 @@ public final class OutboxRoutes {
   }
 
   private Answer redeliver(Request request) throws InterruptedException {
-    var event = eventId(request);
+    var event = Interventions.eventId(request);
     var fields =
         Fields.of(Bodies.parse(request.json(Limits.BODY_BYTES)), Set.of("actor", "reason"));
     var by = Signature.read(fields);
@@ -72,11 +72,6 @@ public final class OutboxRoutes {
         .redeliver(event, by.orElseThrow(), PATIENCE)
         .map(entry -> Answer.json(entry.isSettled() ? 200 : 202, ProducerJson.entry(entry)))
         .orElseThrow(OutboxRoutes::notFound);
-  }
-
-  private static EventId eventId(Request request) {
-    return EventId.parse(request.path("event_id"))
-        .orElseThrow(() -> Request.invalid("event_id", EventId.RULE));
   }
 
   private static Refused notFound() {

@@ -16,6 +16,7 @@ import dev.inorder.producer.Ledgers;
 import dev.inorder.producer.Outbox.Redelivery;
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.Stall;
+import dev.inorder.types.http.EventBodies;
 
 /** The producer's answers as JSON (protocol.md, Producer). */
 final class ProducerJson {
@@ -46,7 +47,20 @@ final class ProducerJson {
     body.set("ledgers", ledgers(report.ledgers()));
     body.set("delivery", delivery(report));
     body.set("processing", processing(report));
+    report.exceptions().voided().forEach(seq -> body.withArrayProperty("voided_seqs").add(seq));
+    report
+        .exceptions()
+        .acknowledged()
+        .forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
     return body;
+  }
+
+  /** The members that say that an operator voided or acknowledged a step. */
+  static ObjectNode exception(FlowReport report, long seq) {
+    if (report.isAcknowledged(seq)) {
+      return object().put("acknowledged", true);
+    }
+    return report.isVoided(seq) ? object().put("voided", true) : object();
   }
 
   /** A step that came one ledger further. */
@@ -62,6 +76,12 @@ final class ProducerJson {
     if (delivery.attempts() > 0) {
       body.put("attempts", delivery.attempts());
     }
+    explanation
+        .remedy()
+        .ifPresent(remedy -> {
+          body.put("action", remedy.action().word());
+          remedy.event().ifPresent(event -> body.put("event_id", event.value()));
+        });
     explanation.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
     return body.put("why", explanation.why())
         .put("moved_by", explanation.movedBy())
@@ -96,8 +116,14 @@ final class ProducerJson {
   }
 
   static ObjectNode entry(OutboxEntry entry) {
-    var body = object();
-    body.putRawValue("event", new RawValue(entry.body()));
+    var body = EventBodies.item(entry);
+    entry
+        .voided()
+        .ifPresent(by ->
+            body.put("voided", true)
+                .putObject("voided_by")
+                .put("actor", by.actor())
+                .put("reason", by.reason()));
     body.put("digest", entry.digest().value()).put("accepted", entry.accepted());
     entry.trace().ifPresent(trace -> body.put(TraceParent.NAME, trace.value()));
     body.set("delivery", delivery(entry));
@@ -110,15 +136,22 @@ final class ProducerJson {
     return entry
         .quarantined()
         .map(ProducerJson::quarantined)
-        .orElseGet(() -> object().put("state", entry.accepted() ? "accepted" : "waiting"));
+        .orElseGet(() ->
+            object()
+                .put(
+                    "state",
+                    entry.isAcknowledged()
+                        ? "acknowledged"
+                        : entry.accepted() ? "accepted" : "waiting"));
   }
 
   private static ObjectNode delivery(FlowReport report) {
+    var done = report.isAcknowledged(report.flow().seq()) ? "acknowledged" : "accepted";
     boolean isDone = report.accepted() == report.flow().seq();
     return report
         .quarantined()
         .map(event -> quarantined(event).put("event_id", event.eventId().value()))
-        .orElseGet(() -> object().put("state", isDone ? "accepted" : "waiting"));
+        .orElseGet(() -> object().put("state", isDone ? done : "waiting"));
   }
 
   private static ObjectNode quarantined(Quarantined event) {
@@ -133,7 +166,7 @@ final class ProducerJson {
   static ObjectNode act(Redelivery act) {
     return object()
         .put("at", Timestamp.of(act.at()))
-        .put("act", "redeliver")
+        .put("act", act.action().word())
         .put("flow_id", act.flow().value())
         .put("event_id", act.event().value())
         .put("actor", act.by().actor())

@@ -1,5 +1,6 @@
 package dev.inorder.producer.http;
 
+import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.Fields;
@@ -14,6 +15,7 @@ import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.producer.OutboxInterventions;
 import dev.inorder.producer.Receipt;
 import dev.inorder.producer.Recovery;
 import dev.inorder.producer.dispatch.Claim;
@@ -38,6 +40,7 @@ public final class RelayRoutes {
   private static final int LONGEST_FAILURE = 500;
 
   private final Dispatch dispatch;
+  private final OutboxInterventions interventions;
   private final Recovery recovery;
   private final SourceId source;
   private final Consumer<Reported> reports;
@@ -49,8 +52,13 @@ public final class RelayRoutes {
    * @param reports told of each report, once it is on disk
    */
   public RelayRoutes(
-      Dispatch dispatch, Recovery recovery, SourceId source, Consumer<Reported> reports) {
+      Dispatch dispatch,
+      OutboxInterventions interventions,
+      Recovery recovery,
+      SourceId source,
+      Consumer<Reported> reports) {
     this.dispatch = dispatch;
+    this.interventions = interventions;
     this.recovery = recovery;
     this.source = source;
     this.reports = reports;
@@ -88,15 +96,19 @@ public final class RelayRoutes {
         .map(last -> new Mark(recovery.epoch().number(), last.position(), last.eventId()))
         .ifPresent(mark -> body.put("mark", mark.toString()));
     var events = body.putArray("events");
+    var voided = interventions.voided(claim.entries());
     for (var entry : claim.entries()) {
+      var digest = entry.digest();
       var event =
           events
               .addObject()
               .put("event_id", entry.eventId().value())
               .put("flow_id", entry.flowId().value())
               .put("seq", entry.seq())
-              .put("digest", entry.digest().value())
-              .put("body", entry.body());
+              .put("digest", digest.value())
+              .put(
+                  "body",
+                  DeliveredEvent.write(entry.body(), Optional.ofNullable(voided.get(digest))));
       entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
     }
     return Answer.json(200, body);

@@ -1,5 +1,7 @@
 package dev.inorder.producer.program;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.AppliedLedger;
@@ -66,13 +68,13 @@ final class AfterCommit implements AutoCloseable {
     }
   }
 
-  /** Somebody had an event sent again. */
-  void released(Outbox.Released released) {
-    telemetry.on(released);
-    var flow = Set.of(released.entry().flowId());
-    backlog.comeBack(released.entry().accepted() ? 1 : 0);
-    dispatch.sendAgain(flow);
-    watches.changed(flow);
+  /** An operator redelivered, acknowledged or repaired events. */
+  void released(List<Outbox.Released> released) {
+    released.forEach(telemetry::on);
+    var flows = released.stream().map(each -> each.entry().flowId()).collect(toSet());
+    backlog.comeBack(released.stream().mapToInt(Outbox.Released::backlogChange).sum());
+    dispatch.sendAgain(flows);
+    watches.changed(flows);
   }
 
   /** Lets everybody go who waits for something to happen. */

@@ -16,6 +16,8 @@ final class ProducerMigration {
           Table.byText("quarantine", "event_id"),
           Table.byNumber("redelivery", "position"),
           Table.byText("ahead", "flow_id"),
+          Table.byText("voided", "digest"),
+          Table.byNumber("acknowledged", "position"),
           Table.byText("stall", "flow_id"),
           Table.byText("diverged", "flow_id"),
           Table.byNumber("epoch", "number"),

@@ -25,6 +25,7 @@ import dev.inorder.producer.dispatch.LocalDispatch;
 import dev.inorder.producer.http.AdvanceRoutes;
 import dev.inorder.producer.http.EpochRoutes;
 import dev.inorder.producer.http.FlowRoutes;
+import dev.inorder.producer.http.InterventionRoutes;
 import dev.inorder.producer.http.OutboxRoutes;
 import dev.inorder.producer.http.OverviewRoutes;
 import dev.inorder.producer.http.ProgressRoutes;
@@ -39,6 +40,7 @@ import dev.inorder.producer.store.SqlAppliedLedger;
 import dev.inorder.producer.store.SqlEpochs;
 import dev.inorder.producer.store.SqlFlows;
 import dev.inorder.producer.store.SqlOutbox;
+import dev.inorder.producer.store.SqlOutboxInterventions;
 import dev.inorder.producer.store.SqlOverview;
 import dev.inorder.types.FlowFiles;
 import dev.inorder.types.http.FlowTypeRoutes;
@@ -131,6 +133,7 @@ public final class ProducerService implements AutoCloseable {
     var recovery = new Recovery(new SqlEpochs(database), clock, telemetry::on);
     var advancing = new Advancing(traced.orElse(flows), backlog, recovery, afterCommit::advanced);
     var redelivering = new Redelivering(outbox, watches, clock, afterCommit::released);
+    var interventions = new SqlOutboxInterventions(database, clock, afterCommit::released);
     var source = new SourceId(database.identity());
     var overview = new SqlOverview(database);
     var gauges = new ProducerGauges(kit.registry(), clock);
@@ -146,10 +149,12 @@ public final class ProducerService implements AutoCloseable {
                 new FlowRoutes(flows, types, dispatch, recovery, watches).routes(),
                 new OverviewRoutes(overview, dispatch, recovery, clock).routes(),
                 new TimelineRoutes(timeline).routes(),
-                new RelayRoutes(dispatch, recovery, source, afterCommit::reported).routes(),
+                new RelayRoutes(dispatch, interventions, recovery, source, afterCommit::reported)
+                    .routes(),
                 new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard).routes(),
                 new EpochRoutes(recovery, source).routes(),
                 new OutboxRoutes(outbox, redelivering).routes(),
+                new InterventionRoutes(interventions).routes(),
                 new ApiRoutes(ProducerService.class, Event.class, FlowTypeRoutes.class).routes(),
                 new OperationsRoutes(kit.registry(), database::fault, () -> details(dispatch))
                     .routes())

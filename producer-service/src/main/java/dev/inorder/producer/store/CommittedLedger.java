@@ -24,7 +24,7 @@ import java.util.Optional;
 final class CommittedLedger {
   private final Map<FlowId, Flow> flows = new HashMap<>();
   private final Map<EventId, RecordedEvent> events = new HashMap<>();
-  private final List<Event> archived;
+  private final List<RecordedEvent> archived;
   private final Snapshot view;
   private final FlowTypeTable.Lookup types;
   private final List<Committed> added = new ArrayList<>();
@@ -65,10 +65,9 @@ final class CommittedLedger {
   /** The archive first: since then another flow may have used the id. */
   private Optional<RecordedEvent> recorded(Event requested) {
     return archived.stream()
-        .filter(event -> event.eventId().equals(requested.eventId()))
-        .filter(event -> event.flowId().equals(requested.flowId()))
+        .filter(event -> event.id().equals(requested.eventId()))
+        .filter(event -> event.flow().equals(requested.flowId()))
         .findFirst()
-        .map(RecordedEvent::of)
         .or(() -> Optional.ofNullable(events.get(requested.eventId())))
         .map(recorded -> recorded.loadFor(view, requested));
   }

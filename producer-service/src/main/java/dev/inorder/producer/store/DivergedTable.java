@@ -39,7 +39,8 @@ final class DivergedTable {
           FROM json_each(?)
         ) AS told
       ) AS compared
-      WHERE differs <> EXISTS (SELECT 1 FROM diverged WHERE diverged.flow_id = compared.flow_id)\
+      WHERE differs <> EXISTS (SELECT 1 FROM diverged WHERE diverged.flow_id = compared.flow_id)
+        AND NOT EXISTS (SELECT 1 FROM acknowledged WHERE acknowledged.flow_id = compared.flow_id)\
       """;
 
   private static final String ADD = "INSERT INTO diverged (flow_id, seq, since) VALUES (?, ?, ?)";
@@ -82,6 +83,10 @@ final class DivergedTable {
   /** Nothing where it is not known what the steps were. */
   private static Optional<List<?>> row(FlowId flow, Applied applied) {
     return applied.history().digest().map(steps -> List.of(flow.value(), applied.seq(), steps));
+  }
+
+  static void remove(Transaction tx, FlowId flow) {
+    tx.change(REMOVE, flow.value());
   }
 
   /** Takes back all that the consumer ever told. */

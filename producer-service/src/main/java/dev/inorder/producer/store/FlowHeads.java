@@ -37,12 +37,12 @@ final class FlowHeads {
       """
       SELECT head.position, head.ready_at, flows.events FROM (
         SELECT flow_id, count(*) AS events FROM (
-          SELECT flow_id FROM outbox
-          WHERE accepted = 0 AND queue = ?1 AND ready_at <= ?2 ORDER BY ready_at LIMIT ?3
+          SELECT flow_id FROM unsent
+          WHERE queue = ?1 AND ready_at <= ?2 ORDER BY ready_at LIMIT ?3
         ) AS oldest GROUP BY flow_id
       ) AS flows LEFT JOIN LATERAL (
-        SELECT position, queue, ready_at FROM outbox
-        WHERE accepted = 0 AND flow_id = flows.flow_id
+        SELECT position, queue, ready_at FROM unsent
+        WHERE flow_id = flows.flow_id
         AND NOT EXISTS (SELECT 1 FROM paused_flow WHERE flow_id = flows.flow_id)
         ORDER BY seq LIMIT 1
       ) AS head ON head.queue = ?1 AND head.ready_at <= ?2\
@@ -52,12 +52,12 @@ final class FlowHeads {
   private static final String AFTER =
       """
       WITH RECURSIVE head AS (
-        (SELECT flow_id, position, queue, ready_at FROM outbox
-          WHERE accepted = 0 AND flow_id > ? ORDER BY flow_id, seq LIMIT 1)
+        (SELECT flow_id, position, queue, ready_at FROM unsent
+          WHERE flow_id > ? ORDER BY flow_id, seq LIMIT 1)
         UNION ALL
         SELECT next.* FROM head, LATERAL (
-          SELECT flow_id, position, queue, ready_at FROM outbox
-          WHERE accepted = 0 AND flow_id > head.flow_id ORDER BY flow_id, seq LIMIT 1
+          SELECT flow_id, position, queue, ready_at FROM unsent
+          WHERE flow_id > head.flow_id ORDER BY flow_id, seq LIMIT 1
         ) AS next
       )
       SELECT position FROM head WHERE queue = ? AND ready_at <= ?

@@ -54,7 +54,7 @@ final class LeaseColumns {
           WHERE flow_id = first.flow_id AND seq BETWEEN first.seq AND first.seq + ?5 - 1
           ORDER BY seq OFFSET 0
         ) AS step
-        WHERE step.accepted = 0 LIMIT ?6
+        WHERE step.accepted = 0 AND position NOT IN (SELECT position FROM acknowledged) LIMIT ?6
       )
       UPDATE outbox
       SET claim = ?8, ready_at = ?9, attempts = attempts + 1,
@@ -68,8 +68,8 @@ final class LeaseColumns {
   private static final String LEFT =
       """
       SELECT event_id, flow_id FROM outbox WHERE position = ANY (ARRAY(
-        SELECT position FROM outbox
-        WHERE accepted = 0 AND queue IN ('ordinary', 'failing', 'alone') AND ready_at = ? AND claim = ?
+        SELECT position FROM unsent
+        WHERE queue IN ('ordinary', 'failing', 'alone') AND ready_at = ? AND claim = ?
         ORDER BY queue
       ))
       ORDER BY position FOR UPDATE\
@@ -79,8 +79,8 @@ final class LeaseColumns {
   private static final String HANDED_OUT =
       """
       SELECT event_id, claim, ready_at FROM json_each(?) AS flows, LATERAL (
-        SELECT event_id, claim, ready_at, attempts FROM outbox
-        WHERE accepted = 0 AND flow_id = flows.value ORDER BY seq LIMIT ?
+        SELECT event_id, claim, ready_at, attempts FROM unsent
+        WHERE flow_id = flows.value ORDER BY seq LIMIT ?
       ) AS front
       WHERE attempts > 0 OR claim IS NOT NULL\
       """;
@@ -108,7 +108,7 @@ final class LeaseColumns {
       """;
   private static final String IS_FULL =
       """
-      SELECT 1 FROM outbox WHERE accepted = 0 AND claim = 'sent' AND ready_at > ?
+      SELECT 1 FROM unsent WHERE claim = 'sent' AND ready_at > ?
       ORDER BY ready_at LIMIT 1 OFFSET ?\
       """;
 
@@ -116,8 +116,8 @@ final class LeaseColumns {
   private static final String NOT_READY =
       """
       SELECT event_id FROM (
-        SELECT event_id, flow_id FROM outbox
-        WHERE accepted = 0 AND queue IN ('ordinary', 'failing', 'alone') AND ready_at > ?
+        SELECT event_id, flow_id FROM unsent
+        WHERE queue IN ('ordinary', 'failing', 'alone') AND ready_at > ?
         ORDER BY queue OFFSET 0
       ) AS waiting WHERE flow_id IN (?)\
       """;
@@ -125,7 +125,7 @@ final class LeaseColumns {
   private static final String RECALL =
       "UPDATE outbox SET claim = NULL, ready_at = ? WHERE event_id IN (?)";
   private static final String ATTEMPTS =
-      "SELECT attempts FROM outbox WHERE accepted = 0 AND flow_id = ? ORDER BY seq LIMIT 1";
+      "SELECT attempts FROM unsent WHERE flow_id = ? ORDER BY seq LIMIT 1";
 
   private LeaseColumns() {}
 

@@ -1,8 +1,6 @@
 package dev.inorder.producer.store;
 
-import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
-import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.kit.database.Archive;
@@ -36,10 +34,15 @@ public final class OutboxArchive {
       AND NOT EXISTS (
         SELECT 1 FROM outbox AS step WHERE step.flow_id = first.flow_id
         AND (step.accepted = 0 OR step.committed_at >= ?3
+            OR NOT json_valid(step.body)
           OR step.position = (SELECT max(position) FROM outbox)
           OR EXISTS (SELECT 1 FROM redelivery WHERE redelivery.event_id = step.event_id))
       )\
       """;
+
+  /** A flow with a damaged body stays where it can be repaired. PostgreSQL sees only a cut one. */
+  private static final String FINISHED_SHARED =
+      FINISHED.replace("json_valid(step.body)", "step.body LIKE '{%}'");
 
   private static final String ADD =
       """
@@ -105,7 +108,8 @@ public final class OutboxArchive {
 
   private static final String FIND_BODIES =
       """
-      SELECT body FROM builtin_archived WHERE flow_id IN (?)
+      SELECT event_id, flow_id, seq, octet_length(body), body FROM builtin_archived
+      WHERE flow_id IN (?)
       AND event_id IN (?)\
       """;
 
@@ -128,16 +132,19 @@ public final class OutboxArchive {
     return new Archive(
         LAST,
         List.of(
-            new Archive.Rule(FINISHED, database.isShared() ? ADD_SHARED : ADD, REMOVE_FROM_OUTBOX),
+            new Archive.Rule(
+                database.isShared() ? FINISHED_SHARED : FINISHED,
+                database.isShared() ? ADD_SHARED : ADD,
+                REMOVE_FROM_OUTBOX),
             new Archive.Rule(DUE_TYPED, ADD_TYPED, REMOVE_TYPED_FROM_OUTBOX)),
         FlowShape.RESERVATION.endStates());
   }
 
   /** The events that flows have under some ids. */
-  static List<Event> findEvents(Snapshot view, List<FlowId> flows, List<EventId> events) {
+  static List<RecordedEvent> findEvents(Snapshot view, List<FlowId> flows, List<EventId> events) {
     return view.list(
         FIND_BODIES,
-        row -> EventReader.readStored(row.text(1)),
+        RecordedEvent::read,
         flows.stream().map(FlowId::value).toList(),
         events.stream().map(EventId::value).toList());
   }

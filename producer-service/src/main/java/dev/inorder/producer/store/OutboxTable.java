@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
-import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.Row;
@@ -14,7 +13,6 @@ import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.OutboxEntry.Times;
-import dev.inorder.producer.Situation.NextStep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,18 +33,17 @@ final class OutboxTable {
       UPDATE outbox SET accepted = 0, accepted_at = NULL
       WHERE flow_id = ? AND seq BETWEEN ? AND ? AND accepted = 1\
       """;
-  private static final String COUNT_TO_SEND = "SELECT count(*) FROM outbox WHERE accepted = 0";
+  private static final String COUNT_TO_SEND = "SELECT count(*) FROM unsent";
   private static final String FIND_STEP =
       """
-      SELECT event_id, body, committed_at, accepted_at
+      SELECT position, event_id, flow_id, seq, body, traceparent, accepted, committed_at, accepted_at
       FROM outbox WHERE flow_id = ?1 AND seq = ?2
       UNION ALL
-      SELECT event_id, body, committed_at, accepted_at
-      FROM archived WHERE flow_id = ?1 AND seq = ?2\
+      SELECT * FROM archived WHERE flow_id = ?1 AND seq = ?2\
       """;
   private static final String FIRST_TO_SEND =
       """
-      SELECT seq FROM outbox WHERE flow_id = ? AND accepted = 0 ORDER BY seq LIMIT 1\
+      SELECT seq FROM unsent WHERE flow_id = ? ORDER BY seq LIMIT 1\
       """;
 
   private static final String FIND =
@@ -69,7 +66,7 @@ final class OutboxTable {
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
         CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0, NULL, NULL
-      FROM outbox WHERE accepted = 0 AND position > ?2 ORDER BY position LIMIT ?3\
+      FROM unsent WHERE position > ?2 ORDER BY position LIMIT ?3\
       """;
 
   private static final String TO_SEND_OF_FLOW =
@@ -77,13 +74,13 @@ final class OutboxTable {
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
         CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0, NULL, NULL
-      FROM outbox WHERE accepted = 0 AND flow_id = ?2 ORDER BY seq LIMIT ?3\
+      FROM unsent WHERE flow_id = ?2 ORDER BY seq LIMIT ?3\
       """;
   private static final String SKIP =
       """
       SELECT coalesce(
-        (SELECT position - 1 FROM outbox
-          WHERE accepted = 0 AND position > ? AND NOT (flow_id IN (?)) ORDER BY position LIMIT 1),
+        (SELECT position - 1 FROM unsent
+          WHERE position > ? AND NOT (flow_id IN (?)) ORDER BY position LIMIT 1),
         (SELECT max(position) FROM outbox))\
       """;
 
@@ -145,13 +142,8 @@ final class OutboxTable {
     return view.find(COUNT_TO_SEND, row -> row.integer(1)).orElseThrow();
   }
 
-  static Optional<NextStep> findStep(Snapshot view, FlowId flow, long seq) {
-    return view.find(
-        FIND_STEP,
-        row ->
-            new NextStep(new EventId(row.text(1)), schema(row.text(2)), row.time(3), row.time(4)),
-        flow.value(),
-        seq);
+  static Optional<OutboxEntry> findStep(Snapshot view, FlowId flow, long seq) {
+    return view.find(FIND_STEP, OutboxTable::entry, flow.value(), seq);
   }
 
   /** The first seq of a flow that is still to send. */
@@ -177,10 +169,6 @@ final class OutboxTable {
     return (entry.hasBody() ? entry : find(view, entry.eventId()).orElseThrow()).digest();
   }
 
-  private static long schema(String body) {
-    return EventReader.readStored(body).schema();
-  }
-
   static OutboxEntry entry(Row row) {
     return new OutboxEntry(
         row.integer(1),
@@ -188,9 +176,11 @@ final class OutboxTable {
         new FlowId(row.text(3)),
         row.integer(4),
         row.text(5),
-        row.optionalText(6).map(TraceParent::new),
+        row.optionalText(6).flatMap(TraceParent::parse),
         row.flag(7),
         Optional.empty(),
-        new Times(row.time(8), row.time(9)));
+        new Times(row.time(8), row.time(9)),
+        Optional.empty(),
+        false);
   }
 }

@@ -24,7 +24,8 @@ public final class ProducerSchema {
               "sqlite/009-archive.sql",
               "sqlite/010-flow-types.sql",
               "sqlite/011-typed-delivery.sql",
-              "sqlite/012-typed-archive.sql"));
+              "sqlite/012-typed-archive.sql",
+              "sqlite/013-interventions.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -34,7 +35,8 @@ public final class ProducerSchema {
               "postgres/001-producer.sql",
               "postgres/002-flow-types.sql",
               "postgres/003-typed-delivery.sql",
-              "postgres/004-typed-archive.sql"));
+              "postgres/004-typed-archive.sql",
+              "postgres/005-interventions.sql"));
 
   private ProducerSchema() {}
 }

@@ -7,6 +7,8 @@ import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.FlowReport.Quarantined;
+import dev.inorder.producer.OutboxInterventions;
+import dev.inorder.types.store.StoredTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +44,30 @@ final class QuarantineTable {
       """;
   private static final String FLOWS = "SELECT DISTINCT flow_id FROM quarantine WHERE holds = 1";
 
+  private static final String MATCHING =
+      """
+      SELECT event_id, flow_id, seq, reason FROM quarantine
+      WHERE holds = 1 AND event_id > ?1 AND reason = coalesce(?2, reason)
+        AND substr(flow_id, 1, length(?3)) = ?3
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = quarantine.flow_id))
+      ORDER BY event_id LIMIT ?5\
+      """;
+
   private QuarantineTable() {}
+
+  static List<OutboxInterventions.Retried> matching(
+      Snapshot view, OutboxInterventions.Filter filter, int limit) {
+    return view.list(
+        MATCHING,
+        row ->
+            new OutboxInterventions.Retried(
+                new EventId(row.text(1)), new FlowId(row.text(2)), row.integer(3), row.text(4)),
+        filter.after().map(EventId::value).orElse(""),
+        filter.reason().map(ReceiveWord::word),
+        filter.flowPrefix(),
+        filter.type().orElse(""),
+        limit);
+  }
 
   /** Adds an event that is still to send, or counts its next refusal. */
   static void add(Transaction tx, EventId event, ReceiveWord reason, Instant now) {
@@ -76,8 +101,8 @@ final class QuarantineTable {
         new EventId(row.text(1)),
         row.integer(2),
         row.text(3),
-        Instant.parse(row.text(4)),
-        Instant.parse(row.text(5)),
+        StoredTime.parse(row.text(4)),
+        StoredTime.parse(row.text(5)),
         row.integer(6));
   }
 }

@@ -2,8 +2,8 @@ package dev.inorder.producer.store;
 
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
-import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.StoredBody;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.producer.AdvanceOutcome;
@@ -15,9 +15,10 @@ import java.util.function.Function;
  * The committed event whose id a request uses. A large body is read only if the request is long
  * enough to be its retry, so a batch of small requests cannot load a thousand large events.
  *
- * @param event empty if the body was not read
+ * @param event empty if the body was not read, or is damaged
  */
-record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Event> event) {
+record RecordedEvent(
+    EventId id, FlowId flow, long seq, long bytes, Optional<Event> event, boolean isDamaged) {
   /** The built-in archive first: since then another flow may have used the id. */
   private static final String FIND =
       """
@@ -81,7 +82,7 @@ record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Eve
 
   static RecordedEvent of(Event event) {
     return new RecordedEvent(
-        event.eventId(), event.flowId(), event.seq(), event.bytes(), Optional.of(event));
+        event.eventId(), event.flowId(), event.seq(), event.bytes(), Optional.of(event), false);
   }
 
   /** Reads the body that {@link #findAll} omitted, if the request could be its retry. */
@@ -94,17 +95,23 @@ record RecordedEvent(EventId id, FlowId flow, long seq, long bytes, Optional<Eve
   /** Applies the advance rule, unless the sizes already show a conflict. */
   static AdvanceOutcome decide(
       Optional<RecordedEvent> recorded, Function<Optional<Event>, AdvanceOutcome> rule) {
+    if (recorded.isPresent() && recorded.get().isDamaged) {
+      return new AdvanceOutcome.Damaged(recorded.get().id);
+    }
     return recorded.isPresent() && recorded.get().event.isEmpty()
         ? new AdvanceOutcome.Conflict(recorded.get().id, recorded.get().flow, recorded.get().seq)
         : rule.apply(recorded.flatMap(RecordedEvent::event));
   }
 
-  private static RecordedEvent read(Row row) {
+  static RecordedEvent read(Row row) {
+    var body = row.optionalText(5);
+    var event = body.flatMap(StoredBody::parse);
     return new RecordedEvent(
         new EventId(row.text(1)),
         new FlowId(row.text(2)),
         row.integer(3),
         row.integer(4),
-        row.optionalText(5).map(EventReader::readStored));
+        event,
+        body.isPresent() && event.isEmpty());
   }
 }

@@ -3,38 +3,44 @@ package dev.inorder.producer.store;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
+import dev.inorder.event.Word;
 import dev.inorder.kit.database.AuditTable;
 import dev.inorder.kit.database.AuditTable.Entry;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.producer.Outbox;
 import dev.inorder.producer.Outbox.Redelivery;
+import dev.inorder.types.store.StoredTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The table {@code redelivery}: who had what sent again, for whoever asks later. */
+/** The table {@code redelivery}: operators' actions on events. */
 final class RedeliveryTable {
   private static final String ADD =
-      "INSERT INTO redelivery (event_id, actor, reason, at) VALUES (?, ?, ?, ?)";
+      "INSERT INTO redelivery (event_id, actor, reason, at, act) VALUES (?, ?, ?, ?, ?)";
   private static final String LIST =
       """
-      SELECT redelivery.position, at, flow_id, event_id, actor, reason
+      SELECT redelivery.position, at, flow_id, event_id, actor, reason, act
       FROM redelivery JOIN outbox USING (event_id)
       WHERE redelivery.position < ? ORDER BY redelivery.position DESC LIMIT ?\
       """;
   private static final String LIST_OF_FLOW =
       """
-      SELECT redelivery.position, at, flow_id, event_id, actor, reason
+      SELECT redelivery.position, at, flow_id, event_id, actor, reason, act
       FROM redelivery JOIN outbox USING (event_id)
       WHERE flow_id = ? AND redelivery.position < ? ORDER BY redelivery.position DESC LIMIT ?\
       """;
 
   private RedeliveryTable() {}
 
-  static void add(Transaction tx, EventId event, Signature by, Instant now) {
-    tx.changeOne(ADD, event.value(), by.actor(), by.reason(), now.toString());
-    AuditTable.add(tx, now, new Entry("redeliver", "event " + event, by.actor(), by.reason()));
+  static void add(Transaction tx, Outbox.Released act, Instant now) {
+    var event = act.entry().eventId();
+    var by = act.by();
+    tx.changeOne(ADD, event.value(), by.actor(), by.reason(), now.toString(), act.action().word());
+    AuditTable.add(
+        tx, now, new Entry(act.action().word(), "event " + event, by.actor(), by.reason()));
   }
 
   static List<Redelivery> list(Snapshot view, Optional<FlowId> flow, long before, int limit) {
@@ -46,9 +52,10 @@ final class RedeliveryTable {
   private static Redelivery redelivery(Row row) {
     return new Redelivery(
         row.integer(1),
-        Instant.parse(row.text(2)),
+        StoredTime.parse(row.text(2)),
         new FlowId(row.text(3)),
         new EventId(row.text(4)),
-        new Signature(row.text(5), row.text(6)));
+        new Signature(row.text(5), row.text(6)),
+        Word.parse(Outbox.Action.class, row.text(7)).orElseThrow());
   }
 }

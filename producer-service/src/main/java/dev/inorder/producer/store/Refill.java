@@ -3,10 +3,13 @@ package dev.inorder.producer.store;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.producer.Changes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** One transaction's share of resending what the consumer has lost, bounded by count and bytes. */
 final class Refill {
@@ -54,6 +57,21 @@ final class Refill {
     return isLost;
   }
 
+  /** Delivers the events whose place or id an eviction has freed. */
+  void replace(Changes.Intervened evicted) {
+    events += OutboxTable.sendAgain(tx, evicted.flow(), evicted.seq(), evicted.seq());
+    var rivals =
+        Stream.of(
+            OutboxTable.findStep(tx, evicted.flow(), evicted.seq()),
+            OutboxTable.find(tx, evicted.event()));
+    rivals
+        .flatMap(Optional::stream)
+        .forEach(own -> {
+          QuarantineTable.release(tx, own.eventId());
+          flows.add(own.flowId());
+        });
+  }
+
   /** Continues the refill of an emptied or restored consumer, and saves how far it got. */
   void continueAfter(String after) {
     List<FlowTable.Unfinished> unfinished = new ArrayList<>();
@@ -87,7 +105,8 @@ final class Refill {
   }
 
   private boolean resend(FlowId flow, long from, long to) {
-    int resent = OutboxTable.sendAgain(tx, flow, from, to);
+    int resent =
+        OutboxTable.sendAgain(tx, flow, from, to) + AcknowledgedTable.lapse(tx, flow, from, to);
     events += resent;
     if (resent > 0) {
       flows.add(flow);

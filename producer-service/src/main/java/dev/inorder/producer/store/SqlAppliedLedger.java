@@ -67,6 +67,7 @@ public final class SqlAppliedLedger implements AppliedLedger {
           apply(tx, Map.of(flow, stall.seq() - 1), now);
           StallTable.keep(tx, flow, resendIfLost(refill, flow, stall));
         });
+    changes.interventions().forEach(each -> follow(tx, each, refill));
     ConsumerPositionTable.refillAfter(tx).ifPresent(refill::continueAfter);
     return new Kept(
         position(tx),
@@ -76,6 +77,16 @@ public final class SqlAppliedLedger implements AppliedLedger {
         diverged,
         areRetold,
         TypedEventHold.update(tx, changes));
+  }
+
+  private static void follow(Transaction tx, Changes.Intervened intervened, Refill refill) {
+    switch (intervened.action()) {
+      case VOID -> VoidedTable.add(tx, intervened);
+      case EVICT -> refill.replace(intervened);
+    }
+    if (!intervened.isStalled()) {
+      StallTable.end(tx, Map.of(intervened.flow(), Long.MAX_VALUE));
+    }
   }
 
   /** Notes up to which step flows are applied; what they stood still at before is over. */

@@ -91,7 +91,7 @@ public final class SqlFlows implements Flows {
   }
 
   /** A flow, unless neither side is known to have anything of it. */
-  private static Optional<FlowReport> find(Snapshot view, FlowId id) {
+  static Optional<FlowReport> find(Snapshot view, FlowId id) {
     var report = report(view, FlowTable.find(view, id).orElseGet(() -> Flow.unknown(id)));
     return report.isKnown() ? Optional.of(report) : Optional.empty();
   }
@@ -102,7 +102,10 @@ public final class SqlFlows implements Flows {
             new Situation(
                 report,
                 types.find(view, report.flow().type()).orElseThrow().shape(),
-                OutboxTable.findStep(view, id, report.applied() + 1)));
+                report.applied() == report.flow().seq()
+                    ? Optional.empty()
+                    : OutboxTable.findStep(view, id, report.applied() + 1)
+                        .map(Situation.NextStep::of)));
   }
 
   private static FlowReport report(Snapshot view, Flow flow) {
@@ -110,15 +113,20 @@ public final class SqlFlows implements Flows {
         OutboxTable.firstToSend(view, flow.id()).map(first -> first - 1).orElse(flow.seq());
     long ahead = AheadTable.applied(view, flow.id());
     var applied = FlowTable.applied(view, flow.id());
+    long consumerSeq = Math.max(applied.seq(), ahead);
     return new FlowReport(
         flow,
         accepted,
         // What the consumer applied at a place of which it refused our step is not that step.
-        Math.min(Math.max(applied.seq(), ahead), accepted),
+        Math.min(consumerSeq, accepted),
         ahead,
         applied.at(),
         QuarantineTable.findFirst(view, flow.id()),
         StallTable.find(view, flow.id()),
-        DivergedTable.find(view, flow.id()));
+        DivergedTable.find(view, flow.id()),
+        new FlowReport.Exceptions(
+            VoidedTable.seqs(view, flow.id()),
+            AcknowledgedTable.seqs(view, flow.id()),
+            consumerSeq));
   }
 }

@@ -1,11 +1,13 @@
 package dev.inorder.producer.store;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.kit.http.Refused;
 import dev.inorder.producer.Outbox;
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.Receipt;
@@ -25,23 +27,18 @@ public final class SqlOutbox implements Outbox {
 
   @Override
   public Optional<OutboxEntry> find(EventId event) {
-    return database.read(view -> OutboxTable.find(view, event).map(entry -> shown(view, entry)));
+    return database.read(
+        view -> OutboxTable.find(view, event).map(entry -> shown(view, List.of(entry)).getFirst()));
   }
 
   @Override
   public List<OutboxEntry> listBySeq(FlowId flow, long afterSeq, int limit) {
-    return database.read(view ->
-        OutboxPages.listBySeq(view, flow, afterSeq, limit).stream()
-            .map(entry -> shown(view, entry))
-            .toList());
+    return database.read(view -> shown(view, OutboxPages.listBySeq(view, flow, afterSeq, limit)));
   }
 
   @Override
   public List<OutboxEntry> list(Filter filter, long after, int limit) {
-    return database.read(view ->
-        OutboxPages.list(view, filter, after, limit).stream()
-            .map(entry -> shown(view, entry))
-            .toList());
+    return database.read(view -> shown(view, OutboxPages.list(view, filter, after, limit)));
   }
 
   @Override
@@ -86,14 +83,16 @@ public final class SqlOutbox implements Outbox {
 
   @Override
   public Optional<Released> redeliver(EventId event, Signature by, Instant now) {
-    return database.write(tx ->
-        OutboxTable.find(tx, event)
-            .map(entry -> {
-              RedeliveryTable.add(tx, event, by, now);
-              QuarantineTable.release(tx, event);
-              OutboxTable.sendAgain(tx, entry.flowId(), entry.seq(), entry.seq());
-              return new Released(entry, by);
-            }));
+    return database.write(
+        tx -> OutboxTable.find(tx, event).map(entry -> redeliver(tx, entry, by, now)));
+  }
+
+  static Released redeliver(Transaction tx, OutboxEntry entry, Signature by, Instant now) {
+    var released = new Released(entry, by, Action.REDELIVER);
+    RedeliveryTable.add(tx, released, now);
+    QuarantineTable.release(tx, entry.eventId());
+    OutboxTable.sendAgain(tx, entry.flowId(), entry.seq(), entry.seq());
+    return released;
   }
 
   @Override
@@ -113,8 +112,12 @@ public final class SqlOutbox implements Outbox {
             when entry != null && digest.equals(OutboxTable.digest(tx, entry)) ->
             delivered.add(entry);
         case Receipt.Quarantine(var event, var reason)
-            when entry != null && !entry.accepted() && !delivered.contains(entry) -> {
+            when entry != null
+                && !entry.accepted()
+                && !delivered.contains(entry)
+                && !AcknowledgedTable.has(tx, entry) -> {
           QuarantineTable.add(tx, event, reason, now);
+          VoidedTable.removeRivals(tx, entry.flowId(), entry.seq());
           refused.add(new Refused(entry, reason));
         }
         case Receipt.Delivered _, Receipt.Quarantine _ -> leftOut.add(receipt);
@@ -123,6 +126,20 @@ public final class SqlOutbox implements Outbox {
     }
     QuarantineTable.remove(tx, delivered.stream().map(OutboxEntry::eventId).toList());
     return new Kept(leftOut, OutboxTable.accept(tx, delivered, now), delivered, refused);
+  }
+
+  private static List<OutboxEntry> shown(Snapshot view, List<OutboxEntry> entries) {
+    var voided = VoidedTable.find(view, entries);
+    var acknowledged = AcknowledgedTable.positions(view, entries);
+    return entries.stream()
+        .map(entry ->
+            shown(view, entry)
+                .resolved(
+                    voided.isEmpty()
+                        ? Optional.empty()
+                        : Optional.ofNullable(voided.get(entry.digest())),
+                    acknowledged))
+        .toList();
   }
 
   private static OutboxEntry shown(Snapshot view, OutboxEntry entry) {

@@ -31,8 +31,8 @@ public final class SqlOverview implements Overview {
       SELECT
         coalesce((SELECT max(position) FROM outbox), 0),
         (SELECT committed_at FROM outbox ORDER BY position LIMIT 1),
-        (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE accepted = 0 LIMIT ?1) AS to_send),
-        (SELECT committed_at FROM outbox WHERE accepted = 0 ORDER BY position LIMIT 1),
+        (SELECT count(*) FROM (SELECT 1 FROM unsent LIMIT ?1) AS to_send),
+        (SELECT committed_at FROM unsent ORDER BY position LIMIT 1),
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NULL LIMIT ?1) AS gap),
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NOT NULL LIMIT ?1) AS blocked),
         (SELECT count(*) FROM (SELECT 1 FROM diverged LIMIT ?1) AS diverging)\
@@ -122,7 +122,7 @@ ORDER BY flow_id LIMIT ?3\
   private static final String LONGEST_TO_SEND =
       """
       SELECT flow_id FROM (
-        SELECT flow_id, position FROM outbox WHERE accepted = 0 ORDER BY position LIMIT 1000
+        SELECT flow_id, position FROM unsent ORDER BY position LIMIT 1000
       ) AS first
       WHERE flow_id >= ?1 AND flow_id < ?2
         AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = first.flow_id))
@@ -130,9 +130,9 @@ ORDER BY flow_id LIMIT ?3\
       """;
   private static final String TO_SEND_BY_ID =
       """
-      SELECT DISTINCT flow_id FROM outbox
-      WHERE accepted = 0 AND flow_id >= ?1 AND flow_id < ?2
-        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = outbox.flow_id))
+      SELECT DISTINCT flow_id FROM unsent
+      WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = unsent.flow_id))
       ORDER BY flow_id LIMIT ?3\
       """;
 
@@ -197,7 +197,9 @@ ORDER BY flow_id LIMIT ?3\
   }
 
   private static Refusals refusals(Row row) {
-    return new Refusals(Word.parse(ReceiveWord.class, row.text(1)).orElseThrow(), row.integer(2));
+    return new Refusals(
+        Word.parse(ReceiveWord.class, row.text(1)).orElse(ReceiveWord.INVALID_EVENT),
+        row.integer(2));
   }
 
   /**

@@ -6,7 +6,7 @@ import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Stall;
-import java.time.Instant;
+import dev.inorder.types.store.StoredTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ final class StallTable {
 
   private static Stall stall(Row row) {
     long seq = row.integer(1);
-    var since = Instant.parse(row.text(2));
+    var since = StoredTime.parse(row.text(2));
     return row.optionalText(4)
         .<Stall>map(event -> new Stall.Blocked(seq, since, new EventId(event), row.text(5)))
         .orElseGet(() -> new Stall.Gap(seq, since, row.flag(3)));

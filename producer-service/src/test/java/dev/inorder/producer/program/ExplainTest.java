@@ -81,7 +81,7 @@ class ExplainTest {
     assertThat(holder("A")).isEqualTo("operator");
     assertThat(why("A"))
         .contains("The consumer refuses A-2: id_conflict. It has another event of this id or step");
-    assertThat(explain("A").path("moved_by").asText()).contains("POST /outbox/A-2/redeliver");
+    assertThat(explain("A").path("moved_by").asText()).contains("./inorder evict A-2");
   }
 
   @Test
@@ -151,13 +151,13 @@ class ExplainTest {
     assertThat(producer.get("/flows/A/explain").body())
         .isEqualTo(
             """
-            {"flow_id":"A","holder":"operator","seq":%d,"since":"2030-01-01T00:00:00.000Z",\
+            {"flow_id":"A","holder":"operator","seq":%d,"action":"evict","event_id":"X",\
+            "since":"2030-01-01T00:00:00.000Z",\
             "why":"The consumer has step %1$d (X), which did not come from this producer, \
             and cannot apply it: unknown_kind.",\
-            "moved_by":"Find out which of the two was restored from a backup, \
-            or who else sends steps of this flow.",\
-            "then":"Nothing by itself. A step that is committed now may meet another in its place, \
-            or let others take effect."}\
+            "moved_by":"Find out who sent it. To skip the step, void it; \
+            to free the step for this producer: ./inorder evict X --reason TEXT",\
+            "then":"The consumer's event is kept as evidence, and the producer's takes its place."}\
             """
                 .formatted(steps + 1));
   }

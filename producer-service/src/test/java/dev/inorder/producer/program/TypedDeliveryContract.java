@@ -26,6 +26,7 @@ abstract class TypedDeliveryContract {
     var types = Files.createDirectory(folder.resolve("flows"));
     Files.writeString(types.resolve("audit.yaml"), "type: audit");
     settings.put("PRODUCER_FLOWS", types.toString());
+    settings.put("PRODUCER_LEASE_MS", "600000");
     if (engine == Engine.POSTGRES) {
       settings.put("PRODUCER_DB", PostgresServer.newPlace());
     }

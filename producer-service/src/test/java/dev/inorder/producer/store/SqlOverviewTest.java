@@ -184,7 +184,7 @@ class SqlOverviewTest {
   private static Changes changes(Map<FlowId, Long> applied, Map<FlowId, Stall> stalls) {
     Map<FlowId, Applied> far = new HashMap<>();
     applied.forEach((flow, seq) -> far.put(flow, new Applied(seq, History.UNKNOWN)));
-    return new Changes(far, stalls, false, "1", false, Optional.empty(), true);
+    return new Changes(far, stalls, false, "1", false, Optional.empty(), true, List.of());
   }
 
   private void commit(String flow, int steps) {

@@ -162,13 +162,22 @@ class TypedOutboxTest {
     var kept =
         report(
             new Changes(
-                Map.of(FLOW, other), Map.of(), false, "next", false, Optional.empty(), true));
+                Map.of(FLOW, other),
+                Map.of(),
+                false,
+                "next",
+                false,
+                Optional.empty(),
+                true,
+                List.of()));
     assertThat(kept.diverged()).containsExactly(FLOW);
   }
 
   /** Reports an emptied consumer and returns how many events each transaction resent. */
   private List<Integer> refill() {
-    var kept = report(new Changes(Map.of(), Map.of(), false, "new", true, Optional.empty(), true));
+    var kept =
+        report(
+            new Changes(Map.of(), Map.of(), false, "new", true, Optional.empty(), true, List.of()));
     List<Integer> resent = new ArrayList<>(List.of(kept.lostEvents()));
     while (kept.position().isRefilling()) {
       kept = report(Changes.none("new"));
@@ -183,7 +192,7 @@ class TypedOutboxTest {
     accept(events);
     var progress =
         Map.of(events.getFirst().flowId(), new Changes.Applied(applied, History.UNKNOWN));
-    report(new Changes(progress, Map.of(), false, "old", false, Optional.empty(), true));
+    report(new Changes(progress, Map.of(), false, "old", false, Optional.empty(), true, List.of()));
   }
 
   private void accept(List<Event> events) {

@@ -2,85 +2,26 @@ package dev.inorder.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.check.LedgerCheck;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.SettingsInvalid;
 import dev.inorder.scratch.Engine;
-import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.DriverManager;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Flow types over HTTP, with the three services in this process. */
 @ParameterizedClass
 @MethodSource("dev.inorder.scratch.Engine#all")
-class FlowTypesTest {
-  private static final String DOOR =
-"""
-type: door
-initial: shut
-states:
-  shut: { on: { opened: open } }
-  open: { on: { closed: shut } }
-events: { opened: { 1: { properties: { n: { minimum: 0 } } } } }
-projection: merge
-""";
-  private static final String NEWER =
-      DOOR.replace("{ 1:", "{ 2: {}, 1:").replace("closed: shut", "closed: shut, slammed: shut");
-  private static final String JSON = "application/json";
-
-  @Parameter Engine engine = Engine.SQLITE;
-  @TempDir Path folder;
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final List<Served> running = new ArrayList<>();
-  private final Map<String, String> settings = new HashMap<>(Map.of("CONSUMER_APPLY", "auto"));
-  private Served producer;
-  private Served consumer;
-
-  @BeforeEach
-  void start() throws IOException {
-    for (var name : List.of("PRODUCER_DB", "CONSUMER_DB")) {
-      settings.put(
-          name,
-          engine == Engine.POSTGRES ? PostgresServer.newPlace() : folder.resolve(name).toString());
-    }
-    settings.put("PRODUCER_FLOWS", folder.toString());
-    Files.writeString(folder.resolve("door.yaml"), DOOR);
-    Files.writeString(folder.resolve("log.yml"), "type: log");
-    producer = keep(Served.producer(folder, 1000, settings));
-    consumer = keep(Served.consumer(folder, 1000, settings));
-  }
-
-  @AfterEach
-  void stop() {
-    http.close();
-    running.reversed().forEach(Served::close);
-  }
-
+class FlowTypesTest extends InProcessStack {
   @Test
   void wideIdsAndExactDataReachTheProjection() throws Exception {
     register(consumer, DOOR);
@@ -286,53 +227,5 @@ projection: merge
         .stream()
         .map(fault -> fault.line())
         .toList();
-  }
-
-  private Served keep(Served service) {
-    running.add(service);
-    return service;
-  }
-
-  private void awaitText(Served service, String path, String... parts) {
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(() -> assertThat(get(service, path)).contains(parts));
-  }
-
-  private List<String> flows(Served service, String path) throws IOException {
-    return new ObjectMapper().readTree(get(service, path).substring(4)).findValuesAsText("flow_id");
-  }
-
-  private String register(Served service, String definition) {
-    return send(service, "PUT /flow-types/door", definition, "Content-Type", "application/yaml");
-  }
-
-  private String advance(String flow, String event, String kind, String more) {
-    return post(
-        producer,
-        "/flows/" + flow + "/advance",
-        "{\"event_id\":\"%s\",\"kind\":\"%s\"%s}".formatted(event, kind, more));
-  }
-
-  private String get(Served service, String path) {
-    return send(service, "GET " + path, "", "Accept", JSON);
-  }
-
-  private String post(Served service, String path, String body) {
-    return send(service, "POST " + path, body, "Content-Type", JSON);
-  }
-
-  /** Returns the status, a space and the body. */
-  private String send(Served service, String request, String body, String... headers) {
-    var parts = request.split(" ", 2);
-    var response =
-        http.sendAsync(
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + service.port() + parts[1]))
-                    .method(parts[0], HttpRequest.BodyPublishers.ofString(body))
-                    .headers(headers)
-                    .build(),
-                HttpResponse.BodyHandlers.ofString())
-            .join();
-    return response.statusCode() + " " + response.body();
   }
 }

@@ -29,6 +29,8 @@ class OpenApiTest {
     try (var producer = Served.producer(database, 5, Served.KNOWN);
         var inspection = new Inspection(producer)) {
       inspect(producer, inspection, "producer.requests");
+      InProcessStack.damage("jdbc:sqlite:" + database, "outbox", "A1");
+      inspection.ask(Asked.read("producer-interventions.requests"));
       breakDown(database, inspection);
       compare(inspection);
     }
@@ -40,6 +42,8 @@ class OpenApiTest {
     try (var consumer = Served.consumer(database, 2, Served.KNOWN);
         var inspection = new Inspection(consumer)) {
       inspect(consumer, inspection, "consumer.requests");
+      InProcessStack.damage("jdbc:sqlite:" + database, "inbox", "B2");
+      inspection.ask(Asked.read("consumer-interventions.requests"));
       breakDown(database, inspection);
       compare(inspection);
     }

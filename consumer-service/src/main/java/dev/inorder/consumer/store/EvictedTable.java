@@ -1,0 +1,101 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.consumer.Acts;
+import dev.inorder.consumer.InboxEntry;
+import dev.inorder.consumer.InboxInterventions;
+import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.InboxState;
+import dev.inorder.event.Signature;
+import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.kit.database.PageKey;
+import dev.inorder.kit.database.Row;
+import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Transaction;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The table {@code evicted}, and what an eviction does to the inbox. */
+final class EvictedTable {
+  private static final String ADD =
+      """
+      INSERT INTO evicted (position, inbox_position, state, body)
+      VALUES ((SELECT max(position) FROM act), ?, ?, ?)\
+      """;
+
+  private static final String REMOVE = "DELETE FROM inbox WHERE position = ?";
+
+  private static final String IS_EVICTED =
+      "SELECT 1 FROM evicted WHERE inbox_position = ? AND body = ?";
+
+  private static final List<String> REPLACE =
+      List.of(
+          "UPDATE inbox SET body = ? WHERE position = ?",
+          "UPDATE typed_archive SET body = ? WHERE position = ?");
+
+  private static final String AFTER_LAST =
+      """
+      SELECT inbox_position + 1 FROM evicted
+      WHERE inbox_position > coalesce((SELECT max(position) FROM inbox), 0)
+      ORDER BY inbox_position DESC LIMIT 1\
+      """;
+
+  private static final String RENUMBER = "UPDATE inbox SET position = ? WHERE event_id = ?";
+
+  private static final String SIZES =
+      """
+      SELECT position, event_id, octet_length(body) FROM evicted JOIN act USING (position)
+      WHERE flow_id = coalesce(?, flow_id) AND position > ? ORDER BY position LIMIT ?\
+      """;
+
+  private static final String FIND =
+      """
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, state, body
+      FROM evicted JOIN act USING (position) WHERE position = ?\
+      """;
+
+  private EvictedTable() {}
+
+  /** An applied row stays in the inbox: it keeps the event from being applied twice. */
+  static void evict(Transaction tx, InboxEntry entry, Signature by, Instant now) {
+    ActTable.addOnEvent(tx, Acts.What.EVICT, entry, by, now);
+    tx.changeOne(ADD, entry.position(), entry.state().word(), entry.body());
+    if (entry.state() != InboxState.APPLIED) {
+      tx.changeOne(REMOVE, entry.position());
+    }
+  }
+
+  /** Gives an evicted applied row the body of its redelivered event; false for any other row. */
+  static boolean replace(Transaction tx, InboxEntry entry, Event event) {
+    return entry.state() == InboxState.APPLIED
+        && entry.names(event)
+        && tx.find(IS_EVICTED, _ -> true, entry.position(), entry.body()).isPresent()
+        && REPLACE.stream().anyMatch(sql -> tx.change(sql, event.body(), entry.position()) == 1);
+  }
+
+  /** Inserts into SQLite's inbox, which would reuse the position of an evicted last row. */
+  static void keepAfterEvicted(Transaction tx, List<InboxEntry> entries) {
+    var position = tx.find(AFTER_LAST, row -> row.integer(1));
+    if (position.isEmpty() || entries.isEmpty()) {
+      InboxTable.keep(tx, entries);
+      return;
+    }
+    InboxTable.keep(tx, entries.subList(0, 1));
+    tx.changeOne(RENUMBER, position.get(), entries.getFirst().eventId().value());
+    InboxTable.keep(tx, entries.subList(1, entries.size()));
+  }
+
+  static List<InboxInterventions.Evicted> list(
+      Snapshot view, Optional<FlowId> flow, long after, int limit) {
+    var keys = view.list(SIZES, PageKey::read, flow.map(FlowId::value), after, limit);
+    var page = new ByteBudget().take(keys, PageKey::bytes);
+    return page.stream()
+        .map(key -> view.find(FIND, EvictedTable::evicted, key.position()).orElseThrow())
+        .toList();
+  }
+
+  private static InboxInterventions.Evicted evicted(Row row) {
+    return new InboxInterventions.Evicted(ActTable.act(row), row.text(11), row.text(12));
+  }
+}

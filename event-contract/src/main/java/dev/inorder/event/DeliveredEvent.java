@@ -1,0 +1,68 @@
+package dev.inorder.event;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An event as it is delivered. A voided one carries the extra member {@code voided}, which is no
+ * part of its canonical form. Inside the body, the member is signed, and a relay or consumer that
+ * does not know it cannot silently drop it.
+ *
+ * @param voided who voided the event and why, if anybody did
+ */
+public record DeliveredEvent(EventReader.Reading reading, Optional<Signature> voided) {
+  private static final String MEMBER = "voided";
+
+  /** An event that is not voided. */
+  public DeliveredEvent(EventReader.Reading reading) {
+    this(reading, Optional.empty());
+  }
+
+  public static DeliveredEvent read(byte[] utf8) {
+    return switch (StrictJson.read(utf8)) {
+      case StrictJson.Reading.Read(var value) -> read(value);
+      case StrictJson.Reading.NotJson(var fault) ->
+          new DeliveredEvent(new EventReader.Reading.NotAnEvent(List.of(fault)));
+    };
+  }
+
+  public static DeliveredEvent read(Json value) {
+    if (!(value instanceof Json.Members(var members, var repeated, int size))
+        || !members.containsKey(MEMBER)) {
+      return new DeliveredEvent(EventReader.read(value));
+    }
+    var marker = Fields.of(members.get(MEMBER), Set.of("actor", "reason"));
+    var by = Signature.read(marker);
+    var faults = marker.faults().stream().map(fault -> fault.within("/" + MEMBER)).toList();
+    var event = new LinkedHashMap<>(members);
+    event.remove(MEMBER);
+    return new DeliveredEvent(
+        faults.isEmpty()
+            ? EventReader.read(new Json.Members(event, repeated, size - 1))
+            : new EventReader.Reading.NotAnEvent(faults),
+        by);
+  }
+
+  /** The text to deliver for a canonical form. */
+  public static String write(String body, Optional<Signature> voided) {
+    return voided
+        .filter(_ -> body.startsWith("{"))
+        .map(by ->
+            "{\"%s\":{\"actor\":\"%s\",\"reason\":\"%s\"},%s"
+                .formatted(MEMBER, escape(by.actor()), escape(by.reason()), body.substring(1)))
+        .orElse(body);
+  }
+
+  public Optional<Event> event() {
+    return reading instanceof EventReader.Reading.Read(var event)
+        ? Optional.of(event)
+        : Optional.empty();
+  }
+
+  private static String escape(String text) {
+    return new String(JsonStringEncoder.getInstance().quoteAsString(text));
+  }
+}

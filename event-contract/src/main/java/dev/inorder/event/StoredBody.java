@@ -1,0 +1,40 @@
+package dev.inorder.event;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Optional;
+
+/** An event's row in the outbox or the inbox, whose body may have been damaged in storage. */
+public interface StoredBody {
+  EventId eventId();
+
+  FlowId flowId();
+
+  long seq();
+
+  String body();
+
+  /** The event; empty if the body is not the canonical form of the event that the row names. */
+  default Optional<Event> intact() {
+    return parse(body()).filter(this::names);
+  }
+
+  default boolean isDamaged() {
+    return intact().isEmpty();
+  }
+
+  /** Whether the row has the id, flow and seq of an event. */
+  default boolean names(Event event) {
+    return event.eventId().equals(eventId())
+        && event.flowId().equals(flowId())
+        && event.seq() == seq();
+  }
+
+  /** Empty unless the text is an event in canonical form. */
+  static Optional<Event> parse(String body) {
+    return EventReader.read(body.getBytes(UTF_8)) instanceof EventReader.Reading.Read(var event)
+            && event.body().equals(body)
+        ? Optional.of(event)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.inorder.types.http;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.inorder.event.EventId;
+import dev.inorder.event.Intervention;
+import dev.inorder.kit.http.Answer;
+import dev.inorder.kit.http.Problem;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Request;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What the routes for an operator's intervention have in common in both services. */
+public final class Interventions {
+  private Interventions() {}
+
+  /** The members of a request: the common ones and some of the route's own. */
+  public static Set<String> members(String... own) {
+    return Stream.concat(Stream.of("actor", "reason", "dry_run"), Stream.of(own)).collect(toSet());
+  }
+
+  /** The event that the path names. */
+  public static EventId eventId(Request request) {
+    return EventId.parse(request.path("event_id"))
+        .orElseThrow(() -> Request.invalid("event_id", EventId.RULE));
+  }
+
+  public static Answer answer(Intervention request, Intervention.Outcome outcome) {
+    return switch (outcome) {
+      case Intervention.NotFound _ ->
+          ProblemCode.NOT_FOUND.problem("there is no such event, or it is archived").answer();
+      case Intervention.NotApplicable(var code, var detail) ->
+          new Problem(409, code, "The action does not apply to this event", detail).answer();
+      case Intervention.Done(var result, var event, var detail) ->
+          Answer.json(
+              200,
+              EventBodies.ids(event)
+                  .put("result", result)
+                  .put("dry_run", request.isDryRun())
+                  .put("detail", detail));
+    };
+  }
+}

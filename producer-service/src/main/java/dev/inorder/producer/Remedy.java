@@ -1,0 +1,113 @@
+package dev.inorder.producer;
+
+import dev.inorder.event.BlockReason;
+import dev.inorder.event.Damage;
+import dev.inorder.event.EventId;
+import dev.inorder.event.ReceiveWord;
+import dev.inorder.event.Word;
+import java.util.Optional;
+
+/**
+ * The operator action that fits a stalled flow.
+ *
+ * @param event its target, if the producer knows it
+ * @param advice what to do, for people
+ */
+public record Remedy(Action action, Optional<EventId> event, String advice) {
+  /** Each is also a command of the CLI. */
+  public enum Action implements Word {
+    VOID,
+    EVICT,
+    ACKNOWLEDGE,
+    REPAIR,
+    RETRY
+  }
+
+  static Remedy ofDamaged(EventId event) {
+    return on(
+        Action.REPAIR,
+        event,
+        "Restore its body from the consumer's copy, or from a backup with --file");
+  }
+
+  static Remedy ofRefused(FlowReport report, FlowReport.Quarantined refused) {
+    if (report.exceptions().consumerSeq() >= refused.seq()) {
+      return on(
+          Action.ACKNOWLEDGE,
+          refused.eventId(),
+          "The consumer has applied its own event at this step. To let that stand");
+    }
+    if (refused.reason().equals(ReceiveWord.INVALID_EVENT.word())) {
+      return new Remedy(
+          Action.RETRY,
+          Optional.of(refused.eventId()),
+          "Upgrade or fix the consumer, then retry: ./inorder retry %s --reason TEXT"
+              .formatted(quoted(report.flow().id().value())));
+    }
+    var advice = "If the producer's event is the right one, remove the consumer's";
+    return refused.reason().equals(ReceiveWord.ID_CONFLICT.word())
+        ? on(Action.EVICT, refused.eventId(), advice)
+        : new Remedy(
+            Action.EVICT,
+            Optional.empty(),
+            "%s: ./inorder evict --flow %s --seq %d --reason TEXT"
+                .formatted(advice, quoted(report.flow().id().value()), refused.seq()));
+  }
+
+  static Remedy ofForeign(Stall stall) {
+    return switch (stall) {
+      case Stall.Blocked blocked ->
+          on(
+              Action.EVICT,
+              blocked.eventId(),
+              "Find out who sent it. To skip the step, void it; to free the step for this producer");
+      case Stall.Gap _ ->
+          new Remedy(
+              Action.EVICT,
+              Optional.empty(),
+              "Find out whether the producer was restored from a backup, or who else sends steps of this flow."
+                  + " To remove them, ./inorder evict each.");
+    };
+  }
+
+  static Remedy ofBlocked(Stall.Blocked blocked, Situation.NextStep step, Optional<String> type) {
+    if (blocked.reason().equals(Damage.DAMAGED.word())) {
+      return on(Action.EVICT, blocked.eventId(), "Have the producer's copy replace it");
+    }
+    var fix =
+        Word.parse(BlockReason.class, blocked.reason())
+            .map(reason -> type.map(Remedy::register).orElseGet(() -> fix(reason, step)))
+            .orElse("A producer that is as new as the consumer knows more.");
+    return on(Action.VOID, blocked.eventId(), fix + " To skip the step instead");
+  }
+
+  /** The producer validated the event, so the consumer's definition is missing or differs. */
+  private static String register(String type) {
+    return "Register the producer's definition of %s at the consumer: PUT /flow-types/%<s, or ./inorder types register."
+        .formatted(type);
+  }
+
+  private static String fix(BlockReason reason, Situation.NextStep step) {
+    return switch (reason) {
+      case UNSUPPORTED_SCHEMA ->
+          "Turn its schema on at the consumer: PUT /schemas/%d with {\"supported\":true}."
+              .formatted(step.schema().orElseThrow());
+      case INVALID_PAYLOAD, UNKNOWN_KIND -> "A newer consumer that understands the step.";
+      case INVALID_TRANSITION ->
+          "Find out where the steps before it came from: this producer commits no such step.";
+    };
+  }
+
+  private static Remedy on(Action action, EventId event, String advice) {
+    return new Remedy(
+        action,
+        Optional.of(event),
+        "%s: ./inorder %s %s --reason TEXT"
+            .formatted(advice, action.word(), quoted(event.value())));
+  }
+
+  /** An id as one word of a shell command. */
+  private static String quoted(String id) {
+    return id.matches("[\\w.:@/-]+") ? id : "'" + id.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,67 @@
+package dev.inorder.producer.store;
+
+import dev.inorder.event.Digest;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Signature;
+import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Transaction;
+import dev.inorder.producer.Changes;
+import dev.inorder.producer.OutboxEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The table {@code voided}. A void is bound to a digest, so it never applies to a rival event. */
+final class VoidedTable {
+  private static final String ADD =
+      """
+      INSERT INTO voided (digest, flow_id, seq, actor, reason) VALUES (?, ?, ?, ?, ?)
+      ON CONFLICT (digest) DO NOTHING\
+      """;
+
+  private static final String ANY = "SELECT 1 FROM voided ORDER BY digest LIMIT 1";
+  private static final String SEQS =
+      "SELECT DISTINCT seq FROM voided WHERE flow_id = ? ORDER BY seq";
+  private static final String FIND = "SELECT digest, actor, reason FROM voided WHERE digest IN (?)";
+  private static final String REMOVE_RIVALS =
+      "DELETE FROM voided WHERE flow_id = ? AND seq = ? AND digest <> ?";
+
+  private VoidedTable() {}
+
+  /** Also for a step that is not committed here: a restored producer may get it back. */
+  static void add(Transaction tx, Changes.Intervened voided) {
+    tx.change(
+        ADD,
+        voided.digest().value(),
+        voided.flow().value(),
+        voided.seq(),
+        voided.by().actor(),
+        voided.by().reason());
+    removeRivals(tx, voided.flow(), voided.seq());
+  }
+
+  /** Forgets the voids of other events than the one that is committed at a step. */
+  static void removeRivals(Transaction tx, FlowId flow, long seq) {
+    OutboxTable.findStep(tx, flow, seq)
+        .flatMap(OutboxEntry::intact)
+        .ifPresent(own -> tx.change(REMOVE_RIVALS, flow.value(), seq, own.digest().value()));
+  }
+
+  static List<Long> seqs(Snapshot view, FlowId flow) {
+    return view.list(SEQS, row -> row.integer(1), flow.value());
+  }
+
+  /** Who voided which of the events. */
+  static Map<Digest, Signature> find(Snapshot view, List<OutboxEntry> entries) {
+    if (view.find(ANY, _ -> true).isEmpty()) {
+      return Map.of();
+    }
+    var digests = entries.stream().map(entry -> entry.digest().value()).toList();
+    var found =
+        view.list(
+            FIND,
+            row -> Map.entry(new Digest(row.text(1)), new Signature(row.text(2), row.text(3))),
+            digests);
+    return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+}
