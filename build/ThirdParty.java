@@ -18,12 +18,48 @@ class ThirdParty {
       The libraries of the programs and of the command line, with the licences that each names; where there are several,
       one may choose. Their jars are as their authors made them, with the notices that they carry. Of `swagger-ui` some
       files are in the jar of `service-kit`. `make licences` writes this page, and the build fails where it is old.
-      The [Go License](https://golang.org/LICENSE) of `re2j` is BSD-3-Clause, copyright (c) 2009 The Go Authors.
+      The jar of `re2j` carries no licence, so its text (BSD-3-Clause) is [below](#re2j).
 
       An image also holds some of Debian (licences in `/usr/share/doc/*/copyright`) and OpenJDK (in `/opt/java/legal`).
 
       | library | version | licences |
       | --- | --- | --- |
+      """;
+
+  private static final String LICENCE_TEXTS =
+      """
+
+      ## re2j
+
+      ```text
+      Copyright (c) 2009 The Go Authors. All rights reserved.
+
+      Redistribution and use in source and binary forms, with or without
+      modification, are permitted provided that the following conditions are met:
+
+      * Redistributions of source code must retain the above copyright notice,
+      this list of conditions and the following disclaimer.
+
+      * Redistributions in binary form must reproduce the above copyright notice,
+      this list of conditions and the following disclaimer in the documentation
+      and/or other materials provided with the distribution.
+
+      * Neither the name of Google Inc. nor the names of its contributors may be
+      used to endorse or promote products derived from this software without
+      specific prior written permission.
+
+      THIS SOFTWARE IS PROVIDED BY THE COPYRIGHT HOLDERS AND CONTRIBUTORS "AS IS"
+      AND ANY EXPRESS OR IMPLIED WARRANTIES, INCLUDING, BUT NOT LIMITED TO, THE
+      IMPLIED WARRANTIES OF MERCHANTABILITY AND FITNESS FOR A PARTICULAR PURPOSE
+      ARE DISCLAIMED. IN NO EVENT SHALL THE COPYRIGHT OWNER OR CONTRIBUTORS BE
+      LIABLE FOR ANY DIRECT, INDIRECT, INCIDENTAL, SPECIAL, EXEMPLARY, OR
+      CONSEQUENTIAL DAMAGES (INCLUDING, BUT NOT LIMITED TO, PROCUREMENT OF
+      SUBSTITUTE GOODS OR SERVICES; LOSS OF USE, DATA, OR PROFITS; OR BUSINESS
+      INTERRUPTION) HOWEVER CAUSED AND ON ANY THEORY OF LIABILITY, WHETHER IN
+      CONTRACT, STRICT LIABILITY, OR TORT (INCLUDING NEGLIGENCE OR OTHERWISE)
+      ARISING IN ANY WAY OUT OF THE USE OF THIS SOFTWARE, EVEN IF ADVISED OF THE
+      POSSIBILITY OF SUCH DAMAGE.
+      ```
       """;
 
   public static void main(String[] lists) throws IOException {
@@ -37,6 +73,7 @@ class ThirdParty {
     }
     System.out.print(HEAD);
     rows.forEach(System.out::println);
+    System.out.print(LICENCE_TEXTS);
   }
 
   private static String row(JsonNode component) {
