@@ -2,6 +2,7 @@ package dev.inorder.launcher;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.kit.program.VariableNames;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -53,7 +54,8 @@ public record Surroundings(
   }
 
   private static boolean isSetting(String variable) {
-    return variable.startsWith("LOG_")
+    return VariableNames.meant(variable).isPresent()
+        || variable.startsWith("LOG_")
         || variable.startsWith("OTEL_")
         || Arrays.stream(Service.values()).anyMatch(of -> variable.startsWith(of.prefix()));
   }

@@ -1,5 +1,8 @@
 package dev.inorder.launcher;
 
+import dev.inorder.kit.program.Setting;
+import dev.inorder.kit.program.Settings;
+import dev.inorder.kit.text.Printable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -7,7 +10,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,7 +57,7 @@ public final class Up {
       if (stopping) {
         return 0;
       }
-      out.println("inorder: " + e.getMessage() + "; the others are stopped");
+      out.println(Printable.escape("inorder: " + e.getMessage() + "; the others are stopped"));
       return 1;
     }
     var ends = running.stream().map(RunningService::ended).toArray(CompletableFuture[]::new);
@@ -71,8 +73,9 @@ public final class Up {
   private Map<String, String> addressesByPort() {
     Map<String, String> addresses = new HashMap<>();
     for (var service : List.of(Service.PRODUCER, Service.CONSUMER)) {
-      Optional.ofNullable(surroundings.environment().get(service.prefix() + "PORT"))
-          .filter(port -> !port.isEmpty())
+      new Settings(surroundings.environment())
+          .find(service.prefix() + "PORT")
+          .map(Setting::text)
           .ifPresent(
               port -> addresses.put("RELAY_" + service + "_URL", "http://127.0.0.1:" + port));
     }
@@ -122,7 +125,7 @@ public final class Up {
         Files.delete(file);
       }
     } catch (IOException e) {
-      out.println("inorder: " + file + " cannot be deleted: " + e);
+      out.println(Printable.escape("inorder: " + file + " cannot be deleted: " + e));
     }
   }
 
@@ -140,6 +143,6 @@ public final class Up {
   }
 
   private void say(Service service, String line) {
-    out.println("%-8s | %s".formatted(service.word(), line));
+    out.println("%-8s | %s".formatted(service.word(), Printable.escape(line)));
   }
 }

@@ -56,10 +56,11 @@ public record ConsumerSettings(
         settings.list(
             "CONSUMER_SOURCES", "sources as GET /epoch of a producer says them", SourceId::parse),
         settings.days("CONSUMER_KEEP_DAYS"),
-        settings.secret(
+        settings.secrets(
             "CONSUMER_SECRETS",
             SealingSecret.RULE + ", or several separated by commas or lines",
-            SealingSecret::parseAll),
+            SealingSecret::parseAll,
+            List.of()),
         FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"));
   }
 

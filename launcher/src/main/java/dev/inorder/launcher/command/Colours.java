@@ -2,8 +2,9 @@ package dev.inorder.launcher.command;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import dev.inorder.kit.text.Printable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /** Colours words of the protocol by what they mean for whoever looks. */
 enum Colours {
@@ -14,31 +15,25 @@ enum Colours {
   private static final String YELLOW = "\u001b[33m";
   private static final String GREEN = "\u001b[32m";
   private static final String END = "\u001b[0m";
-  private static final Pattern COLOURED_WORD = Pattern.compile("\\e\\[3[123]m[a-z]+\\e\\[0m");
+
+  /** Encloses a word to colour. It is random, so that users' text cannot imitate it. */
+  private static final String MARK = "\0" + ThreadLocalRandom.current().nextLong() + "\0";
 
   static Colours of(Terminal terminal) {
     return terminal.isColoured() ? ANSI : NONE;
   }
 
+  /** Marks a word for {@link #printable} to colour. */
   String word(String word) {
-    return switch (this) {
-      case NONE -> word;
-      case ANSI -> {
-        var colour = colour(word);
-        yield colour.isEmpty() ? word : colour + word + END;
-      }
-    };
+    return this == NONE || colour(word).isEmpty() ? word : MARK + word + MARK;
   }
 
-  /** {@link Text#printable} for a line whose words may already be coloured. */
-  String printable(String line) {
-    return switch (this) {
-      case NONE -> Text.printable(line);
-      case ANSI ->
-          Stream.of(COLOURED_WORD.splitWithDelimiters(line, 0))
-              .map(part -> COLOURED_WORD.matcher(part).matches() ? part : Text.printable(part))
-              .collect(joining());
-    };
+  /** Escapes a line and colours its marked words. */
+  static String printable(String line) {
+    var parts = line.split(MARK, -1);
+    return IntStream.range(0, parts.length)
+        .mapToObj(i -> i % 2 == 0 ? Printable.escape(parts[i]) : colour(parts[i]) + parts[i] + END)
+        .collect(joining());
   }
 
   private static String colour(String word) {

@@ -2,7 +2,6 @@ package dev.inorder.launcher.command;
 
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.program.Settings;
-import dev.inorder.kit.program.SettingsInvalid;
 import java.net.HttpURLConnection;
 import javax.net.ssl.HttpsURLConnection;
 
@@ -19,18 +18,15 @@ final class Credentials {
 
   static void show(HttpURLConnection connection) {
     var settings = new Settings(System.getenv());
-    try {
+
+    settings
+        .secret(TOKEN, Tokens.ONE, Tokens::token)
+        .ifPresent(
+            token -> connection.setRequestProperty("Authorization", "Bearer " + token.get()));
+    if (connection instanceof HttpsURLConnection withTls) {
       settings
-          .secret(TOKEN, Tokens.ONE, Tokens::token)
-          .ifPresent(
-              token -> connection.setRequestProperty("Authorization", "Bearer " + token.get()));
-      if (connection instanceof HttpsURLConnection withTls) {
-        settings
-            .authorities(AUTHORITIES)
-            .ifPresent(known -> withTls.setSSLSocketFactory(known.sockets()));
-      }
-    } catch (SettingsInvalid e) {
-      throw new CommandFailed(ExitCode.WRONG_USE, String.valueOf(e.getMessage()));
+          .authorities(AUTHORITIES)
+          .ifPresent(known -> withTls.setSSLSocketFactory(known.sockets()));
     }
   }
 }

@@ -6,10 +6,9 @@ import dev.inorder.event.Limits;
 import dev.inorder.event.StrictJson;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Arrays;
+import picocli.CommandLine.TypeConversionException;
 
 /** The value of {@code --data}: inline JSON, a file or standard input. */
 final class DataOption {
@@ -48,11 +47,12 @@ final class DataOption {
     if (!isStdin && !option.startsWith("@")) {
       return option.getBytes(UTF_8);
     }
-    try (var in = isStdin ? System.in : Files.newInputStream(Path.of(option.substring(1)))) {
+    try (var in =
+        isStdin ? System.in : Files.newInputStream(InorderCommand.path(option.substring(1)))) {
       return in.readNBytes(MAX_BYTES + 1);
     } catch (NoSuchFileException _) {
       throw invalid(option + ": no such file");
-    } catch (IOException | InvalidPathException e) {
+    } catch (IOException | TypeConversionException e) {
       throw invalid(option + " cannot be read: " + e.getMessage());
     }
   }

@@ -1,11 +1,15 @@
 package dev.inorder.launcher.command;
 
+import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.kit.program.Storage.LocalFile;
 import dev.inorder.kit.program.Storage.Server;
+import dev.inorder.launcher.Service;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import picocli.CommandLine.ITypeConverter;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Where the two databases are. */
@@ -13,43 +17,34 @@ final class Databases {
   @Option(
       names = "--producer-db",
       paramLabel = "FILE|URL",
-      defaultValue = "${env:PRODUCER_DB:-data/producer.db}",
-      converter = OfText.class,
-      description = "The producer's database; ${DEFAULT-VALUE} if not given.")
-  private Storage producer = Storage.of("");
+      description = "The producer's database. Else $PRODUCER_DB, or data/producer.db.")
+  private Optional<String> producer = Optional.empty();
 
   @Option(
       names = "--consumer-db",
       paramLabel = "FILE|URL",
-      defaultValue = "${env:CONSUMER_DB:-data/consumer.db}",
-      converter = OfText.class,
-      description = "The consumer's database; ${DEFAULT-VALUE} if not given.")
-  private Storage consumer = Storage.of("");
+      description = "The consumer's database. Else $CONSUMER_DB, or data/consumer.db.")
+  private Optional<String> consumer = Optional.empty();
 
-  /** Reads what is given as the programs do. */
-  static final class OfText implements ITypeConverter<Storage> {
-    @Override
-    public Storage convert(String text) {
-      return Storage.of(text);
-    }
-  }
+  /** Each is resolved once, so that its warnings are printed once. */
+  private final Map<Service, Storage> resolved = new EnumMap<>(Service.class);
 
   Storage producer() {
-    return present(producer, "--producer-db");
+    return present(storage(Service.PRODUCER), "--producer-db");
   }
 
   Storage consumer() {
-    return present(consumer, "--consumer-db");
+    return present(storage(Service.CONSUMER), "--consumer-db");
   }
 
   /** The file where the producer's is or was. */
   Path producerFile() {
-    return file(producer);
+    return file(storage(Service.PRODUCER));
   }
 
   /** The file where the consumer's is or was. */
   Path consumerFile() {
-    return file(consumer);
+    return file(storage(Service.CONSUMER));
   }
 
   /**
@@ -67,6 +62,18 @@ final class Databases {
     };
   }
 
+  private Storage storage(Service service) {
+    return resolved.computeIfAbsent(service, this::resolve);
+  }
+
+  private Storage resolve(Service service) {
+    var settings = new Settings(System.getenv());
+    return (service == Service.PRODUCER ? producer : consumer)
+        .map(given -> settings.option("--" + service.word() + "-db", given))
+        .orElseGet(() -> settings.get(service.prefix() + "DB", "data/" + service.word() + ".db"))
+        .storage();
+  }
+
   private static Storage present(Storage storage, String option) {
     if (storage instanceof LocalFile(var path) && !Files.isRegularFile(path)) {
       throw new CommandFailed(
@@ -80,6 +87,6 @@ final class Databases {
   /** Both, to be shown: they may be others than those that are served. */
   @Override
   public String toString() {
-    return producer + " and " + consumer;
+    return storage(Service.PRODUCER) + " and " + storage(Service.CONSUMER);
   }
 }

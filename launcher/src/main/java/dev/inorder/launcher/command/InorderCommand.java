@@ -1,16 +1,22 @@
 package dev.inorder.launcher.command;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.program.Settings;
+import dev.inorder.kit.program.SettingsInvalid;
+import dev.inorder.kit.program.VariableNames;
+import dev.inorder.kit.text.Redaction;
 import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** {@code ./inorder}. */
@@ -37,6 +43,10 @@ public final class InorderCommand {
                   ? "an argument is not valid UTF-8; for a real U+FFFD in the data, write \\ufffd"
                   : "this locale cannot decode the arguments; set LC_ALL=C.UTF-8"));
       System.exit(ExitCode.WRONG_USE.code());
+    }
+    // Under up, the services check their own variables.
+    if (arguments.length > 0 && !arguments[0].equals("up")) {
+      VariableNames.checkCommandLine(new Settings(System.getenv()));
     }
     System.exit(prepare(commands(arguments), arguments).execute(arguments));
   }
@@ -88,21 +98,47 @@ public final class InorderCommand {
   private static CommandLine prepare(CommandLine commands, String... arguments) {
     commands.setExpandAtFiles(namesArgumentFile(List.of(arguments)));
     commands.setCaseInsensitiveEnumValuesAllowed(true);
+    commands.registerConverter(Path.class, InorderCommand::path);
     commands.setParameterExceptionHandler((wrong, _) -> {
       var asked = wrong.getCommandLine().getCommandSpec().qualifiedName();
       commands
           .getErr()
-          .println(Output.message("%s; see ./%s --help".formatted(words(wrong), asked)));
+          .println(
+              Output.message(
+                  "%s; see ./%s --help".formatted(redacted(words(wrong), arguments), asked)));
       return ExitCode.WRONG_USE.code();
     });
     commands.setExecutionExceptionHandler((failure, asked, _) -> failed(asked, failure).code());
     return commands;
   }
 
+  /** A file or folder argument, read like a variable. */
+  static Path path(String text) {
+    return new Settings(Map.of())
+        .option("a path", text)
+        .path()
+        .orElseThrow(
+            () -> new TypeConversionException("'%s' is not a path".formatted(Redaction.of(text))));
+  }
+
+  /** The parser's errors quote arguments, whole or from the equals sign on. */
+  private static String redacted(String message, String... arguments) {
+    var shown = message;
+    for (var argument : arguments) {
+      var value = argument.replaceFirst("^--[\\w-]+=", "");
+      shown = shown.replace(value, Redaction.of(value));
+    }
+    return shown;
+  }
+
   /** What is wrong, in words that need no knowledge of Java. */
   private static String words(ParameterException wrong) {
-    if (wrong instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
+    if (wrong instanceof UnmatchedArgumentException unmatched) {
       var word = unmatched.getUnmatched().getFirst();
+      if (unmatched.isUnknownOption()) {
+        // Without its value, which is a secret after --token or --password.
+        return "Unknown option: '%s'".formatted(word.split("=", 2)[0]);
+      }
       var similar = unmatched.getSuggestions().stream().findFirst().map(", but there is "::concat);
       return wrong.getCommandLine().getSubcommands().isEmpty()
           ? "'%s' means nothing here".formatted(word)
@@ -116,7 +152,7 @@ public final class InorderCommand {
     var exitCode =
         switch (failure) {
           case CommandFailed failed -> failed.exitCode();
-          case DatabaseUnusable _ -> ExitCode.WRONG_USE;
+          case DatabaseUnusable _, SettingsInvalid _ -> ExitCode.WRONG_USE;
           default -> ExitCode.BROKEN;
         };
     var line = exitCode == ExitCode.BROKEN ? failure.toString() : failure.getMessage();

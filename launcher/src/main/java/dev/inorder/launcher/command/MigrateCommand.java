@@ -1,5 +1,6 @@
 package dev.inorder.launcher.command;
 
+import dev.inorder.kit.program.Setting;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.launcher.Service;
 import java.io.IOException;
@@ -39,14 +40,15 @@ final class MigrateCommand implements Callable<Integer> {
       names = "--to",
       required = true,
       paramLabel = "URL",
-      converter = Databases.OfText.class,
-      description = "An empty PostgreSQL database, as jdbc:postgresql://...")
-  private Storage to = Storage.of("");
+      description = "An empty PostgreSQL database, as postgres://... or jdbc:postgresql://...")
+  private String to = "";
 
   @Override
   public Integer call() throws InterruptedException {
-    if (!(to instanceof Storage.Server server)) {
-      throw new CommandFailed(ExitCode.WRONG_USE, "--to must be a URL as jdbc:postgresql://...");
+    // The service prints the warnings.
+    if (!(new Setting("--to", to, _ -> {}).storage() instanceof Storage.Server server)) {
+      throw new CommandFailed(
+          ExitCode.WRONG_USE, "--to must be a URL as jdbc:postgresql://... or postgres://...");
     }
     var jar = service().jar(InorderCommand.home());
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

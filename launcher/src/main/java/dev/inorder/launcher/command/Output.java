@@ -1,6 +1,7 @@
 package dev.inorder.launcher.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.kit.text.Printable;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Supplier;
@@ -32,7 +33,7 @@ final class Output {
   /** Prints lines for people, and nothing if JSON was requested. */
   void print(List<String> lines) {
     if (!isJson) {
-      lines.stream().map(Colours.of(terminal)::printable).forEach(out()::println);
+      lines.stream().map(Colours::printable).forEach(out()::println);
     }
   }
 
@@ -54,12 +55,12 @@ final class Output {
   }
 
   static String printable(JsonNode json) {
-    return Text.printable(ExactJson.compact(json));
+    return Printable.escape(ExactJson.compact(json));
   }
 
   /** A warning or an error, as one line. */
   static String message(String text) {
-    return "inorder: " + Text.printable(text.replaceAll("\r?\n *", " "));
+    return "inorder: " + Printable.message(text);
   }
 
   boolean isJson() {

@@ -64,6 +64,11 @@ final class Server {
   void requireRightProgram() {
     var list = new Query(service == Service.CONSUMER ? "/inbox" : "/outbox").with("limit", 1);
     var answer = ask("GET", list, Optional.empty());
+    if (answer.status() == 401
+        || answer.status() == 429
+        || (answer.status() == 403 && !code(answer).isEmpty())) {
+      requireDone(answer);
+    }
     if (answer.status() < 500 && !answer.body().has("items")) {
       throw new CommandFailed(
           ExitCode.WRONG_USE,

@@ -1,5 +1,7 @@
 package dev.inorder.launcher.command;
 
+import dev.inorder.kit.program.Settings;
+import dev.inorder.kit.text.Redaction;
 import dev.inorder.launcher.Service;
 import java.net.URI;
 import java.util.Optional;
@@ -7,7 +9,6 @@ import picocli.CommandLine.Option;
 
 /** Where the programs are. Every command that asks one of them takes all of these options. */
 final class Servers {
-  private static final int LARGEST_PORT = 65_535;
 
   @Option(
       names = "--producer",
@@ -30,39 +31,24 @@ final class Servers {
   }
 
   private static Server server(Service service, Optional<String> option, String usualPort) {
-    var url = service.prefix() + "URL";
-    var port = service.prefix() + "PORT";
-    return option
-        .map(address -> server(service, "--" + service.word(), address))
-        .or(() -> variable(url).map(address -> server(service, url, address)))
-        .orElseGet(
-            () -> server(service, port, "http://127.0.0.1:" + variable(port).orElse(usualPort)));
-  }
-
-  private static Server server(Service service, String source, String address) {
-    return new Server(
-        service,
-        url(address)
+    var settings = new Settings(System.getenv());
+    var port = settings.get(service.prefix() + "PORT", usualPort);
+    var address =
+        option
+            .map(given -> settings.option("--" + service.word(), given))
+            .or(() -> settings.find(service.prefix() + "URL"))
+            .orElseGet(() -> settings.option(port.name(), "http://127.0.0.1:" + port.text()));
+    var url =
+        address
+            .url()
             .orElseThrow(() ->
                 new CommandFailed(
                     ExitCode.WRONG_USE,
                     "%s gives the address %s, which must be such as http://127.0.0.1:8081"
-                        .formatted(source, address))));
-  }
-
-  private static Optional<URI> url(String address) {
-    try {
-      return Optional.of(URI.create(address))
-          .filter(url ->
-              address.matches("https?://.*")
-                  && url.getHost() != null
-                  && url.getPort() <= LARGEST_PORT);
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<String> variable(String name) {
-    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty());
+                        .formatted(address.name(), Redaction.of(address.raw()))));
+    // Requests use only the host and port, and messages must not show credentials.
+    return new Server(
+        service,
+        URI.create(url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "")));
   }
 }

@@ -2,6 +2,7 @@ package dev.inorder.launcher.command;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.kit.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,7 +31,7 @@ final class Table {
     if (cells.length != columns.size()) {
       throw new IllegalArgumentException(cells.length + " cells in " + columns.size() + " columns");
     }
-    rows.add(new Row(Stream.of(cells).map(Text::printable).toList(), note));
+    rows.add(new Row(Stream.of(cells).map(Printable::escape).toList(), note));
     return this;
   }
 

@@ -1,33 +1,25 @@
 package dev.inorder.launcher.command;
 
+import dev.inorder.kit.text.Printable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** How single things are written for people. */
 final class Text {
   private static final String CUT = "…";
 
-  /** Control characters, line separators, and the marks that reorder the text around them. */
-  private static final Pattern UNPRINTABLE =
-      Pattern.compile(
-          "[\\p{Cc}\\p{Zl}\\p{Zp}\\x{61c}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
-
   private Text() {}
-
-  /** Escapes what a terminal would interpret. The escapes are JSON's, so JSON keeps its value. */
-  static String printable(String text) {
-    return UNPRINTABLE
-        .matcher(text)
-        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
-  }
 
   /** One argument of a command that can be pasted into bash or zsh. */
   static String shellQuoted(String text) {
-    if (UNPRINTABLE.matcher(text).find()) {
-      return "$'" + printable(text.replace("\\", "\\\\").replace("'", "\\'")) + "'";
+    if (!Printable.escape(text).equals(text)) {
+      var quoted = text.replace("\\", "\\\\").replace("'", "\\'");
+      return "$'"
+          + Printable.escape(
+              quoted, c -> c > 0xFFFF ? "\\U%08x".formatted(c) : "\\u%04x".formatted(c))
+          + "'";
     }
     return text.matches("[\\w@%+:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

@@ -10,14 +10,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TextTest {
   @Test
   void controlAndBidiCharactersAreEscaped() {
-    assertThat(Text.printable("订\033[2J\233" + Character.toString(0x202e)))
+    assertThat(Colours.printable("订\033[2J\233" + Character.toString(0x202e)))
         .isEqualTo("订\\u001b[2J\\u009b\\u202e");
   }
 
   @Test
   void colouredWordsSurviveEscaping() {
     var word = Colours.ANSI.word("blocked");
-    assertThat(Colours.ANSI.printable(word + "\033[31m")).isEqualTo(word + "\\u001b[31m");
+    assertThat(Colours.printable(word + "\033[32mapplied\033[0m"))
+        .isEqualTo("\033[31mblocked\033[0m\\u001b[32mapplied\\u001b[0m");
   }
 
   @ParameterizedTest

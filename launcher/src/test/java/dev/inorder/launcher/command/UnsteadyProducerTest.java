@@ -17,6 +17,8 @@ import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands before a producer that says one thing now and another thing then. */
 class UnsteadyProducerTest {
@@ -120,6 +122,36 @@ class UnsteadyProducerTest {
 
     run("advance", "A", "reserved", "--amount=3", "--wait=applied");
     assertThat(output.toString()).contains("committed: step 1 of A", "Not now: busy");
+  }
+
+  @Test
+  void wrongTokenIsReportedAsSuch() {
+    answers.add(new Said(401, "{\"code\":\"unauthorized\"}"));
+    assertThat(run("flow")).isEqualTo(ExitCode.REFUSED.code());
+    assertThat(output.toString()).contains("INORDER_TOKEN").doesNotContain("is not the producer");
+  }
+
+  @Test
+  void errorIsEscapedInTextAndJson() {
+    answers.add(new Said(409, "{\"code\":\"x\",\"detail\":\"a\\nb\\u009b\\u200b\"}"));
+    run("explain", "A", "--json");
+    assertThat(output.toString())
+        .hasLineCount(2)
+        .contains("a\\u000ab\\u009b\\u200b", "a\\nb\\u009b\\u200b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "flow --token madeup",
+        "flow --token=madeup",
+        "check postgres://a:madeup@h/d",
+        "outbox --limit=postgres://a:madeup@h/d",
+        "migrate --to p.db --from postgres://a:madeup@h/d"
+      })
+  void usageErrorHidesSecrets(String command) {
+    assertThat(run(command.split(" "))).isEqualTo(ExitCode.WRONG_USE.code());
+    assertThat(output.toString()).startsWith("inorder: ").doesNotContain("madeup");
   }
 
   private int run(String... arguments) {

@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -20,6 +21,9 @@ public final class Tokens {
 
   /** How one by itself is written. */
   public static final String ONE = "a token of 16 to 256 characters (A-Z a-z 0-9 - . _ ~ + / =)";
+
+  /** Accepts no token. */
+  public static final Tokens NONE = new Tokens(List.of());
 
   /** What RFC 6750 has for a token, and too long to be guessed. */
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,256}");
@@ -37,7 +41,7 @@ public final class Tokens {
     List<Known> known = new ArrayList<>();
     for (var entry : text.strip().split("[,\\s]+", -1)) {
       var parts = entry.split(":", 2);
-      var role = Role.parse(parts[0]);
+      var role = Role.parse(parts[0].toLowerCase(Locale.ROOT));
       var token = Optional.of(parts[parts.length - 1]).flatMap(Tokens::token);
       if (role.isEmpty() || token.isEmpty()) {
         return Optional.empty();

@@ -27,9 +27,10 @@ public final class EntranceSettings {
    *     would have to say who they are
    */
   public static Entrance read(Settings settings, String program, int usualPort) {
+    VariableNames.checkService(settings, program);
     var host = settings.host(program + "_HOST", "127.0.0.1");
     var port = settings.port(program + "_PORT", usualPort);
-    var tokens = settings.secret(program + "_TOKENS", Tokens.RULE, Tokens::parse);
+    var tokens = settings.secrets(program + "_TOKENS", Tokens.RULE, Tokens::parse, Tokens.NONE);
     var guarded = settings.choice(program + "_GUARDED", Guarded.HERE);
     if (tokens.isEmpty() && guarded == Guarded.HERE && !isLoopback(program, host)) {
       throw new SettingsInvalid(

@@ -2,7 +2,6 @@ package dev.inorder.kit.program;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
@@ -11,15 +10,15 @@ import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.concurrent.atomic.AtomicReference;
-import net.logstash.logback.encoder.LogstashEncoder;
 import org.slf4j.Logger;
+import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
  * What the log is told by the environment, for every program. Logback finds this class as a service
  * and asks it first: its own way, an XML file, takes longer than any other step of a start.
  */
 public final class LogSettings extends ContextAwareBase implements Configurator {
-  private static final String PATTERN = "%d{HH:mm:ss.SSS} %-5level %msg%n%ex{short}";
+
   private static final AtomicReference<Told> TOLD = new AtomicReference<>();
 
   private enum Format {
@@ -48,6 +47,9 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
         new Told(
             settings.choice("LOG_FORMAT", Format.TEXT),
             settings.choice("LOG_LEVEL", Threshold.INFO)));
+    // The PostgreSQL driver logs through java.util.logging, which would bypass the encoders.
+    SLF4JBridgeHandler.removeHandlersForRootLogger();
+    SLF4JBridgeHandler.install();
   }
 
   /** Leaves the log of tests to their file; Logback's own way without one is to tell everything. */
@@ -94,17 +96,11 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
   private static Encoder<ILoggingEvent> encoder(Format format, LoggerContext context) {
     var encoder =
         switch (format) {
-          case TEXT -> text();
-          case JSON -> new LogstashEncoder();
+          case TEXT -> new LogEncoders.Text();
+          case JSON -> new LogEncoders.Json();
         };
     encoder.setContext(context);
     encoder.start();
-    return encoder;
-  }
-
-  private static PatternLayoutEncoder text() {
-    var encoder = new PatternLayoutEncoder();
-    encoder.setPattern(PATTERN);
     return encoder;
   }
 }

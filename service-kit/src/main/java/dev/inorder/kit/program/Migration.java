@@ -5,6 +5,7 @@ import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.kit.postgres.Transfer;
 import dev.inorder.kit.sqlite.SqliteDatabase;
+import dev.inorder.kit.text.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -24,23 +25,32 @@ public record Migration(Schema ofFile, Schema ofServer, Consumer<Transfer> table
    * with 0 where all is on the server.
    */
   public void runAndExit(String program, List<String> arguments) {
+    Program.escapeUncaughtExceptions();
     System.exit(run(program, arguments));
   }
 
   private int run(String program, List<String> arguments) {
     if (arguments.size() != 3
         || !arguments.getFirst().equals("--migrate")
-        || !(Storage.of(arguments.get(2)) instanceof Storage.Server server)) {
+        || !DatabaseUrl.matches(argument("URL", arguments.get(2)).text())) {
       System.err.println("usage: %s [--migrate FILE jdbc:postgresql://...]".formatted(program));
       return Program.WRONG_SETTINGS;
     }
     try {
-      run(new Storage.LocalFile(Path.of(arguments.get(1))), server, System.out::println);
+      var from = argument("FILE", arguments.get(1));
+      run(
+          new Storage.LocalFile(from.path().orElseThrow(() -> from.invalid("a path"))),
+          new Storage.Server(DatabaseUrl.toJdbc(argument("URL", arguments.get(2)))),
+          line -> System.out.println(Printable.escape(line)));
       return 0;
-    } catch (DatabaseUnusable e) {
-      System.err.println(program + ": " + e.getMessage());
-      return Program.CANNOT_SERVE;
+    } catch (DatabaseUnusable | SettingsInvalid e) {
+      System.err.println(Printable.message(program + ": " + e.getMessage()));
+      return e instanceof SettingsInvalid ? Program.WRONG_SETTINGS : Program.CANNOT_SERVE;
     }
+  }
+
+  private static Setting argument(String name, String value) {
+    return new Setting(name, value, warning -> System.err.println(Printable.escape(warning)));
   }
 
   /**

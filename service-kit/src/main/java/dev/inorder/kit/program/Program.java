@@ -2,9 +2,11 @@ package dev.inorder.kit.program;
 
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.HttpServer;
+import dev.inorder.kit.text.Printable;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A program from its start to its end: settings from the environment, one clear line where it
@@ -38,11 +40,14 @@ public final class Program {
   /** Runs a service until it is told to stop, and ends the process. */
   public static void run(String name, Map<String, String> environment, Start start) {
     spareLibraries();
+    escapeUncaughtExceptions();
     var program = new Program(name);
     // Before the start: a program may be told to stop as soon as it is there.
     Runtime.getRuntime()
         .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(program::onSignal));
-    AutoCloseable service = program.start(new Settings(environment), start);
+    var settings =
+        new Settings(environment, warning -> LoggerFactory.getLogger("inorder").warn(warning));
+    AutoCloseable service = program.start(settings, start);
     program.ended.acquireUninterruptibly();
     program.close(service);
     program.exit();
@@ -52,6 +57,13 @@ public final class Program {
   public void breakDown() {
     exitCode.compareAndSet(0, BROKEN);
     ended.release();
+  }
+
+  /** The JVM's own handler would print their messages raw. */
+  static void escapeUncaughtExceptions() {
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) ->
+        System.err.printf(
+            "Exception in thread \"%s\" %s", thread.getName(), Printable.stackTrace(failure)));
   }
 
   /** Answers what libraries would ask at every start, and take a quarter of its time for. */
@@ -72,7 +84,7 @@ public final class Program {
     } catch (DatabaseUnusable | HttpServer.CannotListen e) {
       throw exit(CANNOT_SERVE, e);
     } catch (RuntimeException | Error e) {
-      e.printStackTrace();
+      System.err.print(Printable.stackTrace(e));
       throw exit(CANNOT_SERVE, e);
     }
   }
@@ -88,13 +100,13 @@ public final class Program {
     try {
       service.close();
     } catch (Exception e) {
-      System.err.println(name + ": did not stop cleanly: " + e);
+      System.err.println(Printable.message(name + ": did not stop cleanly: " + e));
       exitCode.compareAndSet(0, CANNOT_SERVE);
     }
   }
 
   private IllegalStateException exit(int code, Throwable cause) {
-    System.err.println(name + ": " + cause.getMessage());
+    System.err.println(Printable.message(name + ": " + cause.getMessage()));
     exitCode.set(code);
     exit();
     return new IllegalStateException("the process has ended", cause);

@@ -1,48 +1,45 @@
 package dev.inorder.kit.program;
 
+import dev.inorder.kit.text.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a file holds, which is looked at again now and then. A change that cannot be understood is
- * told, and changes nothing: what the file held before still counts.
+ * The tokens or secrets in a file, reloaded when it changes. If it becomes invalid, empty or
+ * unreadable, the previous entries stay, except those that are commented out.
  */
 final class SecretFile<T> implements Supplier<T> {
   static final Duration REST = Duration.ofSeconds(1);
-
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
 
   private final Path file;
-  private final Function<String, Optional<T>> parse;
+  private final SecretFormat<T> format;
   private final LongSupplier nanoTime;
   private final AtomicLong lookedAt;
-  private volatile String text;
+  private String text;
+  private List<String> entries;
   private volatile T value;
 
-  private SecretFile(
-      Path file, Function<String, Optional<T>> parse, LongSupplier nanoTime, String text, T value) {
+  /**
+   * Reads the file for the first time.
+   *
+   * @throws SettingsInvalid if it is invalid or has no entry
+   */
+  SecretFile(Path file, SecretFormat<T> format, LongSupplier nanoTime) throws IOException {
     this.file = file;
-    this.parse = parse;
+    this.format = format;
     this.nanoTime = nanoTime;
     this.lookedAt = new AtomicLong(nanoTime.getAsLong());
-    this.text = text;
-    this.value = value;
-  }
-
-  /** Reads the file for the first time; nothing where it cannot be understood. */
-  static <T> Optional<SecretFile<T>> open(
-      Path file, Function<String, Optional<T>> parse, LongSupplier nanoTime) {
-    var text = read(file);
-    return parse.apply(text).map(value -> new SecretFile<>(file, parse, nanoTime, text, value));
+    this.text = TextFile.read(file);
+    this.entries = format.entries(text);
+    this.value = format.value(entries);
   }
 
   @Override
@@ -55,25 +52,36 @@ final class SecretFile<T> implements Supplier<T> {
     return value;
   }
 
-  private void lookAgain() {
+  private synchronized void lookAgain() {
     var found = read(file);
     if (found.equals(text)) {
       return;
     }
     text = found;
-    var read = parse.apply(found);
-    if (read.isPresent()) {
-      value = read.get();
-      LOG.info("{} has changed, and counts from now on", file);
-    } else {
-      LOG.warn("{} cannot be understood any more; what it held before still counts", file);
+    if (found.isBlank()) {
+      LOG.warn("{} is empty or unreadable; the previous entries stay valid", format.source());
+      return;
     }
+    try {
+      use(format.entries(found));
+      LOG.info("{} has changed; valid entries: {}", file, entries.size());
+    } catch (SettingsInvalid e) {
+      if (format.none().isPresent()) {
+        use(entries.stream().filter(SecretFormat.commentedOut(found).negate()).toList());
+      }
+      LOG.warn("{}; previous entries that stay valid: {}", e.getMessage(), entries.size());
+    }
+  }
+
+  private void use(List<String> next) {
+    value = format.none().filter(_ -> next.isEmpty()).orElseGet(() -> format.value(next));
+    entries = next;
   }
 
   /** One that cannot be read is as good as an empty one. */
   private static String read(Path file) {
     try {
-      return Files.readString(file);
+      return TextFile.read(file);
     } catch (IOException e) {
       return "";
     }

@@ -1,9 +1,12 @@
 package dev.inorder.kit.program;
 
+import dev.inorder.kit.text.Printable;
+import dev.inorder.kit.text.Redaction;
 import dev.inorder.kit.tls.Authorities;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.InvalidPathException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -23,18 +27,46 @@ import java.util.regex.Pattern;
  * one that cannot be understood throws {@link SettingsInvalid}.
  */
 public final class Settings {
-  private static final int LARGEST_PORT = 65_535;
+  private static final String FILE_RULE = "the path of a file, without ? and control characters";
   private static final int MOST_DAYS = 36_500;
 
   private final Map<String, String> environment;
+  private final Consumer<String> warnings;
 
+  /** Prints warnings on standard error. */
   public Settings(Map<String, String> environment) {
+    this(environment, warning -> System.err.println("inorder: " + Printable.escape(warning)));
+  }
+
+  public Settings(Map<String, String> environment, Consumer<String> warnings) {
     this.environment = Map.copyOf(environment);
+    this.warnings = warnings;
   }
 
   /** Whether a variable says anything. */
   public boolean has(String name) {
-    return !environment.getOrDefault(name, "").isEmpty();
+    return find(name).isPresent();
+  }
+
+  /** A variable, unless it is unset, blank, or a service link injected by Kubernetes. */
+  public Optional<Setting> find(String name) {
+    return Optional.of(given(name))
+        .filter(setting -> !setting.text().isEmpty() && !setting.isServiceLink());
+  }
+
+  /** A variable, or its default. */
+  public Setting get(String name, String otherwise) {
+    return find(name).orElseGet(() -> option(name, otherwise));
+  }
+
+  /** A value from the command line, which is read like that of a variable. */
+  public Setting option(String name, String value) {
+    return new Setting(name, value, warnings);
+  }
+
+  /** Every variable that {@link #find} finds, ordered by name. */
+  public List<Setting> all() {
+    return environment.keySet().stream().sorted().flatMap(name -> find(name).stream()).toList();
   }
 
   /** A host name or an address to bind to. */
@@ -48,7 +80,10 @@ public final class Settings {
 
   /** A port; 0 for one that is free. */
   public int port(String name, int otherwise) {
-    return integer(name, otherwise, 0, LARGEST_PORT);
+    if (given(name).isServiceLink()) {
+      given(name).warn("is a Kubernetes service link and is ignored; using port " + otherwise);
+    }
+    return integer(name, otherwise, 0, Setting.LARGEST_PORT);
   }
 
   /** A text that fits a pattern. */
@@ -81,25 +116,27 @@ public final class Settings {
 
   /** A file that SQLite can open under this name; its folder must exist or can be made. */
   public Path file(String name, String otherwise) {
-    return read(
-        name, otherwise, "the path of a file, without ? and control characters", Settings::path);
+    var setting = get(name, otherwise);
+    return setting.path().filter(Settings::isPlain).orElseThrow(() -> setting.invalid(FILE_RULE));
   }
 
   /** A file as in {@link #file}, or the URL of a PostgreSQL database. */
   public Storage storage(String name, String otherwise) {
-    return read(
-        name,
-        otherwise,
-        "the path of a file, without ? and control characters, or jdbc:postgresql://...",
-        value ->
-            Storage.isUrl(value)
-                ? Optional.of(new Storage.Server(value))
-                : path(value).filter(_ -> !value.contains("://")).map(Storage.LocalFile::new));
+    var setting = get(name, otherwise);
+    var storage = setting.storage();
+    if (storage instanceof Storage.LocalFile(var path) && !isPlain(path)) {
+      throw setting.invalid(FILE_RULE + ", or postgres://...");
+    }
+    return storage;
   }
 
   /** The address of a service. */
   public URI url(String name, String otherwise) {
-    return read(name, otherwise, "an http or https URL of a host alone", Settings::service);
+    var setting = get(name, otherwise);
+    return setting
+        .url()
+        .filter(url -> url.toString().matches("https?://[^/?#@]+/?"))
+        .orElseThrow(() -> setting.invalid("an http or https URL of a host alone"));
   }
 
   /** One of an enum's words, in any case. */
@@ -137,22 +174,52 @@ public final class Settings {
    */
   public <T> Optional<Supplier<T>> secret(
       String name, String rule, Function<String, Optional<T>> parse) {
+    return readSecret(name, source -> new SecretFormat<>(source, rule, parse, Optional.empty()));
+  }
+
+  /** A list of {@link #secret}s, which becomes {@code none} when all are commented out. */
+  public <T> Optional<Supplier<T>> secrets(
+      String name, String rule, Function<String, Optional<T>> parse, T none) {
+    return readSecret(name, source -> new SecretFormat<>(source, rule, parse, Optional.of(none)));
+  }
+
+  private <T> Optional<Supplier<T>> readSecret(
+      String name, Function<String, SecretFormat<T>> formatOf) {
     var fileName = name + "_FILE";
     if (!has(fileName)) {
-      return Optional.of(name)
-          .filter(this::has)
-          .map(environment::get)
-          .map(given -> parse.apply(given).orElseThrow(() -> hidden(name + " must be " + rule)))
-          .map(value -> () -> value);
+      // A blank value is an error here: a template that failed must not turn a protection off.
+      if (given(name).raw().isEmpty() && given(fileName).raw().isEmpty()) {
+        return Optional.empty();
+      }
+      var format = formatOf.apply(given(name).raw().isEmpty() ? fileName : name);
+      var value = format.value(format.entries(given(name).text()));
+      return Optional.of(() -> value);
     }
     if (has(name)) {
-      throw hidden(name + " and " + fileName + " are both set; only one of them can count");
+      throw new SettingsInvalid(
+          name + " and " + fileName + " are both set; only one of them can count");
     }
-    var file = file(fileName, "");
-    return Optional.of(
-        SecretFile.open(file, parse, System::nanoTime)
-            .orElseThrow(
-                () -> hidden("%s is \"%s\", which must hold %s".formatted(fileName, file, rule))));
+    var file =
+        given(fileName)
+            .path()
+            .filter(Settings::isSafeToShow)
+            .orElseThrow(() ->
+                new SettingsInvalid(
+                    "%s names no existing file; if its value is the secret itself, use %s"
+                        .formatted(fileName, name)));
+    try {
+      return Optional.of(
+          new SecretFile<>(
+              file, formatOf.apply("%s (%s)".formatted(fileName, file)), System::nanoTime));
+    } catch (IOException e) {
+      throw unusable(fileName, file, e);
+    }
+  }
+
+  /** A token in place of a path is neither a file nor inside a folder. */
+  private static boolean isSafeToShow(Path file) {
+    return Files.exists(file)
+        || (file.getNameCount() > 1 && Files.isDirectory(file.resolveSibling(".")));
   }
 
   /** Reads a PEM file. */
@@ -167,7 +234,7 @@ public final class Settings {
     try {
       return pem.read(file);
     } catch (IOException | GeneralSecurityException e) {
-      throw new SettingsInvalid("%s is \"%s\", which cannot be used: %s".formatted(name, file, e));
+      throw unusable(name, file, e);
     }
   }
 
@@ -176,16 +243,24 @@ public final class Settings {
     return has(name) ? Optional.of(pem(name, Authorities::read)) : Optional.empty();
   }
 
-  /** In place of the usual one, which shows the value. */
-  private static SettingsInvalid hidden(String message) {
-    return new SettingsInvalid(message);
+  private static SettingsInvalid unusable(String name, Path file, Exception cause) {
+    var reason =
+        cause instanceof NoSuchFileException
+            ? "no such file: " + cause.getMessage()
+            : cause.toString();
+    return new SettingsInvalid(
+        "%s is \"%s\", which cannot be used: %s"
+            .formatted(name, Redaction.of(file.toString()), Redaction.of(reason)));
+  }
+
+  private Setting given(String name) {
+    return new Setting(name, environment.getOrDefault(name, ""), warnings);
   }
 
   private <T> T read(
       String name, String otherwise, String rule, Function<String, Optional<T>> parse) {
-    var given = environment.getOrDefault(name, "");
-    var value = given.isEmpty() ? otherwise : given;
-    return parse.apply(value).orElseThrow(() -> new SettingsInvalid(name, value, rule));
+    var setting = get(name, otherwise);
+    return parse.apply(setting.text()).orElseThrow(() -> setting.invalid(rule));
   }
 
   private static <T> Optional<List<T>> list(String value, Function<String, Optional<T>> parse) {
@@ -210,31 +285,8 @@ public final class Settings {
     return Optional.of(numbers);
   }
 
-  private static Optional<Path> path(String value) {
-    if (value.chars().anyMatch(c -> c == '?' || c < ' ') || value.startsWith(":")) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(Path.of(value));
-    } catch (InvalidPathException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<URI> service(String value) {
-    try {
-      var url = URI.create(value);
-      boolean isService =
-          Set.of("http", "https").contains(String.valueOf(url.getScheme()))
-              && url.getHost() != null
-              && Set.of("", "/").contains(String.valueOf(url.getRawPath()))
-              && url.getRawQuery() == null
-              && url.getRawFragment() == null
-              && url.getRawUserInfo() == null;
-      return isService ? Optional.of(url) : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+  private static boolean isPlain(Path path) {
+    return path.toString().matches("(?!:)[^?\\x00-\\x1f]+");
   }
 
   private static String word(Enum<?> choice) {

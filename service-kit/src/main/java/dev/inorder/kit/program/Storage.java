@@ -11,15 +11,10 @@ public sealed interface Storage {
   /**
    * What a text names: the URL of a PostgreSQL database, or a file.
    *
-   * @throws java.nio.file.InvalidPathException if it is neither
+   * @throws SettingsInvalid if it is neither
    */
   static Storage of(String text) {
-    return isUrl(text) ? new Server(text) : new LocalFile(Path.of(text));
-  }
-
-  /** Whether a text names a PostgreSQL database. */
-  static boolean isUrl(String text) {
-    return text.startsWith("jdbc:postgresql:");
+    return new Setting("the database", text, _ -> {}).storage();
   }
 
   /**

@@ -2,7 +2,10 @@ package dev.inorder.kit.tracing;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.inorder.kit.program.Setting;
+import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.SettingsInvalid;
+import dev.inorder.kit.text.Redaction;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.TraceFlags;
@@ -12,9 +15,12 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** Spans by OTLP over HTTP, as the variables of OpenTelemetry say. */
@@ -41,13 +47,16 @@ final class OpenTelemetry implements Tracing {
    *
    * @throws SettingsInvalid if they have no meaning
    */
-  static OpenTelemetry start(String program) {
+  static OpenTelemetry start(String program, Settings settings) {
+    var variables =
+        settings.all().stream().filter(setting -> setting.name().startsWith("OTEL_")).toList();
     LOG.setUseParentHandlers(false);
     LOG.addHandler(new SLF4JBridgeHandler());
     try {
       var sdk =
           AutoConfiguredOpenTelemetrySdk.builder()
               .addPropertiesSupplier(() -> defaults(program))
+              .addPropertiesCustomizer(_ -> trimmed(variables))
               .addPropertiesCustomizer(_ -> TRACES_ALONE)
               .disableShutdownHook()
               .build()
@@ -55,8 +64,33 @@ final class OpenTelemetry implements Tracing {
       return new OpenTelemetry(sdk.getSdkTracerProvider());
     } catch (RuntimeException e) {
       var cause = e.getCause() == null ? e : e.getCause();
-      throw new SettingsInvalid("the variables OTEL_... have no meaning: " + cause.getMessage());
+      throw new SettingsInvalid(
+          "the variables OTEL_... have no meaning: "
+              + redacted(String.valueOf(cause.getMessage()), variables));
     }
+  }
+
+  /** The SDK reads the environment itself, with any quotes and trailing white space. */
+  private static Map<String, String> trimmed(List<Setting> variables) {
+    return variables.stream()
+        .filter(setting -> !setting.text().equals(setting.raw()))
+        .collect(
+            Collectors.toMap(
+                setting -> setting.name().toLowerCase(Locale.ROOT).replace('_', '.'),
+                Setting::text,
+                (first, _) -> first));
+  }
+
+  /** The SDK's errors quote headers and URLs, which hold the collector's credentials. */
+  private static String redacted(String message, List<Setting> variables) {
+    var shown = message;
+    for (var setting : variables) {
+      shown =
+          shown.replace(
+              setting.text(),
+              setting.name().endsWith("_HEADERS") ? "***" : Redaction.of(setting.text()));
+    }
+    return shown;
   }
 
   private static Map<String, String> defaults(String program) {

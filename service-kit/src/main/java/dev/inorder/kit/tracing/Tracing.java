@@ -22,7 +22,7 @@ public interface Tracing extends AutoCloseable {
     boolean isOn =
         settings.has("OTEL_EXPORTER_OTLP_ENDPOINT")
             || settings.has("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT");
-    return isOn ? Optional.of(OpenTelemetry.start(program)) : Optional.empty();
+    return isOn ? Optional.of(OpenTelemetry.start(program, settings)) : Optional.empty();
   }
 
   /**

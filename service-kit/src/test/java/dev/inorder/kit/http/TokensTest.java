@@ -12,7 +12,7 @@ class TokensTest {
 
   @Test
   void aRoleMayHaveSeveralTokensAndATokenSeveralRoles() {
-    var tokens = Tokens.parse("relay:%s,\nrelay:%s\noperate:%s\n".formatted(OLD, NEW, NEW));
+    var tokens = Tokens.parse("relay:%s,\nrelay:%s\nOperate:%s\n".formatted(OLD, NEW, NEW));
     assertThat(tokens.orElseThrow().roles(OLD)).containsExactly(Role.RELAY);
     assertThat(tokens.orElseThrow().roles(NEW)).containsExactly(Role.RELAY, Role.OPERATE);
   }
@@ -31,7 +31,6 @@ class TokensTest {
         "\n",
         "0123456789abcdef",
         "anybody:0123456789abcdef",
-        "READ:0123456789abcdef",
         "read:short",
         "read: 0123456789abcdef",
         "read:0123456789abcdef;",

@@ -3,6 +3,7 @@ package dev.inorder.kit.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.kit.text.Printable;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
@@ -38,7 +39,7 @@ class SettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a b", "http://a", "a/b", " ", "a\n", "é"})
+  @ValueSource(strings = {"a b", "http://a", "a/b", "a\nb", "é"})
   void anotherHostIsRefused(String host) {
     assertRefused(host, "a host name or an address", () -> with(host).host("NAME", "x"));
   }
@@ -50,7 +51,7 @@ class SettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"65536", "-1", "80a", "8 0", " 80", "+80", "0x50", "99999999999", "٨"})
+  @ValueSource(strings = {"65536", "-1", "80a", "8 0", "+80", "0x50", "99999999999", "٨"})
   void anotherPortIsRefused(String port) {
     assertRefused(port, "a whole number from 0 to 65535", () -> with(port).port("NAME", 1));
   }
@@ -82,7 +83,13 @@ class SettingsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"http://localhost:8081", "https://a.example/", "http://[::1]:1", "http://a"})
+      strings = {
+        "http://localhost:8081",
+        "https://a.example/",
+        "http://[::1]:1",
+        "http://a",
+        "http://my_host:1"
+      })
   void aServiceIsAUrlOfAHostAlone(String url) {
     assertThat(with(url).url("NAME", "http://x")).isEqualTo(URI.create(url));
   }
@@ -97,7 +104,7 @@ class SettingsTest {
         "http://a/b",
         "http://a?b",
         "http://a#b",
-        "http://u:p@a",
+        "http://a:99999",
         "http://a b",
         "//a",
         "a"
@@ -111,7 +118,7 @@ class SettingsTest {
   void aChoiceIsOneOfItsWords() {
     assertThat(with("dark_blue").choice("NAME", Color.RED)).isEqualTo(Color.DARK_BLUE);
     assertThat(with("DARK_Blue").choice("NAME", Color.RED)).isEqualTo(Color.DARK_BLUE);
-    for (var word : new String[] {"green", "red ", "dark-blue"}) {
+    for (var word : new String[] {"green", "dark-blue"}) {
       assertRefused(word, "one of red, dark_blue", () -> with(word).choice("NAME", Color.RED));
     }
   }
@@ -131,7 +138,7 @@ class SettingsTest {
   @Test
   void theRefusalIsOneLine() {
     assertThatThrownBy(() -> with("a\nb").host("NAME", "x"))
-        .hasMessage("NAME is \"a?b\"; it must be a host name or an address");
+        .hasMessage("NAME is \"a\\u000ab\"; it must be a host name or an address");
   }
 
   private static Settings with(String value) {
@@ -141,6 +148,41 @@ class SettingsTest {
   private static void assertRefused(String value, String rule, ThrowingCallable read) {
     assertThatThrownBy(read)
         .isInstanceOf(SettingsInvalid.class)
-        .hasMessage("NAME is \"" + value.replaceAll("\\p{Cntrl}", "?") + "\"; it must be " + rule);
+        .hasMessage("NAME is \"" + Printable.escape(value) + "\"; it must be " + rule);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"%s ", " %s", "%s\r", "%s\n", "\"%s\"\r", "'%s'", "“%s”", "\uFEFF%s\u00a0"})
+  void paddingAndQuotesAreIgnored(String form) {
+    assertThat(with(form.formatted("80")).port("NAME", 1)).isEqualTo(80);
+    assertThat(with(form.formatted("")).port("NAME", 1)).isEqualTo(1);
+    assertThat(with(form.formatted("a")).host("NAME", "x")).isEqualTo("a");
+    assertThat(with(form.formatted("red")).choice("NAME", Color.DARK_BLUE)).isEqualTo(Color.RED);
+    assertThat(with(form.formatted("HTTP://a")).url("NAME", "")).hasToString("http://a");
+    assertThat(with(form.formatted("a.db")).storage("NAME", "")).hasToString("a.db");
+    assertThat(with(form.formatted("jdbc:postgresql://h/d")).storage("NAME", ""))
+        .isEqualTo(new Storage.Server("jdbc:postgresql://h/d"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "http://u:madeup@a",
+        "http://madeup@a",
+        "http://u:a@/madeup@a",
+        "http://a?key=a@madeup",
+        "http://u:madeup?a=@a",
+        "read:madeup0123456789",
+        "whsec_madeup",
+        "-----BEGIN PRIVATE KEY-----\nmadeup"
+      })
+  void rejectedValueIsShownWithoutItsSecret(String value) {
+    assertThatThrownBy(() -> with(value).url("NAME", ""))
+        .hasMessageContaining("***")
+        .hasMessageNotContaining("madeup");
+    assertThatThrownBy(() -> with(value).authorities("NAME"))
+        .hasMessageContaining("***")
+        .hasMessageNotContaining("madeup");
   }
 }
