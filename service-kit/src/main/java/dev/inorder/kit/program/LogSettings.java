@@ -78,6 +78,8 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
     context.getLogger("com.zaxxer.hikari").setLevel(Level.OFF);
     // That a broker is away is said once by who needs it, and not at each try.
     context.getLogger("org.apache.kafka.clients.NetworkClient").setLevel(Level.ERROR);
+    // It logs OAuth URLs with their credentials. The relay reports the same failures, redacted.
+    context.getLogger("org.apache.kafka.common.security").setLevel(Level.OFF);
     context.getLogger("inorder").setLevel(Level.valueOf(told.level().name()));
     // Where a program serves is said at every level: whoever started it waits for that line.
     context.getLogger("inorder.serving").setLevel(Level.INFO);
