@@ -147,6 +147,7 @@ class CommandsIT {
   @Test
   void aRetryHasTheConsumerLookAgainAtWhatIsBlocked() {
     run("advance", "S", "reserved", "--amount", "3", "--schema", "2", "--wait", "accepted");
+    StackTest.await().until(() -> run("explain", "S").output().contains("PUT /schemas"));
     var run = run("retry", "S");
     assertThat(run.output()).startsWith("Looked at S again: blocked.").contains("PUT /schemas");
     assertThat(run.exitCode()).isEqualTo(REFUSED);
