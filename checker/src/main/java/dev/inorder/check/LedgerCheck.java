@@ -112,6 +112,7 @@ public final class LedgerCheck {
   }
 
   private static void requireSound(FrozenDatabase database, Report report) {
+    database.warning().ifPresent(report::warn);
     var said = database.soundness();
     if (!said.equals("ok")) {
       report.add(Kind.DAMAGED_FILE, database.name(), said);

@@ -3,8 +3,10 @@ package dev.inorder.check;
 import dev.inorder.check.Fault.Kind;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What a check found, and how much it looked at. */
 public final class Report {
@@ -15,6 +17,7 @@ public final class Report {
   private static final int LONGEST = 2_000;
 
   private final List<Fault> told = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<Kind, Long> found = new EnumMap<>(Kind.class);
   private final Map<Count, Long> counts = new EnumMap<>(Count.class);
 
@@ -36,6 +39,15 @@ public final class Report {
           new Fault(
               kind, where, what.length() > LONGEST ? what.substring(0, LONGEST) + "…" : what));
     }
+  }
+
+  void warn(String warning) {
+    warnings.add(warning);
+  }
+
+  /** What the check could not verify. These are not faults. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   void count(Count what) {
@@ -62,6 +74,7 @@ public final class Report {
   /** The whole report, for people. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
+    warnings.forEach(warning -> lines.add("warning: " + warning));
     told.forEach(fault -> lines.add(fault.line()));
     found.forEach((kind, number) -> {
       if (number > TOLD) {

@@ -3,6 +3,8 @@ package dev.inorder.producer;
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.Consumer;
 
 /** The epochs, as one store keeps them. Each method is one whole transaction. */
 public interface Epochs {
@@ -28,4 +30,10 @@ public interface Epochs {
 
   /** Begins an epoch that is later than the present one. */
   Epoch open(long number, Signature by, Instant now);
+
+  /** Continues an epoch that {@linkplain Epoch#awaitsConfirmation awaits confirmation}. */
+  Epoch confirm(Instant now);
+
+  /** Reports the present epoch whenever the server has changed, before anything else is written. */
+  void onReconnect(InstantSource clock, Consumer<Epoch> listener);
 }

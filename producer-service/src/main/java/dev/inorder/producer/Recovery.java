@@ -33,6 +33,20 @@ public final class Recovery {
     if (isRestored()) {
       news.accept(epoch);
     }
+    epochs.onReconnect(clock, this::reconnected);
+  }
+
+  /** Not synchronized: whoever holds the lock may be waiting for this reconnect. */
+  private void reconnected(Epoch found) {
+    compared = false;
+    takeUp(found);
+  }
+
+  private void takeUp(Epoch found) {
+    if (!found.equals(epoch)) {
+      epoch = found;
+      news.accept(found);
+    }
   }
 
   public Epoch epoch() {
@@ -43,25 +57,30 @@ public final class Recovery {
     return epoch.restored().isPresent();
   }
 
-  /** Whether the consumer was asked since the start what it has of this outbox. */
+  /**
+   * Whether the consumer was asked since the start or the last reconnect what it has of this
+   * outbox.
+   */
   public boolean isCompared() {
-    return compared;
+    return compared && !epoch.awaitsConfirmation();
   }
 
   /** Takes up what another process did or found. */
   public synchronized void lookAgain() {
-    var found = epochs.latest();
-    if (!found.equals(epoch)) {
-      epoch = found;
-      news.accept(found);
-    }
+    takeUp(epochs.latest());
   }
 
   /** Compares with the latest mark that the consumer has of this outbox, if it has one. */
   public synchronized void compare(Optional<Mark> latest) {
-    compared = true;
+
     latestEpoch = latest.map(Mark::epoch).orElse(latestEpoch);
-    if (!isRestored() && latest.filter(this::isBeyond).isPresent()) {
+    if (epoch.awaitsConfirmation()) {
+      takeUp(
+          latest
+              .filter(this::isBeyond)
+              .map(mark -> epochs.restored(epoch, mark, clock.instant()))
+              .orElseGet(() -> epochs.confirm(clock.instant())));
+    } else if (!isRestored() && latest.filter(this::isBeyond).isPresent()) {
       // Another process may have gone on in a new epoch, which the mark is from.
       lookAgain();
       if (!isRestored() && isBeyond(latest.get())) {
@@ -69,6 +88,7 @@ public final class Recovery {
         news.accept(epoch);
       }
     }
+    compared = true;
   }
 
   /**

@@ -1,9 +1,12 @@
 package dev.inorder.scratch;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,30 +73,83 @@ public final class PostgresServer implements AutoCloseable {
    * @param settings as in {@code postgresql.conf}
    */
   public static PostgresServer with(String... settings) {
-    try {
-      var folder = Files.createTempDirectory("inorder-postgres-");
-      if (isRoot()) {
-        Files.setOwner(
-            folder,
-            folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(OWNER));
-      }
-      var server = new PostgresServer(findPrograms().orElseThrow(), folder, FreePort.find());
-      server.run("initdb", "--username=" + USER, "--auth=trust", "--encoding=UTF8", "--no-sync");
-      Files.write(
-          folder.resolve("data/postgresql.auto.conf"),
-          Stream.concat(
-                  Stream.of(settings),
-                  Stream.of(
-                      "listen_addresses='127.0.0.1'",
-                      "port=" + server.port,
-                      "unix_socket_directories='" + folder + "'",
-                      "max_connections=500"))
-              .toList());
-      server.start();
-      return server;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    var server = new PostgresServer(findPrograms().orElseThrow(), newFolder(), FreePort.find());
+    server.initialize(settings);
+    server.start();
+    return server;
+  }
+
+  /** Starts a standby, and returns once commits wait for it. */
+  public PostgresServer synchronousStandby() {
+    var standby = new PostgresServer(programs, newFolder(), FreePort.find());
+    standby.run(
+        "pg_basebackup",
+        "--dbname=" + uri(),
+        "--pgdata=data",
+        "--write-recovery-conf",
+        "--checkpoint=fast",
+        "--no-sync");
+    standby.configure();
+    standby.start();
+    query("ALTER SYSTEM SET synchronous_standby_names = '*'");
+    stop();
+    start();
+    query("COMMENT ON DATABASE postgres IS 'replicated'");
+    return standby;
+  }
+
+  public void promote() {
+    run("pg_ctl", "--wait", "promote");
+  }
+
+  /** Runs SQL and returns the rows as psql prints them. */
+  public String query(String sql) {
+    return client("psql", "--no-psqlrc", "-qAt", "--command=" + sql);
+  }
+
+  /** Runs a program such as pg_dump on its database, in its folder. */
+  public String client(String program, String... arguments) {
+    return run(
+        program,
+        Stream.concat(Stream.of("--dbname=" + uri()), Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  /** Puts a new, empty cluster at the same address. */
+  public void replace() {
+    newCluster();
+    start();
+  }
+
+  /** Moves the data to a new cluster of the same version with pg_upgrade. */
+  public void upgrade() {
+    var old = newCluster();
+    run(
+        "pg_upgrade",
+        "-b",
+        programs.toString(),
+        "-d",
+        old.toString(),
+        "-D",
+        "data",
+        "-U",
+        USER,
+        "-p",
+        "" + port,
+        "-P",
+        "" + port);
+    start();
+  }
+
+  /** Sends a signal to all its processes: STOP makes it hang, CONT ends that. */
+  public void signal(String name) throws IOException {
+    long pid = Long.parseLong(Files.readAllLines(folder.resolve("data/postmaster.pid")).getFirst());
+    run("/bin/sh", "-c", "kill -%s %d".formatted(name, pid));
+    var children = ProcessHandle.of(pid).orElseThrow().children().map(child -> "" + child.pid());
+    run("/bin/sh", "-c", "kill -%s %s || true".formatted(name, children.collect(joining(" "))));
+  }
+
+  public int port() {
+    return port;
   }
 
   /** Of its one database, as the driver takes it. */
@@ -118,7 +174,9 @@ public final class PostgresServer implements AutoCloseable {
 
   @Override
   public void close() {
-    crash();
+    if (Files.exists(folder.resolve("data/postmaster.pid"))) {
+      crash();
+    }
     try (var files = Files.walk(folder)) {
       files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
     } catch (IOException e) {
@@ -126,17 +184,78 @@ public final class PostgresServer implements AutoCloseable {
     }
   }
 
-  private void run(String program, String... arguments) {
+  Path folder() {
+    return folder;
+  }
+
+  private String uri() {
+    return url().substring("jdbc:".length());
+  }
+
+  private void stop() {
+    run("pg_ctl", "--wait", "--mode=fast", "stop");
+  }
+
+  /** Returns where the old cluster is now. */
+  private Path newCluster() {
+    stop();
+    try {
+      var old =
+          Files.move(folder.resolve("data"), folder.resolve("old" + SCHEMAS.incrementAndGet()));
+      initialize("fsync=off");
+      return old;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void initialize(String... settings) {
+    run("initdb", "--username=" + USER, "--auth=trust", "--encoding=UTF8", "--no-sync");
+    configure(settings);
+  }
+
+  private void configure(String... settings) {
+    var own =
+        Stream.of(
+            "listen_addresses='127.0.0.1'",
+            "port=" + port,
+            "unix_socket_directories='" + folder + "'",
+            "max_connections=500");
+    try {
+      Files.write(
+          folder.resolve("data/postgresql.auto.conf"),
+          Stream.concat(Stream.of(settings), own).toList(),
+          StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Path newFolder() {
+    try {
+      var folder = Files.createTempDirectory("inorder-postgres-");
+      if (isRoot()) {
+        Files.setOwner(
+            folder,
+            folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(OWNER));
+      }
+      return folder;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String run(String program, String... arguments) {
     List<String> command = new ArrayList<>();
     if (isRoot()) {
       command.addAll(List.of("runuser", "-u", OWNER, "--"));
     }
-    command.add(programs.resolve(program).toString());
-    command.add("--pgdata=" + folder.resolve("data"));
+    command.addAll(
+        List.of("env", "PGDATA=" + folder.resolve("data"), programs.resolve(program).toString()));
     command.addAll(List.of(arguments));
     try {
       // What it says goes to a file: the server keeps its end of a pipe open.
-      var said = folder.resolve(program + ".said").toFile();
+      var said = Files.createTempFile(folder, "output", "").toFile();
       var process =
           new ProcessBuilder(command)
               .directory(folder.toFile())
@@ -146,6 +265,7 @@ public final class PostgresServer implements AutoCloseable {
       if (process.waitFor() != 0) {
         throw new IllegalStateException(command + " failed: " + Files.readString(said.toPath()));
       }
+      return Files.readString(said.toPath()).strip();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -154,7 +274,7 @@ public final class PostgresServer implements AutoCloseable {
     }
   }
 
-  private static boolean isRoot() {
+  static boolean isRoot() {
     return System.getProperty("user.name").equals("root");
   }
 

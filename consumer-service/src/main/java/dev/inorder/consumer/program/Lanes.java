@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -117,7 +118,12 @@ final class Lanes implements FlowTypes, AutoCloseable {
   }
 
   Optional<String> fault() {
-    return all().map(Lane::database).map(Database::fault).flatMap(Optional::stream).findFirst();
+    var checks =
+        all()
+            .map(lane ->
+                CompletableFuture.supplyAsync(lane.database()::fault, Thread::startVirtualThread))
+            .toList();
+    return checks.stream().map(CompletableFuture::join).flatMap(Optional::stream).findFirst();
   }
 
   /** Lets those go who wait for something to happen. */

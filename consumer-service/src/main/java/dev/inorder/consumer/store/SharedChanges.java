@@ -25,7 +25,7 @@ public final class SharedChanges implements Changes {
       """
       SELECT CAST(transaction AS text) AS began, position, flow_id, seq FROM effect
       WHERE (transaction, position) > (CAST(? AS xid8), ?)
-      AND transaction < pg_snapshot_xmin(pg_current_snapshot())
+      AND transaction < (pg_snapshot_xmin(pg_current_snapshot())::text::bigint + ?)::text::xid8
       ORDER BY transaction, position LIMIT ?\
       """;
   private static final String STALLS =
@@ -33,44 +33,30 @@ public final class SharedChanges implements Changes {
       SELECT position, flow_id, seq, event_id, reason, since, CAST(transaction AS text) AS began
       FROM stall
       WHERE (transaction, position) > (CAST(? AS xid8), ?)
-      AND transaction < pg_snapshot_xmin(pg_current_snapshot())
+      AND transaction < (pg_snapshot_xmin(pg_current_snapshot())::text::bigint + ?)::text::xid8
       ORDER BY transaction, position LIMIT ?\
       """;
 
-  /** Also when its row is gone. */
+  /** Also when its row is gone. Empty for a cursor whose transactions the server has lost. */
   private static final String LAST_STALL =
       """
-      SELECT coalesce(pg_sequence_last_value(pg_get_serial_sequence('stall', 'position')::regclass), 0)\
-      """;
-
-  /**
-   * A server counts its transactions by itself, and would take those of another one for some that
-   * are still to come. Within a flow the order of the positions says as much.
-   */
-  private static final String IS_OF_ANOTHER_SERVER =
-      """
-      SELECT 1 WHERE greatest(
-        (SELECT max(transaction) FROM effect), (SELECT max(transaction) FROM stall)
-      ) >= pg_snapshot_xmax(pg_current_snapshot())\
+      SELECT coalesce(pg_sequence_last_value(pg_get_serial_sequence('stall', 'position')::regclass), 0)
+      WHERE greatest(?::numeric, ?::numeric) < pg_snapshot_xmax(pg_current_snapshot())::text::bigint + ?\
       """;
 
   private final Database database;
-  private final String identity;
+  private volatile long offset;
 
   private SharedChanges(Database database) {
     this.database = database;
-    this.identity = database.incarnation();
   }
 
   /** The changes of a database, which may have been brought here from another server. */
   public static SharedChanges of(Database database) {
-    var _ =
-        database.write(tx ->
-            tx.find(IS_OF_ANOTHER_SERVER, _ -> true)
-                .map(_ ->
-                    tx.change("UPDATE effect SET transaction = '0'")
-                        + tx.change("UPDATE stall SET transaction = '0'")));
-    return new SharedChanges(database);
+    var changes = new SharedChanges(database);
+    database.onReconnect(tx -> changes.offset = TransactionOffset.adjust(tx));
+    changes.offset = database.writeReadCommitted(TransactionOffset::adjust);
+    return changes;
   }
 
   /** A row: the transaction that wrote it, and its position. */
@@ -94,7 +80,7 @@ public final class SharedChanges implements Changes {
 
   @Override
   public ChangePage read(String after, int limit) {
-    return database.read(view -> read(view, after, limit));
+    return database.poll(view -> read(view, after, limit), page -> !page.next().equals(after));
   }
 
   private ChangePage read(Snapshot view, String after, int limit) {
@@ -102,10 +88,20 @@ public final class SharedChanges implements Changes {
     var from = known.orElse(Position.START);
     var effects =
         view.list(
-            EFFECTS, SharedChanges::done, from.effect.transaction, from.effect.position, limit);
+            EFFECTS,
+            SharedChanges::done,
+            from.effect.transaction,
+            from.effect.position,
+            offset,
+            limit);
     var stalls =
         view.list(
-            STALLS, SharedChanges::stopped, from.stall.transaction, from.stall.position, limit);
+            STALLS,
+            SharedChanges::stopped,
+            from.stall.transaction,
+            from.stall.position,
+            offset,
+            limit);
     var next =
         new Position(
             effects.isEmpty() ? from.effect : effects.getLast().place,
@@ -129,7 +125,14 @@ public final class SharedChanges implements Changes {
         new Position(
             new Place(parts.group(1), Long.parseLong(parts.group(2))),
             new Place(parts.group(3), Long.parseLong(parts.group(4))));
-    long lastStall = view.find(LAST_STALL, row -> row.integer(1)).orElseThrow();
+    long lastStall =
+        view.find(
+                LAST_STALL,
+                row -> row.integer(1),
+                named.effect.transaction,
+                named.stall.transaction,
+                offset)
+            .orElse(-1L);
     boolean isOurs = text(view, named).equals(text) && named.stall.position <= lastStall;
     return isOurs ? Optional.of(named) : Optional.empty();
   }
@@ -137,7 +140,7 @@ public final class SharedChanges implements Changes {
   private String text(Snapshot view, Position position) {
     return String.join(
         ".",
-        identity,
+        database.incarnation(),
         position.effect.toString(),
         EffectTable.markOf(view, position.effect.position),
         position.stall.toString());

@@ -87,5 +87,13 @@ class SharedChangesTest extends ChangesContract {
     var page = changes().read("", MANY);
     assertThat(page.applied()).containsOnlyKeys(new FlowId("A"));
     assertThat(page.stalls()).hasSize(1);
+
+    givenApplied(step("C", 1));
+    reopen();
+    givenApplied(step("D", 1));
+
+    assertThat(changes().read(page.next(), MANY).applied())
+        .containsOnlyKeys(new FlowId("C"), new FlowId("D"));
+    assertThat(page.next()).as("restored rows are not rewritten").contains(".123456789-");
   }
 }

@@ -101,6 +101,10 @@ final class ProducerTelemetry {
   }
 
   void on(Epoch epoch) {
+    if (epoch.awaitsConfirmation()) {
+      log.warn("{}; writes resume once a relay has asked it", Epoch.Restored.UPGRADED);
+      return;
+    }
     epoch
         .restored()
         .ifPresentOrElse(

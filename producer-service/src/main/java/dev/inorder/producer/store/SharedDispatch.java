@@ -184,7 +184,7 @@ public final class SharedDispatch implements Dispatch {
           case 2 -> List.of(alone, failing, ordinary);
           default -> List.of(ordinary, failing, alone);
         };
-    return database.write(tx -> {
+    return database.writeReadCommitted(tx -> {
       LeaseColumns.beginClaim(tx);
       if (LeaseColumns.isRoadFull(tx, now)) {
         return List.of();
@@ -212,11 +212,13 @@ public final class SharedDispatch implements Dispatch {
 
   private boolean isAnyReady() {
     var now = clock.instant();
-    return database.read(view -> {
-      LeaseColumns.followIndexes(view);
-      return !LeaseColumns.isRoadFull(view, now)
-          && Stream.of(ordinary, failing, alone).anyMatch(queue -> queue.isAnyReady(view, now));
-    });
+    return database.poll(
+        view -> {
+          LeaseColumns.followIndexes(view);
+          return !LeaseColumns.isRoadFull(view, now)
+              && Stream.of(ordinary, failing, alone).anyMatch(queue -> queue.isAnyReady(view, now));
+        },
+        _ -> false);
   }
 
   /** Ends the lease of what is left of a claim. */

@@ -7,11 +7,14 @@ import dev.inorder.kit.database.AuditTable.Entry;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Epoch;
 import dev.inorder.producer.Epoch.Restored;
 import dev.inorder.producer.Epochs;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The epochs in producer.db. */
 public final class SqlEpochs implements Epochs {
@@ -27,8 +30,9 @@ public final class SqlEpochs implements Epochs {
   /** An epoch that was opened in another incarnation is that of a copy. */
   private static final String RESTORE_COPY =
       """
-      UPDATE epoch SET restored_at = ?, restored = ?
-      WHERE number = (SELECT max(number) FROM epoch) AND incarnation <> ? AND restored_at IS NULL\
+      UPDATE epoch SET restored_at = ?, restored = ?, incarnation = ?3
+      WHERE number = (SELECT max(number) FROM epoch) AND incarnation <> ?3
+      AND (restored_at IS NULL OR restored = ?4)\
       """;
 
   private static final String RESTORE =
@@ -37,6 +41,22 @@ public final class SqlEpochs implements Epochs {
       WHERE number = ? AND number = (SELECT max(number) FROM epoch)\
       """;
 
+  /**
+   * Only pg_upgrade leaves a row that is older than its table: it recreates the catalog and keeps
+   * the data files.
+   */
+  private static final String IS_UPGRADED =
+      """
+      SELECT age(xmin) NOT BETWEEN 0 AND (
+        SELECT age(xmin) FROM pg_attribute WHERE attrelid = epoch.tableoid AND attname = 'ctid'
+      ) FROM epoch ORDER BY number DESC LIMIT 1\
+      """;
+
+  private static final String CONFIRM =
+      """
+      UPDATE epoch SET restored_at = NULL, restored = NULL
+      WHERE number = (SELECT max(number) FROM epoch) AND restored = ?\
+      """;
   private static final String HOLDS =
       """
       SELECT 1 FROM outbox WHERE position = ?1 AND event_id = ?2
@@ -61,29 +81,52 @@ public final class SqlEpochs implements Epochs {
   /** The first incarnation has the name of the database itself. */
   private final String identity;
 
-  private final String incarnation;
-
   public SqlEpochs(Database database) {
     this.database = database;
     this.identity = database.identity();
-    this.incarnation = database.incarnation();
   }
 
   @Override
   public Epoch present(Instant now) {
+    return database.write(tx -> detectCopy(tx, now));
+  }
+
+  @Override
+  public void onReconnect(InstantSource clock, Consumer<Epoch> listener) {
+    database.onReconnect(tx -> listener.accept(detectCopy(tx, clock.instant())));
+  }
+
+  private Epoch detectCopy(Transaction tx, Instant now) {
+    if (tx.find(PRESENT, SqlEpochs::epoch).isEmpty()) {
+      tx.changeOne(OPEN, 1, identity, now.toEpochMilli(), Optional.empty(), Optional.empty());
+    }
+    boolean isUpgraded =
+        database.isShared() && tx.find(IS_UPGRADED, row -> row.flag(1)).orElseThrow();
+    var why = isUpgraded ? Restored.UPGRADED : "producer.db was put back from a copy";
+    tx.change(RESTORE_COPY, now.toEpochMilli(), why, database.incarnation(), Restored.UPGRADED);
+    return present(tx);
+  }
+
+  @Override
+  public Epoch confirm(Instant now) {
     return database.write(tx -> {
-      if (tx.find(PRESENT, SqlEpochs::epoch).isEmpty()) {
-        tx.changeOne(OPEN, 1, identity, now.toEpochMilli(), Optional.empty(), Optional.empty());
+      if (tx.change(CONFIRM, Restored.UPGRADED) == 1) {
+        AuditTable.add(
+            tx,
+            now,
+            new Entry(
+                "go_on",
+                "epoch " + present(tx).number(),
+                "producer",
+                "nothing was lost in pg_upgrade"));
       }
-      tx.change(
-          RESTORE_COPY, now.toEpochMilli(), "producer.db was put back from a copy", incarnation);
       return present(tx);
     });
   }
 
   @Override
   public Epoch latest() {
-    return database.read(SqlEpochs::present);
+    return database.poll(SqlEpochs::present, _ -> false);
   }
 
   @Override
@@ -105,7 +148,8 @@ public final class SqlEpochs implements Epochs {
   @Override
   public Epoch open(long number, Signature by, Instant now) {
     return database.write(tx -> {
-      tx.changeOne(OPEN, number, incarnation, now.toEpochMilli(), by.actor(), by.reason());
+      tx.changeOne(
+          OPEN, number, database.incarnation(), now.toEpochMilli(), by.actor(), by.reason());
       var subject = "epoch " + number;
       AuditTable.add(tx, now, new Entry("go_on", subject, by.actor(), by.reason()));
       return present(tx);

@@ -35,7 +35,7 @@ final class RowCounter {
     return proxy(
         Database.class,
         (_, _, arguments) ->
-            database.write(
+            database.writeReadCommitted(
                 tx -> ((Function<Transaction, Object>) arguments[0]).apply(counted(tx))));
   }
 

@@ -2,7 +2,9 @@ package dev.inorder.kit.database;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A database of a service. Callers may be virtual threads. */
 public interface Database extends AutoCloseable {
@@ -18,12 +20,32 @@ public interface Database extends AutoCloseable {
    */
   <T> T write(Function<Transaction, T> work);
 
+  /** Like {@link #write}, but each statement sees what other processes have committed by then. */
+  default <T> T writeReadCommitted(Function<Transaction, T> work) {
+    return write(work);
+  }
+
   /**
    * Does the work on one consistent state and returns what it returned.
    *
    * @throws StorageUnavailable if the storage cannot be read
    */
   <T> T read(Function<Snapshot, T> work);
+
+  /**
+   * Like {@link #read}, which waits until a synchronous standby has what was read. This waits only
+   * for a result that is reported to a client.
+   */
+  default <T> T poll(Function<Snapshot, T> work, Predicate<T> isReported) {
+    return read(work);
+  }
+
+  /**
+   * Runs a hook after each restart, failover or restore of the server, before any other
+   * transaction. The hook must be quick and repeatable, and use only the given READ COMMITTED
+   * transaction.
+   */
+  default void onReconnect(Consumer<Transaction> hook) {}
 
   /**
    * Whether other processes may write it, too. Then rows are committed in another order than that

@@ -1,5 +1,7 @@
 package dev.inorder.kit.database;
 
+import java.util.Optional;
+
 /**
  * One consistent state of a database, for as long as this is open. Programs may be serving the
  * database meanwhile, and nothing is written into it. For one thread.
@@ -25,6 +27,11 @@ public interface FrozenDatabase extends AutoCloseable {
 
   /** What is found damaged in it, in a line; {@code ok} where nothing is. */
   String soundness();
+
+  /** Which damage cannot be detected in this database, and the remedy. */
+  default Optional<String> warning() {
+    return Optional.empty();
+  }
 
   /** What it is called in what is told of it: its file, or its address. */
   String name();

@@ -8,11 +8,18 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The paths that every program answers: live, ready, and metrics for Prometheus. */
 public final class OperationsRoutes {
+  /** The details may come from a database that hangs, and are then left out. */
+  private static final long DETAILS_TIMEOUT_MS = 1_500;
+
+  private static final long DETAILS_TIMEOUT_IF_NOT_READY_MS = 200;
+
   private final PrometheusMeterRegistry registry;
   private final Supplier<Optional<String>> notReady;
   private final Supplier<Map<String, Integer>> details;
@@ -49,11 +56,17 @@ public final class OperationsRoutes {
   }
 
   private Answer ready() {
+    var numbers =
+        CompletableFuture.supplyAsync(details, Thread::startVirtualThread)
+            .orTimeout(DETAILS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     var why = notReady.get();
+    if (why.isPresent()) {
+      numbers = numbers.orTimeout(DETAILS_TIMEOUT_IF_NOT_READY_MS, TimeUnit.MILLISECONDS);
+    }
     var status = JsonNodeFactory.instance.objectNode();
     status.put("status", why.isPresent() ? "not_ready" : "ready");
     why.ifPresent(reason -> status.put("reason", reason));
-    details.get().forEach(status::put);
+    numbers.exceptionally(_ -> Map.of()).join().forEach(status::put);
     return why.isPresent()
         ? Answer.json(503, status).with("Retry-After", "1")
         : Answer.json(200, status);

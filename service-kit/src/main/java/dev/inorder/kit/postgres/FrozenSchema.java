@@ -1,21 +1,33 @@
 package dev.inorder.kit.postgres;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.FrozenDatabase;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Rows;
+import dev.inorder.kit.database.SqlFailure;
+import dev.inorder.kit.database.Statements;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** One consistent state of the tables that a service has on a server. */
 public final class FrozenSchema implements FrozenDatabase {
   private static final String FREEZE = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ READ ONLY";
+  private static final String LIFT_LIMITS =
+      """
+      SELECT set_config(name, '0', true) FROM pg_settings
+      WHERE name IN ('statement_timeout', 'transaction_timeout', 'idle_in_transaction_session_timeout')\
+      """;
+  private static final String LACKS_CHECKSUMS =
+      "SELECT 1 WHERE current_setting('data_checksums') = 'off'";
   private static final String SERVICE = "SELECT service FROM identity";
   private static final String HAS_COLUMN =
       """
-      SELECT count(*) > 0 FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = ?\
+      SELECT count(*) > 0 FROM pg_attribute
+      WHERE attrelid = to_regclass(quote_ident(current_schema()) || '.' || ?) AND attname = ?\
       """;
 
   /** Without a fetch size, the driver reads a whole result into memory. */
@@ -47,11 +59,17 @@ public final class FrozenSchema implements FrozenDatabase {
    */
   public static FrozenSchema open(String url, int service, Map<String, String> largeColumns) {
     try {
-      var database = new FrozenSchema(url, service, largeColumns, DriverManager.getConnection(url));
+      var database =
+          new FrozenSchema(
+              url,
+              service,
+              largeColumns,
+              new Connector(new PostgresUrl(url)).connect(Duration.ZERO));
       database.freeze();
       return database;
-    } catch (SQLException e) {
-      throw DatabaseUnusable.unreadable(PostgresDatabase.name(url), e);
+    } catch (SQLException | SqlFailure e) {
+      throw new DatabaseUnusable(
+          PostgresDatabase.name(url) + " cannot be read: " + Diagnosis.of(e), e);
     }
   }
 
@@ -62,9 +80,15 @@ public final class FrozenSchema implements FrozenDatabase {
       try (var statement = connection.createStatement()) {
         statement.execute(FREEZE);
       }
+      var tx = new Statements(connection, Dialect.POSTGRES);
+      tx.list(LIFT_LIMITS, _ -> true);
+      var home = SchemaChoice.resolve(tx, new PostgresUrl(url), service);
+      if (!home.isInstalled(tx)) {
+        throw new DatabaseUnusable(name() + " has no tables of a service");
+      }
       requireService();
       largeColumns.forEach(this::limitFetchSize);
-    } catch (SQLException | DatabaseUnusable e) {
+    } catch (SQLException | SqlFailure | DatabaseUnusable e) {
       close();
       throw e;
     }
@@ -80,11 +104,9 @@ public final class FrozenSchema implements FrozenDatabase {
   }
 
   private void requireService() {
-    if (!hasColumn("identity", "service")) {
-      throw new DatabaseUnusable(name() + " has no tables of a service");
-    }
+
     try (var rows = rows(SERVICE, row -> row.integer(1))) {
-      if (rows.present().orElseThrow() != service) {
+      if (rows.present().orElse(0L) != service) {
         throw new DatabaseUnusable(name() + " is the database of another service");
       }
     }
@@ -116,10 +138,20 @@ public final class FrozenSchema implements FrozenDatabase {
     }
   }
 
-  /** The server sees to that itself, by the checksums of its pages. */
+  /** With page checksums, the server refuses to read a damaged page; see {@link #warning}. */
   @Override
   public String soundness() {
     return "ok";
+  }
+
+  @Override
+  public Optional<String> warning() {
+    try (var rows = rows(LACKS_CHECKSUMS, _ -> name())) {
+      return rows.present()
+          .map(name ->
+              name
+                  + " has page checksums off, so damaged pages may go unnoticed; stop the server and run pg_checksums --enable");
+    }
   }
 
   @Override

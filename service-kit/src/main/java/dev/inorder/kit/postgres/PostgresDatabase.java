@@ -9,19 +9,18 @@ import dev.inorder.kit.database.RowsLocked;
 import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.SqlFailure;
-import dev.inorder.kit.database.Statements;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.database.Transaction;
-import java.net.SocketTimeoutException;
+import dev.inorder.kit.postgres.OpenTransaction.Mode;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  * two wait for each other only where they change the same rows.
  */
 public final class PostgresDatabase implements Database {
-  private static final String SET_UP = "BEGIN ISOLATION LEVEL READ COMMITTED";
-  private static final String WRITE = "BEGIN ISOLATION LEVEL REPEATABLE READ";
-  private static final String READ = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
+  /** Leaves time to respond within two seconds. */
+  private static final Duration READINESS_TIMEOUT = Duration.ofMillis(1500);
+
+  /** A server that starts together with the service gets this long to accept connections. */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String OTHERS =
       """
@@ -43,23 +44,26 @@ public final class PostgresDatabase implements Database {
       WHERE starts_with(nspname, current_schema() || '_') ORDER BY nspname\
       """;
 
-  /** Each time at least one other has gone on, so only a crowd at one flow needs many. */
-  private static final int MOST_ATTEMPTS = 100;
-
-  private static final int LONGEST_PAUSE_MS = 20;
-
   private final String url;
   private final Pool pool;
-  private final Identity identity;
+  private final SchemaChoice home;
+  private final Continuity continuity;
+  private final Monitor monitor;
+  private final Transactions transactions;
   private final Consumer<DatabaseEvent> events;
   private volatile @Nullable Throwable fault;
 
   private PostgresDatabase(
-      String url, Pool pool, Identity identity, Consumer<DatabaseEvent> events) {
+      String url, SchemaChoice home, Continuity continuity, Consumer<DatabaseEvent> events) {
+    var connector = new Connector(new PostgresUrl(url));
     this.url = url;
-    this.pool = pool;
-    this.identity = identity;
+    this.home = home;
+    this.continuity = continuity;
     this.events = events;
+    this.pool = new Pool(connector);
+    this.monitor = new Monitor(connector, home, continuity, pool);
+    this.transactions = new Transactions(pool, home, continuity, monitor);
+    monitor.start();
   }
 
   /**
@@ -71,7 +75,11 @@ public final class PostgresDatabase implements Database {
    */
   public static PostgresDatabase open(
       String url, Schema schema, InstantSource clock, Consumer<DatabaseEvent> events) {
-    return open(url, schema, (setup, tx) -> setup.run(tx, clock.instant()), events);
+    return open(
+        url,
+        schema,
+        (setup, connection) -> setup.run(connection, Optional.empty(), clock.instant()),
+        events);
   }
 
   /**
@@ -83,30 +91,31 @@ public final class PostgresDatabase implements Database {
    */
   public static PostgresDatabase openToFill(
       String url, Schema schema, String id, InstantSource clock) {
-    return open(url, schema, (setup, tx) -> setup.runToFill(tx, id, clock.instant()), _ -> {});
+    return open(
+        url,
+        schema,
+        (setup, connection) -> setup.run(connection, Optional.of(id), clock.instant()),
+        _ -> {});
   }
 
   private static PostgresDatabase open(
-      String url,
-      Schema schema,
-      BiFunction<Setup, Statements, Setup.Ready> step,
-      Consumer<DatabaseEvent> events) {
+      String url, Schema schema, Step step, Consumer<DatabaseEvent> events) {
     var name = name(url);
-    try {
-      var pool = Pool.open(url);
-      try {
-        var setup = new Setup(schema, name, events);
-        var ready =
-            pool.runWithTimeout(Schema.MIGRATION_TIMEOUT, SET_UP, tx -> step.apply(setup, tx));
-        events.accept(ready.how());
-        return new PostgresDatabase(url, pool, ready.identity(), events);
-      } catch (RuntimeException e) {
-        pool.close();
-        throw e;
+    try (var connection = new Connector(new PostgresUrl(url)).connectWithin(START_TIMEOUT)) {
+      var ready = step.run(new Setup(schema, url, events), connection);
+      Continuity continuity;
+      try (var tx = new OpenTransaction(connection, Mode.READ, Optional.of(ready.home()))) {
+        continuity = new Continuity(name, schema, tx, events);
       }
-    } catch (DatabaseUnusable | SqlFailure | StorageUnavailable | CommitUnknown e) {
-      throw new DatabaseUnusable(name + " cannot be served: " + e.getMessage(), e);
+      events.accept(ready.how());
+      return new PostgresDatabase(url, ready.home(), continuity, events);
+    } catch (DatabaseUnusable | SQLException | SqlFailure | CommitUnknown e) {
+      throw new DatabaseUnusable(name + " cannot be served: " + Diagnosis.of(e), e);
     }
+  }
+
+  private interface Step {
+    Setup.Ready run(Setup setup, Connection connection) throws SQLException;
   }
 
   /** Whether all is in it that is to be there at the start. */
@@ -132,46 +141,66 @@ public final class PostgresDatabase implements Database {
     var _ = write(tx -> tx.change("UPDATE identity SET is_whole = 1"));
   }
 
-  /** Its URL, which names the schema also where the one that it was opened with does not. */
+  /** Its URL, naming exactly the schema that has its tables. */
   public String place() {
-    if (url.contains("currentSchema=")) {
-      return url;
-    }
-    var schema = read(view -> view.find("SELECT current_schema()", row -> row.text(1)));
-    return url + (url.contains("?") ? "&" : "?") + "currentSchema=" + schema.orElseThrow();
+    return PostgresUrl.withSchema(url, home.name());
   }
 
   /** The URL without its parameters, of which one may be a password. */
   public static String name(String url) {
-    return url.replaceFirst("\\?.*", "");
+    return PostgresUrl.name(url);
   }
 
   @Override
   public <T> T write(Function<Transaction, T> work) {
+    return write(Mode.WRITE, work);
+  }
+
+  private <T> T write(Mode mode, Function<Transaction, T> work) {
     try {
-      T result =
-          untilNobodyIsInTheWay(
-              WRITE, work, took -> events.accept(new DatabaseEvent.Committed(1, took)));
+      var done = transactions.run(mode, work);
+      transactions.awaitReplication(done);
+      events.accept(new DatabaseEvent.Committed(1, done.commit()));
       succeed();
-      return result;
+      return done.result();
     } catch (SqlFailure e) {
       events.accept(new DatabaseEvent.WriteUndone(e));
       throw e;
     } catch (RowsLocked e) {
       throw e;
     } catch (StorageUnavailable e) {
+      monitor.reconnect();
       fail(e);
       throw e;
     }
   }
 
   @Override
+  public <T> T writeReadCommitted(Function<Transaction, T> work) {
+    return write(Mode.READ_COMMITTED, work);
+  }
+
+  @Override
   public <T> T read(Function<Snapshot, T> work) {
+    return poll(work, _ -> true);
+  }
+
+  @Override
+  public <T> T poll(Function<Snapshot, T> work, Predicate<T> isReported) {
     try {
-      return untilNobodyIsInTheWay(READ, work, _ -> {});
+      var done = transactions.run(Mode.READ, work);
+      if (isReported.test(done.result())) {
+        transactions.awaitReplication(done);
+      }
+      return done.result();
     } catch (CommitUnknown e) {
-      throw new StorageUnavailable("the connection ended while the storage was read", e);
+      throw new StorageUnavailable("the database cannot be read: " + Diagnosis.of(e), e);
     }
+  }
+
+  @Override
+  public void onReconnect(Consumer<Transaction> hook) {
+    continuity.onReconnect(hook);
   }
 
   @Override
@@ -181,12 +210,12 @@ public final class PostgresDatabase implements Database {
 
   @Override
   public String identity() {
-    return identity.id();
+    return continuity.identity().id();
   }
 
   @Override
   public String incarnation() {
-    return identity.incarnation();
+    return continuity.identity().incarnation();
   }
 
   @Override
@@ -194,14 +223,17 @@ public final class PostgresDatabase implements Database {
     return read(view -> view.list(OTHERS, row -> row.text(1).replace('_', '-')));
   }
 
-  /** After a failure it is tried again first, since nobody else may write meanwhile. */
+  /** Tries a commit. */
   @Override
   public Optional<String> fault() {
-    if (fault != null) {
-      tryAgain();
+    try {
+      monitor.confirm(READINESS_TIMEOUT);
+      succeed();
+      return Optional.empty();
+    } catch (StorageUnavailable e) {
+      fail(e);
+      return Optional.of("the database cannot be written: " + e.getMessage());
     }
-    return Optional.ofNullable(fault)
-        .map(cause -> "the database cannot be written: " + cause.getMessage());
   }
 
   @Override
@@ -221,51 +253,8 @@ public final class PostgresDatabase implements Database {
 
   @Override
   public void close() {
+    monitor.close();
     pool.close();
-  }
-
-  private <T> T untilNobodyIsInTheWay(
-      String begin, Function<? super Statements, T> work, Consumer<Duration> commits) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return pool.run(begin, work, commits);
-      } catch (SqlFailure e) {
-        var state = SqlState.of(e);
-        boolean mayPass = state.isConflict() || (state.isOfTheServer() && !tookTooLong(e));
-        if (!mayPass || attempt == MOST_ATTEMPTS) {
-          throw refusal(e, state);
-        }
-        pause(attempt);
-      }
-    }
-  }
-
-  private static RuntimeException refusal(SqlFailure failure, SqlState state) {
-    if (state.isOfTheStatement()) {
-      return failure;
-    }
-    return state.isLocked()
-        ? new RowsLocked(failure)
-        : new StorageUnavailable("the storage failed; nothing was written", failure);
-  }
-
-  /** The server may still be at it, and would be at it twice. */
-  private static boolean tookTooLong(SqlFailure failure) {
-    return failure.refusal().getCause() instanceof SocketTimeoutException;
-  }
-
-  /** The jitter keeps those who were in each other's way from meeting again. */
-  private static void pause(int attempt) {
-    long most = Duration.ofMillis(Math.min(attempt, LONGEST_PAUSE_MS)).toNanos();
-    LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(most));
-  }
-
-  private void tryAgain() {
-    try {
-      var _ = write(tx -> tx.change("UPDATE identity SET is_whole = is_whole"));
-    } catch (StorageUnavailable | CommitUnknown e) {
-      fault = e;
-    }
   }
 
   private void fail(Throwable cause) {

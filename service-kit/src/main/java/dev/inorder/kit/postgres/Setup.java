@@ -5,6 +5,8 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.database.SqlFailure;
 import dev.inorder.kit.database.Statements;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,15 +27,8 @@ final class Setup {
   /** Of several processes that start at once one does it, and the others find it done. */
   private static final String LOCK = "SELECT pg_advisory_xact_lock(?)";
 
-  /** A URL may name a schema that is not there yet. */
-  private static final String HAS_NO_SCHEMA = "SELECT 1 WHERE current_schema() IS NULL";
-
-  private static final String MAKE_SCHEMA =
-      """
-      DO $$ BEGIN EXECUTE 'CREATE SCHEMA ' || current_setting('search_path'); END $$
-      """;
-
-  private static final String HAS_IDENTITY = "SELECT 1 WHERE to_regclass('identity') IS NOT NULL";
+  private static final String MAY_USE_SCHEMA =
+      "SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = ?";
 
   private static final String MAKE =
       """
@@ -60,116 +55,111 @@ final class Setup {
       INSERT INTO identity (one, id, cluster, service, version, is_whole, created_at)
       VALUES (1, ?, ?, ?, 0, ?, ?)\
       """;
-  private static final String FIND = "SELECT id, cluster, service, version, is_whole FROM identity";
-  private static final String MOVE = "UPDATE identity SET version = ?";
 
-  /** Which server this is, and which of its databases: a dump is put back into another one. */
-  private static final String CLUSTER =
-      """
-      SELECT system_identifier || '-' || (SELECT oid FROM pg_database WHERE datname = current_database())
-      FROM pg_control_system()\
-      """;
+  private static final String MOVE = "UPDATE identity SET version = ?";
 
   /** PostgreSQL reports a deadlock after a second; the other instance gives up after five. */
   private static final int DEADLOCK_ATTEMPTS = 30;
 
   private final Schema schema;
   private final String name;
+  private final PostgresUrl url;
   private final Consumer<DatabaseEvent> events;
 
-  /**
-   * Prepares to do so.
-   *
-   * @param name what the database is called in what is told of it
-   */
-  Setup(Schema schema, String name, Consumer<DatabaseEvent> events) {
+  Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
     this.schema = schema;
-    this.name = name;
+    this.name = PostgresUrl.name(url);
+    this.url = new PostgresUrl(url);
     this.events = events;
   }
 
   /**
    * A database that has its tables.
    *
-   * @param isWhole whether all is in them that is to be there at the start
    * @param how it came about
    */
-  record Ready(Identity identity, boolean isWhole, DatabaseEvent how) {}
-
-  private record Found(String id, String cluster, int service, int version, boolean isWhole) {}
+  record Ready(SchemaChoice home, DatabaseEvent how) {}
 
   /**
    * Does it, in a transaction that sees what others committed while it waited.
    *
-   * @throws DatabaseUnusable if it is the database of another service, or of a newer version, or is
-   *     still to be filled
+   * @param filledFrom the ID of the database that this one is to replace; it is then not served
+   *     before it is whole
+   * @throws DatabaseUnusable if the database is unsuitable
    */
-  Ready run(Statements tx, Instant now) {
-    var ready = run(tx, Optional.empty(), now);
-    if (!ready.isWhole) {
+  Ready run(Connection connection, Optional<String> filledFrom, Instant now) throws SQLException {
+    connection.setNetworkTimeout(
+        Runnable::run, Math.toIntExact(Schema.MIGRATION_TIMEOUT.toMillis()));
+    try (var open =
+        new OpenTransaction(connection, OpenTransaction.Mode.READ_COMMITTED, Optional.empty())) {
+      var tx = open.statements();
+      Requirements.requireWritableServer(tx);
+      tx.list(LIFT_LIMITS, _ -> true);
+      tx.find(LOCK, _ -> true, schema.applicationId());
+      var onDefaultPath =
+          Connector.isPooled(connection)
+              ? SchemaChoice.installed(tx, schema.applicationId())
+              : Optional.<String>empty();
+      var home = SchemaChoice.resolve(tx, url, schema.applicationId());
+      boolean isNew = !home.isInstalled(tx);
+      if (isNew) {
+        onDefaultPath.ifPresent(other -> refuseToAbandon(other, home.name()));
+        create(tx, home, filledFrom, now);
+      }
+      var found = Identity.read(tx);
+      migrate(tx, found);
+      requireFilling(found, filledFrom);
+      Requirements.requireTables(tx, schema);
+      tx.find(Monitor.WRITE_TO_WAL, _ -> true);
+      open.commit();
+      return new Ready(home, how(found.id(), isNew, found.isCopy()));
+    }
+  }
+
+  private static void requireFilling(Identity found, Optional<String> filledFrom) {
+    if (filledFrom.isEmpty() && !found.isWhole()) {
       throw new DatabaseUnusable("./inorder migrate has not filled it to the end; run it again");
     }
-    return ready;
-  }
-
-  /**
-   * Does the same for one that takes the place of another one, and is not to be served before it is
-   * whole.
-   *
-   * @param id of the other one
-   * @throws DatabaseUnusable also if it has another id already
-   */
-  Ready runToFill(Statements tx, String id, Instant now) {
-    var ready = run(tx, Optional.of(id), now);
-    if (!ready.identity.id().equals(id)) {
+    if (!filledFrom.orElse(found.id()).equals(found.id())) {
       throw new DatabaseUnusable("it is in use already, and is not written over");
     }
-    return ready;
   }
 
-  private Ready run(Statements tx, Optional<String> filledFrom, Instant now) {
-    tx.list(LIFT_LIMITS, _ -> true);
-    tx.find(LOCK, _ -> true, schema.applicationId());
-    if (tx.find(HAS_NO_SCHEMA, _ -> true).isPresent()) {
-      makeSchema(tx);
-    }
-    var cluster = tx.find(CLUSTER, row -> row.text(1)).orElseThrow();
-    boolean isNew = tx.find(HAS_IDENTITY, _ -> true).isEmpty();
-    if (isNew) {
-      tx.runScript(MAKE);
-      tx.changeOne(
-          INSERT,
-          filledFrom.orElseGet(() -> UUID.randomUUID().toString()),
-          cluster,
-          schema.applicationId(),
-          filledFrom.isEmpty(),
-          now.toString());
-    }
-    var found =
-        tx.find(
-                FIND,
-                row ->
-                    new Found(
-                        row.text(1),
-                        row.text(2),
-                        Math.toIntExact(row.integer(3)),
-                        Math.toIntExact(row.integer(4)),
-                        row.flag(5)))
-            .orElseThrow();
-    migrate(tx, found);
-    boolean isCopy = !found.cluster.equals(cluster);
-    var identity = new Identity(found.id, isCopy ? found.id + "-" + cluster : found.id);
-    return new Ready(identity, found.isWhole, how(found.id, isNew, isCopy));
-  }
-
-  private static void makeSchema(Statements tx) {
-    try {
-      tx.runScript(MAKE_SCHEMA);
-    } catch (SqlFailure e) {
-      var why = String.valueOf(e.refusal().getMessage()).lines().findFirst().orElse("");
+  /** Earlier versions created their tables in the default schema if a pooler ignored the URL's. */
+  private static void refuseToAbandon(String existing, String named) {
+    if (!named.startsWith(existing + "_")) {
       throw new DatabaseUnusable(
-          "there is no such schema, and none can be made (%s): make it yourself, or write its name in double quotes"
-              .formatted(why),
+          "the service has tables in the schema %1$s and none in %2$s; set currentSchema=%1$s to keep them, or start once without the pooler to create new ones"
+              .formatted(existing, named));
+    }
+  }
+
+  private void create(Statements tx, SchemaChoice home, Optional<String> filledFrom, Instant now) {
+    Requirements.requireUnicode(tx);
+    var mayUse = tx.find(MAY_USE_SCHEMA, row -> row.flag(1), home.name());
+    if (mayUse.isEmpty()) {
+      createSchema(tx, SchemaChoice.quote(home.name()));
+    } else if (!mayUse.get()) {
+      throw new DatabaseUnusable(
+          "this user may not use the schema %s; grant USAGE and CREATE on it"
+              .formatted(home.name()));
+    }
+    tx.runScript(MAKE);
+    tx.changeOne(
+        INSERT,
+        filledFrom.orElseGet(() -> UUID.randomUUID().toString()),
+        Identity.currentCluster(tx),
+        schema.applicationId(),
+        filledFrom.isEmpty(),
+        now.toString());
+  }
+
+  private static void createSchema(Statements tx, String quoted) {
+    try {
+      tx.runScript("CREATE SCHEMA " + quoted);
+    } catch (SqlFailure e) {
+      throw new DatabaseUnusable(
+          "the schema %s is missing and cannot be created: %s".formatted(quoted, Diagnosis.of(e)),
           e);
     }
   }
@@ -181,19 +171,20 @@ final class Setup {
     return isCopy ? new DatabaseEvent.Restored(name, id) : new DatabaseEvent.Opened(name, id);
   }
 
-  private void migrate(Statements tx, Found found) {
-    if (found.service != schema.applicationId()) {
-      throw new DatabaseUnusable("it is the database of another service");
-    }
-    if (found.version > schema.version()) {
+  private void migrate(Statements tx, Identity found) {
+    if (found.service() != schema.applicationId()) {
       throw new DatabaseUnusable(
-          "it was written by a newer version: its schema is %d, and this one knows %d"
-              .formatted(found.version, schema.version()));
+          "it is the database of another service; give each service its own database or currentSchema");
     }
-    if (found.version > 0 && found.version < schema.version()) {
-      events.accept(new DatabaseEvent.Migrating(name, found.version, schema.version()));
+    if (found.version() > schema.version()) {
+      throw new DatabaseUnusable(
+          "it was written by a newer version: its schema is %d, and this one knows %d; run the newer version"
+              .formatted(found.version(), schema.version()));
     }
-    for (int version = found.version + 1; version <= schema.version(); version++) {
+    if (found.version() > 0 && found.version() < schema.version()) {
+      events.accept(new DatabaseEvent.Migrating(name, found.version(), schema.version()));
+    }
+    for (int version = found.version() + 1; version <= schema.version(); version++) {
       runScript(tx, schema.script(version));
       tx.changeOne(MOVE, version);
     }

@@ -3,6 +3,7 @@ package dev.inorder.kit.postgres;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.inorder.kit.database.SqlFailure;
+import java.sql.SQLException;
 import java.util.Set;
 
 /**
@@ -19,7 +20,20 @@ record SqlState(String code) {
   private static final String STOOD_STILL = "25P03";
 
   static SqlState of(SqlFailure failure) {
-    return new SqlState(requireNonNullElse(failure.refusal().getSQLState(), ""));
+    return of(failure.refusal());
+  }
+
+  static SqlState of(SQLException refusal) {
+    return new SqlState(requireNonNullElse(refusal.getSQLState(), ""));
+  }
+
+  boolean isReadOnly() {
+    return code.equals("25006");
+  }
+
+  /** Whether no suitable server accepts connections, as opposed to a refused login. */
+  boolean isUnreachable() {
+    return isOfTheServer() && !code.equals("08004");
   }
 
   /** Whether somebody else held what it needs for longer than it may wait. */

@@ -35,6 +35,9 @@ final class Connections {
           new Setting("trusted_schema", "OFF", "0"),
           new Setting("cell_size_check", "ON", "1"),
           new Setting("mmap_size", "0", "0"),
+          // On macOS, a plain fsync leaves the data in the drive's cache.
+          new Setting("fullfsync", "ON", "1"),
+          new Setting("checkpoint_fullfsync", "ON", "1"),
           new Setting("synchronous", "FULL", "2"));
   private static final List<Setting> WRITER =
       List.of(

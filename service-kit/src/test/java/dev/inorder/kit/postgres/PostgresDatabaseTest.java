@@ -68,7 +68,7 @@ class PostgresDatabaseTest {
       assertThatThrownBy(() -> database.write(tx -> tx.change("INSERT INTO note VALUES (1)")))
           .isInstanceOf(SqlFailure.class);
       assertThat(count(database)).isZero();
-      assertThat(database.fault()).isEmpty();
+      await().until(() -> database.fault().isEmpty());
     }
   }
 
@@ -152,13 +152,13 @@ class PostgresDatabaseTest {
 
   @Test
   void aSchemaThatCannotBeMadeAndAHostThatIsNotKnownAreSaidInALine() {
-    assertThatThrownBy(() -> open(PostgresServer.newPlace() + "-a", FIRST))
+    assertThatThrownBy(() -> open(PostgresServer.newPlace() + "&currentSchema=pg_a", FIRST))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageEndingWith("make it yourself, or write its name in double quotes")
+        .hasMessageEndingWith("choose another currentSchema")
         .hasMessageNotContaining("\n");
     assertThatThrownBy(() -> open("jdbc:postgresql://nowhere.invalid/a", FIRST))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageEndingWith("the host nowhere.invalid is not known");
+        .hasMessageEndingWith("the host nowhere.invalid is not known; correct the URL");
   }
 
   @Test
@@ -238,7 +238,7 @@ class PostgresDatabaseTest {
           .isInstanceOf(StorageUnavailable.class);
       assertThat(database.fault()).isPresent();
       server.start();
-      assertThat(database.fault()).isEmpty();
+      await().until(() -> database.fault().isEmpty());
       database.write(tx -> tx.change(ADD, "c", 1));
       assertThat(count(database)).isEqualTo(2);
     }

@@ -49,6 +49,14 @@ class DatabaseTest {
   }
 
   @Test
+  void commitsUseFullFsync() {
+    try (var database = open(FIRST)) {
+      var setting = database.write(tx -> tx.find("PRAGMA fullfsync", row -> row.flag(1)));
+      assertThat(setting).contains(true);
+    }
+  }
+
+  @Test
   void aFailedRequestIsUndoneAndThoseBesideItAreNot() throws Exception {
     try (var database = open(FIRST)) {
       var gate = new CountDownLatch(1);

@@ -1,0 +1,87 @@
+package dev.inorder.kit.postgres;
+
+import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.database.Schema;
+import dev.inorder.kit.database.Snapshot;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** What a database must offer. Each check throws {@link DatabaseUnusable} with the remedy. */
+final class Requirements {
+  private static final String OLD_VERSION =
+      """
+      SELECT current_setting('server_version')
+      WHERE CAST(current_setting('server_version_num') AS integer) < 130000\
+      """;
+  private static final String NARROW_ENCODING =
+      "SELECT getdatabaseencoding() WHERE getdatabaseencoding() NOT IN ('UTF8', 'SQL_ASCII')";
+  private static final String IS_READ_ONLY =
+      "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'";
+  private static final String TABLES =
+      """
+      SELECT relname, has_table_privilege(oid, 'SELECT') AND has_table_privilege(oid, 'INSERT, UPDATE')
+      FROM pg_class WHERE relnamespace = to_regnamespace(quote_ident(current_schema()))\
+      """;
+  private static final Pattern TABLE_DDL =
+      Pattern.compile(
+          "(?m)^(?:CREATE TABLE (\\w+) \\(|(?:DROP|ALTER) TABLE (\\w+)(?:;| CASCADE| RENAME TO))");
+
+  private Requirements() {}
+
+  static void requireWritableServer(Snapshot tx) {
+    refuse(tx, OLD_VERSION, "the server runs PostgreSQL %s; upgrade it to 13 or newer");
+    refuse(
+        tx,
+        IS_READ_ONLY,
+        "the server is read-only; connect to the primary, with default_transaction_read_only off");
+  }
+
+  static void requireUnicode(Snapshot tx) {
+    refuse(
+        tx,
+        NARROW_ENCODING,
+        "its encoding %s cannot store every payload; create the database with ENCODING 'UTF8'");
+  }
+
+  static void requireTables(Snapshot tx, Schema schema) {
+    Map<String, Boolean> isUsable = new HashMap<>();
+    tx.list(TABLES, row -> Map.entry(row.text(1), row.flag(2)))
+        .forEach(table -> isUsable.put(table.getKey(), table.getValue()));
+    for (var table : tables(schema)) {
+      if (!isUsable.containsKey(table)) {
+        throw new DatabaseUnusable(
+            "the table %s is missing; restore the database from a backup".formatted(table));
+      }
+      if (!isUsable.get(table)) {
+        throw new DatabaseUnusable(
+            "this user may not use the table %s; grant SELECT, INSERT, UPDATE and DELETE on it"
+                .formatted(table));
+      }
+    }
+  }
+
+  /** The tables that the migrations leave. The schema may have users' tables, too. */
+  static Set<String> tables(Schema schema) {
+    var tables = new TreeSet<>(Set.of("identity"));
+    for (int version = 1; version <= schema.version(); version++) {
+      for (var ddl = TABLE_DDL.matcher(schema.script(version)); ddl.find(); ) {
+        if (ddl.group(1) != null) {
+          tables.add(ddl.group(1));
+        } else {
+          tables.remove(ddl.group(2));
+        }
+      }
+    }
+    return tables;
+  }
+
+  private static void refuse(Snapshot tx, String query, String message) {
+    var found = tx.find(query, row -> row.text(1));
+    if (found.isPresent()) {
+      throw new DatabaseUnusable(message.replace("%s", found.get()));
+    }
+  }
+}

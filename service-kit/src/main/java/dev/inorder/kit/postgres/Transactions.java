@@ -1,0 +1,119 @@
+package dev.inorder.kit.postgres;
+
+import dev.inorder.kit.database.CommitUnknown;
+import dev.inorder.kit.database.RowsLocked;
+import dev.inorder.kit.database.SqlFailure;
+import dev.inorder.kit.database.Statements;
+import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.postgres.OpenTransaction.Mode;
+import java.net.SocketTimeoutException;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+
+/** Runs transactions on the verified database, retries conflicts, and waits for the standby. */
+final class Transactions {
+  /** Each time at least one other has gone on, so only a crowd at one flow needs many. */
+  private static final int MOST_ATTEMPTS = 100;
+
+  private static final int LONGEST_PAUSE_MS = 20;
+  private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Pool pool;
+  private final SchemaChoice home;
+  private final Continuity continuity;
+  private final Monitor monitor;
+
+  Transactions(Pool pool, SchemaChoice home, Continuity continuity, Monitor monitor) {
+    this.pool = pool;
+    this.home = home;
+    this.continuity = continuity;
+    this.monitor = monitor;
+  }
+
+  /** A committed transaction, and how long its commit took. */
+  record Done<T>(T result, Duration commit, Stamp stamp, boolean mayBeUnreplicated) {}
+
+  <T> Done<T> run(Mode mode, Function<? super Statements, T> work) {
+    var incarnation = continuity.verified().identity().incarnation();
+    for (int attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
+      var verified = continuity.verified();
+      if (!verified.identity().incarnation().equals(incarnation)) {
+        // The caller decided on what it knew before the restore.
+        break;
+      }
+      try {
+        var done = pool.use(connection -> attempt(connection, mode, verified.stamp(), work));
+        if (done.isPresent()) {
+          return done.get();
+        }
+        monitor.reconnect();
+        monitor.confirm(CONFIRM_TIMEOUT);
+      } catch (SqlFailure e) {
+        var state = SqlState.of(e);
+        boolean mayPass = state.isConflict() || (state.isOfTheServer() && !tookTooLong(e));
+        if (!mayPass || attempt == MOST_ATTEMPTS) {
+          throw refusal(e, state);
+        }
+        pause(attempt);
+      }
+    }
+    throw new StorageUnavailable("the database was replaced during the request");
+  }
+
+  /**
+   * Returns once the synchronous standby has what a transaction has read. Rows are visible without
+   * being replicated after a restart of the primary, or after a cancelled wait.
+   *
+   * @throws CommitUnknown if that is not confirmed
+   */
+  void awaitReplication(Done<?> done) {
+    try {
+      if (done.mayBeUnreplicated && !monitor.confirm(CONFIRM_TIMEOUT).equals(done.stamp)) {
+        throw new StorageUnavailable("the server changed during the request");
+      }
+    } catch (StorageUnavailable e) {
+      throw new CommitUnknown(e);
+    }
+  }
+
+  /** Nothing if the connection leads to another database than the expected one. */
+  private <T> Optional<Done<T>> attempt(
+      Connection connection, Mode mode, Stamp expected, Function<? super Statements, T> work) {
+    try (var tx = new OpenTransaction(connection, mode, Optional.of(home))) {
+      if (!tx.stamp().equals(expected)) {
+        pool.retire();
+        return Optional.empty();
+      }
+      T result = work.apply(tx.statements());
+      long start = System.nanoTime();
+      boolean mayBeUnreplicated = tx.commit();
+      return Optional.of(
+          new Done<>(
+              result, Duration.ofNanos(System.nanoTime() - start), expected, mayBeUnreplicated));
+    }
+  }
+
+  private static RuntimeException refusal(SqlFailure failure, SqlState state) {
+    if (state.isOfTheStatement()) {
+      return failure;
+    }
+    return state.isLocked()
+        ? new RowsLocked(failure)
+        : new StorageUnavailable("the storage failed; nothing was written", failure);
+  }
+
+  /** The server may still be at it, and would be at it twice. */
+  private static boolean tookTooLong(SqlFailure failure) {
+    return failure.refusal().getCause() instanceof SocketTimeoutException;
+  }
+
+  /** The jitter keeps those who were in each other's way from meeting again. */
+  private static void pause(int attempt) {
+    long most = Duration.ofMillis(Math.min(attempt, LONGEST_PAUSE_MS)).toNanos();
+    LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(most));
+  }
+}
