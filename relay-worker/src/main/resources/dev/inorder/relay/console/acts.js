@@ -1,6 +1,8 @@
 // What a person can do for a flow: when it can work, what it will and will not do, which request it
 // is, and what its answer means.
 import { eventsFrom, find, get, items } from './api.js';
+import { nextAfter } from './cells.js';
+import { recommended } from './remedies.js';
 import { plural } from './words.js';
 
 /** What came of an act, and whether that is what was wanted. */
@@ -10,7 +12,10 @@ export const bad = text => ({ kind: 'trouble', text });
 /** The acts that can work now, each with a name and what prepares it when it is chosen. */
 export function offered(flow, schemas) {
   const { delivery, ledgers, processing } = flow;
+  // Sending a damaged event again cannot help.
+  if (flow.explain.action === 'repair') return [];
   const acts = [];
+  const hasUnsent = nextAfter(ledgers.accepted, flow) <= ledgers.committed;
   // An event that did not come from this producer is nothing to be let through.
   const isOurs = processing.blocked?.seq <= ledgers.committed;
   // A typed flow's schemas come with its definition, and cannot be switched on.
@@ -19,7 +24,7 @@ export function offered(flow, schemas) {
   }
   if (delivery.state === 'quarantined') {
     acts.push({ name: 'release quarantine', prepare: () => release(flow) });
-  } else if (ledgers.committed > ledgers.accepted || processing.waiting_for <= ledgers.committed) {
+  } else if (hasUnsent || processing.waiting_for <= ledgers.committed) {
     acts.push({ name: 'send now', prepare: () => sendNow(flow) });
   } else if (processing.progress === 'ready') {
     // The consumer may have lost it.
@@ -28,7 +33,7 @@ export function offered(flow, schemas) {
   if (processing.blocked || processing.progress === 'ready') {
     acts.push({ name: 'look again', prepare: () => lookAgain(flow) });
   }
-  return acts;
+  return [...acts, ...recommended(flow)];
 }
 
 /** Its number, where only one can be meant. */
@@ -40,7 +45,7 @@ function schemaName(schemas) {
 async function sendNow(flow) {
   const { accepted, committed } = flow.ledgers;
   const { waiting_for: missing } = flow.processing;
-  const wanted = missing <= committed ? missing : Math.min(accepted + 1, committed);
+  const wanted = missing <= committed ? missing : Math.min(nextAfter(accepted, flow), committed);
   const [next] = await items('producer/outbox', eventsFrom(flow.flow_id, wanted), 1);
   const { event_id: id, seq } = next.event;
   return {

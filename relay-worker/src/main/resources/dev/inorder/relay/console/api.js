@@ -32,7 +32,7 @@ export async function items(path, filter, limit) {
 }
 
 /** The filter for a flow's events, starting at a seq. */
-export const eventsFrom = (id, seq) => ({ flow_id: id, ...(seq > 1 && { after_seq: seq - 1 }) });
+export const eventsFrom = (id, seq) => ({ flow_id: id, after_seq: seq - 1 });
 
 /** Does something: see acts.js for what there is. */
 export function send({ method, path, body }) {

@@ -4,6 +4,7 @@ import { byId, command, el, say } from './dom.js';
 const dialog = byId('ask');
 const actor = byId('ask-actor');
 const reason = byId('ask-reason');
+const preview = byId('ask-preview');
 let prepared;
 
 /** Asks whether to do a prepared act. Answers the request to send, or nothing where it was left. */
@@ -12,6 +13,9 @@ export async function ask(name, act) {
   say(byId('ask-title'), act.title);
   byId('ask-effects').replaceChildren(...act.effects.map(text => el('li', text)));
   say(byId('ask-yes'), name);
+  byId('ask-options').replaceChildren(act.options ?? '');
+  byId('ask-dry-run').hidden = !act.hasDryRun;
+  preview.replaceChildren();
   actor.value = localStorage.getItem('actor') ?? '';
   reason.value = '';
   showCommand();
@@ -24,9 +28,23 @@ export async function ask(name, act) {
   return request();
 }
 
-function request() {
+function request(extra) {
   const { method, path, body } = prepared;
-  return { method, path, body: { ...body, actor: actor.value, reason: reason.value } };
+  return { method, path, body: { ...body, actor: actor.value, reason: reason.value, ...extra } };
+}
+
+async function dryRun() {
+  if (!actor.form.reportValidity()) return;
+  // Each run has its own element, so that a late response cannot appear under another request.
+  const result = el('p', { class: 'answer asked' }, 'Waiting for the dry run …');
+  preview.replaceChildren(result);
+  const { send, told } = prepared;
+  try {
+    say(result, `Dry run, nothing changed. ${told(await send(request({ dry_run: true }))).text}`);
+  } catch (trouble) {
+    result.className = 'answer trouble';
+    say(result, `Dry run failed: ${trouble.message}`);
+  }
 }
 
 function showCommand() {
@@ -42,5 +60,10 @@ export function curl({ method, path, body }) {
 }
 
 dialog.addEventListener('input', showCommand);
+byId('ask-options').addEventListener('change', () => {
+  preview.replaceChildren();
+  showCommand();
+});
+byId('ask-dry-run').addEventListener('click', dryRun);
 byId('ask-no').addEventListener('click', () => dialog.close());
 byId('ask-yes').value = 'yes';

@@ -1,27 +1,29 @@
 // What happened to a flow in which ledger, from the first moment down to now.
 import { cell, standing } from './cells.js';
 import { el } from './dom.js';
+import { isRival } from './steps.js';
 import { ageOf, dayAndTime, duration, timeOfDay } from './words.js';
 
 const LEDGERS = ['committed', 'accepted', 'applied'];
 
 /** A table with a line for each moment and a column for each ledger. */
 export function moments({ flow, outbox, inbox = [], effects = [] }) {
-  const ours = new Set((outbox ?? inbox).map(({ digest }) => digest));
   const foreign = new Set(
-    inbox.filter(({ digest }) => !ours.has(digest)).map(({ event }) => event.event_id),
+    inbox.filter(entry => outbox && isRival(entry, outbox)).map(({ event }) => event.event_id),
   );
-  const mark = (ledger, { event_id: id, seq, kind }, at) => ({
+  const mark = (ledger, { event_id: id, seq, kind }, at, exception) => ({
     ledger,
     seq,
     kind,
     at,
+    exception,
     isForeign: ledger !== 'committed' && foreign.has(id),
   });
+  const stored = (ledger, { event, damaged }, at) => mark(ledger, event, at, damaged && 'damaged');
   const marks = [
-    ...(outbox ?? []).map(({ event, committed_at: at }) => mark('committed', event, at)),
-    ...inbox.map(({ event, received_at: at }) => mark('accepted', event, at)),
-    ...effects.map(effect => mark('applied', effect, effect.at)),
+    ...(outbox ?? []).map(entry => stored('committed', entry, entry.committed_at)),
+    ...inbox.map(entry => stored('accepted', entry, entry.received_at)),
+    ...effects.map(effect => mark('applied', effect, effect.at, effect.voided && 'voided')),
   ];
   const known = marks.filter(({ at }) => at).sort((a, b) => a.at.localeCompare(b.at));
   return el(
@@ -42,25 +44,30 @@ export function moments({ flow, outbox, inbox = [], effects = [] }) {
   );
 }
 
-function line({ ledger, seq, kind, at, isForeign }, before) {
+function line(mark, before) {
+  const { ledger, at } = mark;
   const later = before ? Date.parse(at) - Date.parse(before.at) : undefined;
   const time =
     before && before.at.slice(0, 10) === at.slice(0, 10) ? timeOfDay(at, 12) : dayAndTime(at);
-  const mark = isForeign
-    ? [cell(seq, 'stopped'), ' not from here']
-    : [cell(seq, 'done'), el('span', { class: 'kind' }, ` ${kind.slice(kind.indexOf('.') + 1)}`)];
   return el(
     'tr',
     el('th', { scope: 'row' }, time, el('small', later === undefined ? '' : `+${duration(later)}`)),
-    LEDGERS.map(name => el('td', name === ledger ? mark : '')),
+    LEDGERS.map(name => el('td', name === ledger ? labelled(mark) : '')),
   );
+}
+
+function labelled({ seq, kind, exception, isForeign }) {
+  if (exception) return [cell(seq, exception), ` ${exception}`];
+  if (isForeign) return [cell(seq, 'stopped'), ' not from here'];
+  const name = kind.slice(kind.indexOf('.') + 1);
+  return [cell(seq, 'done'), el('span', { class: 'kind' }, ` ${name}`)];
 }
 
 /** Where it stands still, if it does. */
 function nowLine(flow) {
   const states = standing(flow);
   const open = LEDGERS.map(ledger =>
-    states[ledger].find(({ state }) => !['done', 'yet'].includes(state)),
+    states[ledger].find(({ state }) => ['waiting', 'stopped', 'missing', 'damaged'].includes(state)),
   );
   if (!open.some(Boolean)) return '';
   const { since } = flow.explain;

@@ -5,6 +5,7 @@ import { count } from './words.js';
 
 const BUILT_IN_STEPS = 3;
 const MOST_SINGLE_CELLS = 6;
+const MAX_CELLS_PER_LINE = 8;
 
 export const STATES = {
   done: 'done',
@@ -12,36 +13,68 @@ export const STATES = {
   stopped: 'stopped here',
   missing: 'missing',
   yet: 'not yet',
+  voided: 'voided',
+  acknowledged: 'conflict acknowledged',
+  damaged: 'damaged',
+  unknown: 'not checked',
 };
 
 /** The cells of each ledger, as `{from, to, state}`. In a long flow a cell covers many steps. */
-export function standing({ type, ledgers, delivery, processing }) {
-  const { committed, accepted, applied } = ledgers;
-  const refused = delivery.state === 'quarantined' ? accepted + 1 : undefined;
-  const blocked = processing.blocked?.seq;
-  const missing = processing.waiting_for;
-  const length = Math.max(type ? 1 : BUILT_IN_STEPS, committed, blocked ?? missing ?? 0);
-  const stops = [refused, blocked, missing].filter(Boolean).flatMap(seq => [seq - 1, seq]);
+export function standing(flow) {
+  const { rules, special } = classify(flow);
+  const { committed } = flow.ledgers;
+  const length = Math.max(flow.type ? 1 : BUILT_IN_STEPS, committed, ...special);
+  const endsRange = seq =>
+    seq === length || Object.values(rules).some(stateOf => stateOf(seq) !== stateOf(seq + 1));
+  const ends = [...Object.values(flow.ledgers), ...special.flatMap(seq => [seq - 1, seq])];
   const columns = ranges(
-    length <= MOST_SINGLE_CELLS
-      ? Array.from({ length }, (_, i) => i + 1)
-      : [applied, accepted, committed, ...stops],
+    length <= MOST_SINGLE_CELLS ? Array.from({ length }, (_, i) => i + 1) : ends.filter(endsRange),
   );
   const row = stateOf => columns.map(range => ({ ...range, state: stateOf(range.from) }));
-  return {
-    committed: row(seq => (seq <= committed ? 'done' : 'yet')),
-    accepted: row(seq => {
-      if (seq <= accepted) return 'done';
+  return Object.fromEntries(Object.entries(rules).map(([ledger, rule]) => [ledger, row(rule)]));
+}
+
+/** For each ledger, a function from seq to state; and the seqs that these treat specially. */
+function classify(flow) {
+  const { delivery, processing, explain } = flow;
+  const { voided_seqs: voided = [], acknowledged_seqs: acknowledged = [] } = flow;
+  const { committed, accepted, applied } = flow.ledgers;
+  const { seqs: early = [], isPartial } = flow.early ?? {};
+  const refused = delivery.state === 'quarantined' ? nextAfter(accepted, flow) : undefined;
+  const damaged = explain.action === 'repair' ? explain.seq : undefined;
+  const blocked = processing.blocked?.seq;
+  const missing = processing.waiting_for;
+  const isAccepted = seq => seq <= accepted || early.includes(seq);
+  const rules = {
+    committed(seq) {
+      if (seq === damaged) return 'damaged';
+      return seq <= committed ? 'done' : 'yet';
+    },
+    accepted(seq) {
+      if (acknowledged.includes(seq)) return 'acknowledged';
+      if (seq === blocked && processing.blocked.reason === 'damaged') return 'damaged';
+      if (isAccepted(seq)) return 'done';
       if (seq === refused) return 'stopped';
+      if (isPartial && seq !== missing) return 'unknown';
       return seq <= committed ? 'waiting' : 'yet';
-    }),
-    applied: row(seq => {
-      if (seq <= applied) return 'done';
+    },
+    applied(seq) {
+      if (acknowledged.includes(seq)) return 'acknowledged';
+      if (seq <= applied) return voided.includes(seq) ? 'voided' : 'done';
       if (seq === blocked) return 'stopped';
       if (seq === missing) return 'missing';
-      return seq <= accepted ? 'waiting' : 'yet';
-    }),
+      return isAccepted(seq) ? 'waiting' : 'yet';
+    },
   };
+  const special = [refused, damaged, blocked, missing, voided, acknowledged, early];
+  return { rules, special: special.flat().filter(Boolean) };
+}
+
+/** The next seq that a ledger can reach. Acknowledged events never enter one. */
+export function nextAfter(seq, { acknowledged_seqs: acknowledged = [] }) {
+  let next = seq + 1;
+  while (acknowledged.includes(next)) next++;
+  return next;
 }
 
 /** Splits the steps from 1 on into ranges that end at the given seqs. */
@@ -64,9 +97,10 @@ export function cells(flow) {
   const rows = Object.entries(standing(flow)).map(([ledger, row]) => {
     const label = `${ledger}: ${row.map(described).join(', ')}`;
     const marks = row.map(({ from, to, state }) => cell(from, state, to));
+    const wraps = row.length > MAX_CELLS_PER_LINE && 'wraps';
     return [
       el('span', { 'aria-hidden': 'true' }, ledger),
-      el('span', { role: 'img', 'aria-label': label }, marks),
+      el('span', { class: wraps, role: 'img', 'aria-label': label }, marks),
     ];
   });
   return el('div', { class: 'cells' }, rows.flat());

@@ -8,7 +8,7 @@ const MOST_ANSWERS = 5;
 const answers = new Map();
 
 /** The flows that have an answer, the last one first. */
-export const answered = () => [...answers.keys()].reverse();
+export const answered = () => [...answers.keys()].filter(key => typeof key === 'string').reverse();
 
 export const answerOf = id => answers.get(id);
 
@@ -17,9 +17,11 @@ export const forget = () => answers.clear();
 
 /** A button for each act that can work now. */
 export const buttons = (flow, schemas) =>
-  offered(flow, schemas).map(act =>
-    el('button', { type: 'button', onclick: () => run(flow.flow_id, act) }, act.name),
-  );
+  offered(flow, schemas).map(act => button(flow.flow_id, act));
+
+/** The action's result is shown with the given flow. */
+export const button = (id, act) =>
+  el('button', { type: 'button', onclick: () => run(id, act) }, act.name);
 
 /** What came of the last act, with a button that puts it away. */
 export function answer(id) {
@@ -37,13 +39,13 @@ export function answer(id) {
 let isAsking = false;
 
 /** One act at a time is prepared and asked about, whatever else is pressed meanwhile. */
-async function run(id, act) {
+export async function run(id, act) {
   if (isAsking) return;
   isAsking = true;
   try {
-    const prepared = await act.prepare();
+    const prepared = { send, ...(await act.prepare()) };
     const wanted = await ask(act.name, prepared);
-    if (wanted) carryOut(id, wanted, prepared.told);
+    if (wanted) carryOut(id, wanted, prepared);
   } catch (trouble) {
     keep(id, bad(`Not done: ${trouble.message}`));
   } finally {
@@ -51,10 +53,10 @@ async function run(id, act) {
   }
 }
 
-async function carryOut(id, wanted, told) {
+async function carryOut(id, wanted, prepared) {
   keep(id, { kind: 'asked', text: 'Asked; waiting for what comes of it …' });
   try {
-    keep(id, told(await send(wanted)));
+    keep(id, prepared.told(await prepared.send(wanted)));
   } catch (trouble) {
     // Without an answer, or after a failure of the service, it may have been done all the same.
     const isOpen = trouble.status === 0 || trouble.status >= 500;

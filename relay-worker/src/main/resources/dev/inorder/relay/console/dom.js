@@ -1,4 +1,8 @@
-// Makes elements. Whatever comes from outside becomes text, never markup.
+// Makes elements. Whatever comes from outside becomes text, never markup, and its invisible
+// characters become escapes.
+import { escaped } from './escape.js';
+
+const TEXT_ATTRIBUTES = ['title', 'aria-label'];
 
 /** An element with children, behind attributes and listeners (functions named `on...`) if any. */
 export const el = (name, ...children) => fill(document.createElement(name), children);
@@ -13,10 +17,11 @@ function fill(element, children) {
     if (typeof value === 'function') {
       element.addEventListener(key.slice(2), value);
     } else if (value !== undefined && value !== false) {
-      element.setAttribute(key, value);
+      element.setAttribute(key, TEXT_ATTRIBUTES.includes(key) ? escaped(value) : value);
     }
   }
-  element.append(...children.flat().filter(child => child !== undefined && child !== ''));
+  const present = children.flat().filter(child => child !== undefined && child !== '');
+  element.append(...present.map(child => (child instanceof Node ? child : escaped(String(child)))));
   return element;
 }
 
@@ -24,8 +29,8 @@ export const byId = id => document.getElementById(id);
 
 /** Sets a text only where it is another one, so that nothing is announced or selected anew. */
 export function say(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
+  if (element.textContent !== escaped(text)) {
+    element.textContent = escaped(text);
   }
 }
 
@@ -79,7 +84,7 @@ export function command(text) {
   async function copied() {
     getSelection().selectAllChildren(shown);
     // Browsers have no clipboard for pages without TLS, but on loopback.
-    await navigator.clipboard?.writeText(text);
+    await navigator.clipboard?.writeText(shown.textContent);
     copy.textContent = navigator.clipboard ? 'Copied' : 'Selected';
   }
   return el('div', { class: 'command' }, shown, copy);

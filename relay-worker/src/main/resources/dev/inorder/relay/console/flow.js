@@ -7,20 +7,23 @@ import { byId, el, list } from './dom.js';
 import { look, one, where } from './flows.js';
 import { moments } from './axis.js';
 import { diagram } from './diagram.js';
+import { withEarlyEvents } from './early.js';
 import { formatted } from './json.js';
 import { PAGE, firstShown, pager } from './pager.js';
-import { steps } from './steps.js';
+import { evictions, steps } from './steps.js';
 import { ageOf, dayAndTime, plural } from './words.js';
 
 const NOTHING = { flow: null, outbox: [], inbox: [], effects: [], redeliveries: [], changes: [] };
 const NO_STEP = 'The producer has committed no step of this flow.';
 const MOST_ACTS = 100;
+const MAX_EVICTIONS = 20;
 let seen = {};
 
 /** All that both sides have of it; of a side that does not answer, what it said before. */
 export async function everything(id) {
   if (!isId(id)) return { id, from: 1, ...NOTHING };
   const flow = await one(id)
+    .then(async found => (await withEarlyEvents([found]))[0])
     .catch(missing)
     .catch(() => (seen.id === id ? seen.flow : undefined));
   const from = firstShown(flow);
@@ -35,6 +38,7 @@ export async function everything(id) {
     effects: page('consumer/effects'),
     redeliveries: items('producer/acts', { flow_id: id }, MOST_ACTS),
     changes: items('consumer/acts', { flow_id: id }, MOST_ACTS),
+    evicted: items('consumer/evicted', { flow_id: id }, MAX_EVICTIONS),
     ...(hasProjection && { projection: find(`api/consumer/projection/${encodeURIComponent(id)}`) }),
   };
   const before = seen.id === id && seen.from === from ? seen : {};
@@ -92,7 +96,8 @@ function draw(all, schemas, definition) {
       part('What happened when', moments({ flow, outbox, inbox, effects })),
       part('Who intervened', audit({ producer: redeliveries, consumer: changes })),
     ),
-    part('What is stored', steps({ outbox, inbox })),
+    part('What is stored', steps({ id, outbox, inbox })),
+    all.evicted?.length > 0 ? part('Evicted from the inbox', evictions(all.evicted)) : '',
   );
 }
 

@@ -2,7 +2,7 @@
 import { changed, isIdPrefix, link, read } from './address.js';
 import { get } from './api.js';
 import { curl } from './ask.js';
-import { cells, legend } from './cells.js';
+import { cells, legend, nextAfter } from './cells.js';
 import { answer, answered, answerOf, buttons } from './doing.js';
 import { byId, command, el, list, say } from './dom.js';
 import { ageOf, count } from './words.js';
@@ -72,11 +72,13 @@ export function showFlows(flows, { events, more }, schemas) {
 }
 
 /** How a flow stands, in one word. */
-export function look({ delivery, explain, ledgers, processing }) {
+export function look(flow) {
+  const { delivery, explain, ledgers, processing } = flow;
+  if (explain.action === 'repair' || processing.blocked?.reason === 'damaged') return 'damaged';
   if (delivery.state === 'quarantined') return 'quarantined';
   if (['blocked', 'gap'].includes(processing.progress)) return processing.progress;
   if (explain.holder === 'operator') return 'ahead';
-  if (ledgers.accepted < ledgers.committed) return 'to send';
+  if (nextAfter(ledgers.accepted, flow) <= ledgers.committed) return 'to send';
   return ledgers.applied < ledgers.accepted ? 'to apply' : 'at rest';
 }
 
@@ -84,7 +86,7 @@ export function look({ delivery, explain, ledgers, processing }) {
 export function where({ explain, ledgers, processing }) {
   const seq = processing.waiting_for ?? explain.seq;
   const ledger = Object.keys(ledgers).find(name => seq > ledgers[name]);
-  return `step ${seq} is not ${ledger}`;
+  return ledger ? `step ${seq} is not ${ledger}` : `step ${seq}`;
 }
 
 function row({ flow, schemas }) {

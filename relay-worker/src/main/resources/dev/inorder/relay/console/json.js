@@ -1,10 +1,10 @@
 // User data stays JSON text from the response to the screen, because JSON.parse would round long
 // numbers, drop trailing zeros and reorder members whose names are numbers.
 import { el } from './dom.js';
+import { escaped } from './escape.js';
 import { count } from './words.js';
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]|[^\s"{}[\],:]+/g;
-const INVISIBLE = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 const USER_DATA = ['"payload"', '"data"'];
 const NESTING = { '{': 1, '[': 1, '}': -1, ']': -1 };
 const LONGEST_UNFOLDED = 1000;
@@ -30,9 +30,7 @@ export function parseKeepingData(text) {
   return JSON.parse(kept.join(''));
 }
 
-const escaped = character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-
-function indented(text) {
+export function indented(text) {
   let depth = 0;
   const newline = () => '\n' + '  '.repeat(depth);
   return text.replace(TOKEN, token => {
@@ -40,20 +38,29 @@ function indented(text) {
     depth += change;
     if (change > 0 || token === ',') return token + newline();
     if (change < 0) return newline() + token;
-    return token === ':' ? ': ' : token.replace(INVISIBLE, escaped);
+    return token === ':' ? ': ' : escaped(token);
   });
 }
 
 /** JSON text, indented. A large document is folded, and formatted only when it is unfolded. */
-export function formatted(text, key) {
-  const block = () =>
-    el('pre', { class: 'json', tabindex: 0, 'data-scroll': key }, indented(text));
-  if (text.length <= LONGEST_UNFOLDED) return block();
+export const formatted = (text, key) => block(text, key, 'JSON', indented);
+
+/** Stored text that need not be valid JSON. */
+export const verbatim = (text, key) => block(text, key, 'text', escaped);
+
+function block(text, key, format, render) {
+  const draw = () =>
+    el('pre', { class: 'json', tabindex: 0, 'data-scroll': key }, new Text(render(text)));
+  if (text.length <= LONGEST_UNFOLDED) return draw();
+  return folded(`${count(new Blob([text]).size)} bytes of ${format}`, key, draw);
+}
+
+/** Content that is drawn when the user unfolds it, and stays unfolded across refreshes. */
+export function folded(summary, key, draw) {
   function ontoggle({ target }) {
     unfolded[target.open ? 'add' : 'delete'](key);
-    if (target.open && target.children.length === 1) target.append(block());
+    if (target.open && target.children.length === 1) target.append(draw());
   }
   const open = unfolded.has(key);
-  const summary = el('summary', `${count(new Blob([text]).size)} bytes of JSON`);
-  return el('details', { open, ontoggle }, summary, open ? block() : '');
+  return el('details', { open, ontoggle }, el('summary', summary), open ? draw() : '');
 }

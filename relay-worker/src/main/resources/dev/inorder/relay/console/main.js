@@ -1,8 +1,11 @@
 // Looks at the programs, and shows what the address names.
 import { read } from './address.js';
 import { flowTypes, get } from './api.js';
+import { showBulkRetry } from './bulk.js';
 import { forget } from './doing.js';
 import { byId, say } from './dom.js';
+import { withEarlyEvents } from './early.js';
+import { escaped } from './escape.js';
 import { showChoice } from './find.js';
 import { everything, showFlow } from './flow.js';
 import { overview, showFlows, withAnswered } from './flows.js';
@@ -26,7 +29,7 @@ async function look() {
     types: flowTypes(),
     ...(flow ? { flow: everything(flow) } : { timeline: happenings() }),
   };
-  asked.flows = asked.producer.then(withAnswered);
+  if (!flow) asked.flows = asked.producer.then(withAnswered).then(withEarlyEvents);
   const answers = await Promise.all([...Object.entries(asked).map(settle), showPrograms()]);
   if (address === location.hash) {
     answers.filter(Boolean).forEach(([name, answer]) => (last[name] = answer));
@@ -53,12 +56,13 @@ function show() {
   byId('flow').hidden = !flow;
   showChoice(types);
   const needsALook = showTiles(producer, consumer);
-  document.title = `${needsALook ? '(!) ' : ''}${flow ? `${flow} · ` : ''}Inorder`;
+  document.title = `${needsALook ? '(!) ' : ''}${flow ? `${escaped(flow)} · ` : ''}Inorder`;
   if (producer) showAsOf(producer.as_of);
   showState();
   if (flow && last.flow) showFlow(last.flow, schemas, types);
   byId('flows').hidden = !flows;
   if (flows) showFlows(flows, producer, schemas);
+  showBulkRetry(flows);
   if (timeline) showTimeline(timeline);
 }
 

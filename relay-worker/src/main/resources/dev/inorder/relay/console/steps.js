@@ -1,18 +1,32 @@
 // What both sides have stored of each step, word for word.
+import { diff } from './diff.js';
+import { button } from './doing.js';
 import { el } from './dom.js';
-import { formatted } from './json.js';
+import { folded, formatted, verbatim } from './json.js';
+import { remedy } from './remedies.js';
+import { dayAndTime } from './words.js';
 
 /** One entry for each event, with its digest, and with what the consumer has where that differs. */
-export function steps({ outbox, inbox }) {
+export function steps({ id, outbox, inbox }) {
   if (!outbox || !inbox) return ofOneSide(outbox ?? inbox ?? [], outbox ? 'consumer' : 'producer');
   const committed = outbox.map(entry => ({ entry, other: counterpart(entry, inbox) }));
   const foreign = inbox.filter(entry => !committed.some(({ other }) => other === entry));
+  const actions = received =>
+    remedies(received, outbox).map(name => button(id, remedy(name, received.event.event_id)));
   return el(
     'ol',
     { class: 'steps' },
-    committed.map(({ entry, other }) => el('li', title(entry), compared(entry, other))),
+    committed.map(({ entry, other }) =>
+      el('li', title(entry), compared(entry, other), other && actions(other)),
+    ),
     foreign.map(entry =>
-      el('li', title(entry), differs('Only the consumer has it:'), stored(entry)),
+      el(
+        'li',
+        title(entry),
+        differs(`Only the consumer has it (${status(entry)}):`),
+        stored(entry),
+        actions(entry),
+      ),
     ),
   );
 }
@@ -27,23 +41,68 @@ const counterpart = ({ event }, inbox) =>
   inbox.find(other => other.event.event_id === event.event_id) ??
   inbox.find(other => other.event.flow_id === event.flow_id && other.event.seq === event.seq);
 
+/** Whether an inbox entry is none of the producer's events. Damaged bodies are matched by ID. */
+export const isRival = (received, outbox) =>
+  !outbox.some(entry =>
+    entry.damaged || received.damaged
+      ? entry.event.event_id === received.event.event_id && !isAcknowledged(entry)
+      : entry.digest === received.digest,
+  );
+
+const isAcknowledged = entry => entry.delivery?.state === 'acknowledged';
+
+function remedies(received, outbox) {
+  if (received.damaged) return ['evict'];
+  if (received.state === 'applied') return [];
+  const isBlocked = received.state === 'blocked';
+  return [isBlocked && 'void', isRival(received, outbox) && 'evict'].filter(Boolean);
+}
+
+function status({ state, voided }) {
+  if (voided) return 'voided';
+  return state === 'pending' ? 'accepted and waiting' : state;
+}
+
 function compared(entry, other) {
   if (!other) return [same('The producer has it; the consumer has not.'), stored(entry)];
+  const both = () => el('div', copy('producer', entry), copy('consumer', other));
+  if (entry.damaged || other.damaged) return [both()];
   if (other.digest === entry.digest) {
-    return [same(`The same on both sides; ${other.state} at the consumer.`), stored(entry)];
+    return [same(`The same on both sides; ${status(other)} at the consumer.`), stored(entry)];
   }
-  const begin = 'The consumer has another event in its place. The producer has:';
-  return [differs(begin), stored(entry), differs('The consumer has:'), stored(other)];
+  return [
+    differs(`The consumer has another event in its place (${status(other)}):`),
+    diff(entry.event, other.event),
+    folded('Both events in full', `both ${entry.digest}`, both),
+  ];
 }
+
+const copy = (service, entry) => [
+  entry.damaged ? differs(`The ${service}'s copy is damaged:`) : same(`The ${service} has:`),
+  stored(entry),
+];
 
 const same = text => el('p', { class: 'quiet' }, text);
 
 const differs = text => el('p', { class: 'differs' }, text);
 
-const title = ({ event }) =>
-  el('h4', `${event.seq} ${event.kind} `, el('span', { class: 'id' }, event.event_id));
+function title(entry) {
+  const { seq, kind = '', event_id: id } = entry.event;
+  const tags = [
+    entry.damaged && 'damaged',
+    entry.voided && 'voided, not executed',
+    isAcknowledged(entry) && 'conflict acknowledged, never accepted',
+  ];
+  return el(
+    'h4',
+    `${seq} ${kind} `,
+    el('span', { class: 'id' }, id),
+    tags.filter(Boolean).map(tag => el('small', { class: 'tag' }, tag)),
+  );
+}
 
-function stored({ event: { payload, ...envelope }, digest }) {
+function stored({ event: { payload, ...envelope }, digest, damaged, stored_body: body }) {
+  if (damaged) return verbatim(body, `damaged ${envelope.event_id}`);
   return el(
     'div',
     formatted(payload, digest),
@@ -51,3 +110,14 @@ function stored({ event: { payload, ...envelope }, digest }) {
     el('code', digest),
   );
 }
+
+/** The evidence that the consumer keeps of evicted events. */
+export const evictions = items => el('ol', { class: 'steps evicted' }, items.map(eviction));
+
+const eviction = ({ body, at, actor, reason, ...event }) =>
+  el(
+    'li',
+    title({ event }),
+    same(`Evicted at ${dayAndTime(at)} UTC by ${actor}: ${reason}`),
+    verbatim(body, `evicted ${event.event_id} ${at}`),
+  );

@@ -56,8 +56,11 @@ abstract class BrowserTest implements Programs {
   }
 
   void advance(String flow) {
-    var first = Step.of(flow, 3).getFirst();
-    assertThat(producer().post(first.advancePath(), first.advance()).status()).isEqualTo(201);
+    commit(Step.of(flow, 3).getFirst());
+  }
+
+  void commit(Step step) {
+    assertThat(producer().post(step.advancePath(), step.advance()).status()).isEqualTo(201);
   }
 
   /** Registers a flow type at both services. */
@@ -97,5 +100,29 @@ abstract class BrowserTest implements Programs {
         .pollInterval(Duration.ofMillis(50))
         .ignoreExceptions()
         .untilAsserted(claim);
+  }
+
+  static String row(String flow) {
+    return "#rows tr[data-key='%s']".formatted(flow);
+  }
+
+  void assertThatAllCanUseIt() {
+    browser.show(1280, 900, "light");
+    assertThat(browser.barriers()).isEmpty();
+    browser.show(1280, 900, "dark");
+    assertThat(browser.illegible()).isEmpty();
+  }
+
+  /** Presses a button in an element, and says who and why. */
+  void ask(String css, String act, String why) {
+    eventually(() -> browser.press(css, act));
+    eventually(() -> assertThat(browser.text("#ask")).contains(act));
+    browser.type("#ask-actor", "tester");
+    browser.type("#ask-reason", why);
+  }
+
+  void act(String css, String act, String why) {
+    ask(css, act, why);
+    browser.press("#ask", act);
   }
 }

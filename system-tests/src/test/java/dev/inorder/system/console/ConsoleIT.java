@@ -172,7 +172,7 @@ class ConsoleIT extends BrowserTest {
     quarantine("V2");
     open("#starts_with=V");
     eventually(() -> assertThat(browser.has(row("V2"))).isTrue());
-    browser.clickAtOnce(row("V1") + " .acts button, " + row("V2") + " .acts button");
+    browser.clickAtOnce("#rows .acts button:first-child");
     eventually(() -> assertThat(browser.text("#ask")).contains("Release V"));
     var asked = browser.text("#ask-title").contains("V1") ? "V1" : "V2";
     browser.type("#ask-actor", "tester");
@@ -312,36 +312,12 @@ class ConsoleIT extends BrowserTest {
     assertThat(browser.complaints()).allMatch(line -> line.contains("Failed to load resource"));
   }
 
-  private static String row(String flow) {
-    return "#rows tr[data-key='%s']".formatted(flow);
-  }
-
   private void restartConsumer(Map<String, String> settings) {
     // No page is to notice.
     browser.open("about:blank");
     stack.process(Service.CONSUMER).stop();
     stack.start(Service.CONSUMER, settings);
     consumer();
-  }
-
-  private void assertThatAllCanUseIt() {
-    browser.show(1280, 900, "light");
-    assertThat(browser.barriers()).isEmpty();
-    browser.show(1280, 900, "dark");
-    assertThat(browser.illegible()).isEmpty();
-  }
-
-  /** Presses a button in an element, and says who and why. */
-  private void ask(String css, String act, String why) {
-    eventually(() -> browser.press(css, act));
-    eventually(() -> assertThat(browser.text("#ask")).contains(act));
-    browser.type("#ask-actor", "tester");
-    browser.type("#ask-reason", why);
-  }
-
-  private void act(String css, String act, String why) {
-    ask(css, act, why);
-    browser.press("#ask", act);
   }
 
   /** Runs a command as somebody does who pastes it into a terminal. */
