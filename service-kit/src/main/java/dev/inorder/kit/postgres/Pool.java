@@ -19,6 +19,10 @@ final class Pool implements AutoCloseable {
   private static final int CONNECTIONS = 15;
 
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+
+  /** How soon a waiting request moves to a renewed pool. */
+  private static final Duration WAIT_SLICE = Duration.ofMillis(500);
+
   private static final Duration LONGEST_CHECK = Duration.ofSeconds(1);
 
   private final Connector connector;
@@ -35,7 +39,7 @@ final class Pool implements AutoCloseable {
     config.setDataSource(connector);
     config.setMaximumPoolSize(CONNECTIONS);
     config.setMinimumIdle(1);
-    config.setConnectionTimeout(LONGEST_WAIT.toMillis());
+    config.setConnectionTimeout(WAIT_SLICE.toMillis());
     config.setInitializationFailTimeout(-1);
     config.setValidationTimeout(LONGEST_CHECK.toMillis());
     return new HikariDataSource(config);
@@ -47,8 +51,7 @@ final class Pool implements AutoCloseable {
    * @throws StorageUnavailable if there is none
    */
   <T> T use(Function<Connection, T> work) {
-    var pool = connections;
-    var connection = take(pool);
+    var connection = take();
     inUse.add(connection);
     try {
       return work.apply(connection);
@@ -59,7 +62,7 @@ final class Pool implements AutoCloseable {
       throw e;
     } finally {
       inUse.remove(connection);
-      giveBack(pool, connection);
+      giveBack(connection);
     }
   }
 
@@ -97,21 +100,29 @@ final class Pool implements AutoCloseable {
     }
   }
 
-  private static Connection take(HikariDataSource pool) {
-    try {
-      return pool.getConnection();
-    } catch (SQLException e) {
-      var cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new StorageUnavailable("the database gives no connection: " + Diagnosis.of(cause), e);
+  private Connection take() {
+    long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+    while (true) {
+      try {
+        return connections.getConnection();
+      } catch (SQLException e) {
+        if (System.nanoTime() - deadline >= 0
+            || connections.isClosed()
+            || Thread.currentThread().isInterrupted()) {
+          var cause = Objects.requireNonNullElse(e.getCause(), e);
+          throw new StorageUnavailable(
+              "the database gives no connection: " + Diagnosis.of(cause), e);
+        }
+      }
     }
   }
 
   /** What was done with a connection counts, also where it ends while it is given back. */
-  private static void giveBack(HikariDataSource pool, Connection connection) {
+  private void giveBack(Connection connection) {
     try {
       connection.close();
     } catch (SQLException _) {
-      pool.evictConnection(connection);
+      retire();
     }
   }
 }
