@@ -81,6 +81,7 @@ class PostgresOperationsIT extends StackTest {
       stack.start(Service.RELAY);
       awaitApplied("A");
       deliver("B");
+      stack.close();
     }
   }
 

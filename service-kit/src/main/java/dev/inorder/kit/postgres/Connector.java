@@ -96,6 +96,14 @@ final class Connector extends PGSimpleDataSource {
         .orElse(failures.getFirst());
   }
 
+  /**
+   * Tries the current host last from now on, because connecting to one that hangs takes seconds.
+   */
+  void avoidCurrentHost() {
+    int current = preferred;
+    preferred = (current + 1) % hosts.size();
+  }
+
   /** A pooler announces a process ID of its own at login. */
   static boolean isPooled(Connection connection) throws SQLException {
     try (var statement = connection.createStatement();

@@ -2,9 +2,11 @@ package dev.inorder.kit.postgres;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.SqlFailure;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 
 /** Describes a failure in one line, without SQL: the cause and, where one is known, the remedy. */
@@ -20,6 +22,11 @@ final class Diagnosis {
       case SQLException e -> cause(e) + "; " + remedy(e);
       default -> String.valueOf(failure.getMessage());
     };
+  }
+
+  static boolean isTimeout(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof SocketTimeoutException || isTimeout(failure.getCause()));
   }
 
   private static String cause(SQLException failure) {

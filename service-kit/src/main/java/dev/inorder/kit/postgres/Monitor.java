@@ -122,6 +122,9 @@ final class Monitor implements AutoCloseable {
       waiting.forEach(request -> request.complete(stamp));
     } catch (SQLException | RuntimeException e) {
       disconnect();
+      if (isReused && Diagnosis.isTimeout(e)) {
+        connector.avoidCurrentHost();
+      }
       if (isReused && !(e instanceof CommitUnknown)) {
         serve(waiting);
       } else {

@@ -6,7 +6,6 @@ import dev.inorder.kit.database.SqlFailure;
 import dev.inorder.kit.database.Statements;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.postgres.OpenTransaction.Mode;
-import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,7 +53,8 @@ final class Transactions {
         monitor.confirm(CONFIRM_TIMEOUT);
       } catch (SqlFailure e) {
         var state = SqlState.of(e);
-        boolean mayPass = state.isConflict() || (state.isOfTheServer() && !tookTooLong(e));
+        // After a timeout, the server may still be running the statement.
+        boolean mayPass = state.isConflict() || (state.isOfTheServer() && !Diagnosis.isTimeout(e));
         if (!mayPass || attempt == MOST_ATTEMPTS) {
           throw refusal(e, state);
         }
@@ -104,11 +104,6 @@ final class Transactions {
     return state.isLocked()
         ? new RowsLocked(failure)
         : new StorageUnavailable("the storage failed; nothing was written", failure);
-  }
-
-  /** The server may still be at it, and would be at it twice. */
-  private static boolean tookTooLong(SqlFailure failure) {
-    return failure.refusal().getCause() instanceof SocketTimeoutException;
   }
 
   /** The jitter keeps those who were in each other's way from meeting again. */
