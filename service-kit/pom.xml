@@ -25,6 +25,13 @@
       <artifactId>sqlite-jdbc</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for javac, which warns of the driver's annotations without it. -->
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>3.55.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <exclusions>
