@@ -2,6 +2,7 @@ package dev.inorder.relay.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader;
@@ -9,6 +10,7 @@ import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Mark;
+import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.relay.Claim;
@@ -90,6 +92,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
       return Optional.empty();
     }
     var fields = Fields.ofAnswer(reply.requireOk(PRODUCER).json());
+    var voided = fields.value("voided_by").map(Fields::ofAnswer).flatMap(Signature::read);
     var event = fields.value("event").flatMap(HttpOutbox::event);
     return Optional.of(
         event
@@ -99,7 +102,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
                     id,
                     found.flowId(),
                     found.digest(),
-                    found.body(),
+                    DeliveredEvent.write(found.body(), voided),
                     fields.trace(TraceParent.NAME),
                     new Origin(source(), Optional.empty())))
             .filter(found -> fields.digest("digest").equals(Optional.of(found.digest())))

@@ -2,13 +2,13 @@ package dev.inorder.relay.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.event.Digest;
-import dev.inorder.event.EventReader;
+import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Mark;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.relay.ClaimedEvent;
 import dev.inorder.relay.Origin;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -17,7 +17,8 @@ import org.apache.kafka.common.header.Headers;
 
 /**
  * An event as a record: the key is its flow, so that the steps of a flow stay in order, and the
- * value is the event in canonical form. What is no part of it is in headers.
+ * value is the event in canonical form, with its void if it has one. What is no part of it is in
+ * headers.
  */
 final class EventRecord {
   private static final String DIGEST = "digest";
@@ -39,20 +40,16 @@ final class EventRecord {
   /** The event of a record, or nothing where no relay has written it like this. */
   static Optional<ClaimedEvent> read(ConsumerRecord<String, String> found) {
     var headers = found.headers();
-    return Optional.ofNullable(found.value())
-        .filter(body -> header(headers, DIGEST).equals(Optional.of(Digest.of(body).value())))
-        .map(body -> EventReader.read(body.getBytes(UTF_8)))
-        .flatMap(reading ->
-            switch (reading) {
-              case EventReader.Reading.Read(var event) -> Optional.of(event);
-              case EventReader.Reading.NotAnEvent _ -> Optional.empty();
-            })
+    var body = Objects.requireNonNullElse(found.value(), "");
+    return DeliveredEvent.read(body.getBytes(UTF_8))
+        .event()
+        .filter(event -> header(headers, DIGEST).equals(Optional.of(event.digest().value())))
         .map(event ->
             new ClaimedEvent(
                 event.eventId(),
                 event.flowId(),
                 event.digest(),
-                event.body(),
+                body,
                 header(headers, TraceParent.NAME).flatMap(TraceParent::parse),
                 new Origin(
                     header(headers, SOURCE).flatMap(SourceId::parse),
