@@ -112,7 +112,23 @@ final class AdvanceCommand implements Callable<Integer> {
     open = Optional.empty();
     boolean isDone = answer.status() != 202;
     output.print(answer.body(), () -> isDone ? List.of(line(answer.body())) : lines(answer.body()));
+    if (isDone && !answer.body().path("reached").asText().equals("applied")) {
+      warnIfStalled();
+    }
     return (isDone ? ExitCode.DONE : ExitCode.NOT_YET).code();
+  }
+
+  private void warnIfStalled() {
+    try {
+      var explanation = ExplainCommand.ask(servers.producer(), flow);
+      if (explanation.has("action")) {
+        output.warn(
+            "warning: flow %s is stalled. %s See ./inorder explain %s"
+                .formatted(flow, explanation.path("why").asText(), Text.shellQuoted(flow)));
+      }
+    } catch (CommandFailed _) {
+      // The step is committed, and this request must not change the result.
+    }
   }
 
   private ObjectNode envelope() {
@@ -234,10 +250,16 @@ final class AdvanceCommand implements Callable<Integer> {
             flow,
             kind,
             event.path("event_id").asText(),
-            wait.map(wanted -> reached(wanted, answer.path("reached").asText())).orElse(""));
+            wait.map(wanted -> reached(wanted, answer)).orElse(""));
   }
 
-  private String reached(String wanted, String reached) {
+  private String reached(String wanted, JsonNode answer) {
+    if (answer.has("voided") || answer.has("acknowledged")) {
+      return answer.has("voided")
+          ? "; an operator voided it"
+          : "; an operator let another event stand in its place";
+    }
+    var reached = answer.path("reached").asText();
     return wanted.equals(reached) || reached.equals("applied")
         ? "; it is " + reached
         : "; it is %s, and not %s within %d s".formatted(reached, wanted, timeout);

@@ -22,10 +22,18 @@ final class EventTable {
             Column.id("event"),
             Column.word(heading),
             Column.text("reason"));
-    var event = Stream.of("/event/flow_id", "/event/seq", "/event/kind", "/event/event_id");
-    var cells = Stream.concat(event, Stream.of(place + "/state", place + "/reason")).toList();
     entries.forEach(entry ->
-        table.row(cells.stream().map(cell -> entry.at(cell).asText()).toArray(String[]::new)));
+        table.row(
+            entry.at("/event/flow_id").asText(),
+            entry.at("/event/seq").asText(),
+            kind(entry),
+            entry.at("/event/event_id").asText(),
+            entry.at(place + "/state").asText(),
+            entry.at(place + "/reason").asText(entry.has("voided") ? "voided" : "")));
     return table;
+  }
+
+  static String kind(JsonNode entry) {
+    return entry.has("damaged") ? "(damaged)" : entry.at("/event/kind").asText();
   }
 }

@@ -113,6 +113,10 @@ final class FlowCommand implements Callable<Integer> {
     return lines;
   }
 
+  static boolean isAcknowledged(JsonNode flow, long seq) {
+    return flow.path("acknowledged_seqs").valueStream().anyMatch(each -> each.asLong() == seq);
+  }
+
   private static String heading(String flow, JsonNode found) {
     var detail =
         found.has("type")
@@ -124,13 +128,16 @@ final class FlowCommand implements Callable<Integer> {
   private static String[] cells(JsonNode entry, long applied) {
     var event = entry.path("event");
     var delivery = entry.path("delivery").path("state").asText();
+    var done = entry.has("voided") ? "voided" : "yes";
     return new String[] {
       event.path("seq").asText(),
-      event.path("kind").asText(),
+      EventTable.kind(entry),
       event.path("event_id").asText(),
       "yes",
       delivery.equals("accepted") ? "yes" : delivery,
-      event.path("seq").asLong() <= applied ? "yes" : "waiting"
+      delivery.equals("acknowledged")
+          ? "no"
+          : event.path("seq").asLong() <= applied ? done : "waiting"
     };
   }
 }

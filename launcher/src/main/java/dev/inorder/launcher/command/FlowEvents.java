@@ -46,8 +46,9 @@ final class FlowEvents implements Happenings {
       } else if (line.startsWith("id:")) {
         lastId = Optional.of(value);
       } else if (line.startsWith("data:")) {
-        ObjectNode happening = ExactJson.MAPPER.createObjectNode().put("word", word);
-        return happening.setAll((ObjectNode) ExactJson.MAPPER.readTree(value));
+        var data = (ObjectNode) ExactJson.MAPPER.readTree(value);
+        var shown = word.equals("applied") && data.has("voided") ? "voided" : word;
+        return ExactJson.MAPPER.createObjectNode().put("word", shown).setAll(data);
       }
     }
     throw new EOFException("the stream has ended");

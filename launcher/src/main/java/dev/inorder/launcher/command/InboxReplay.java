@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Commits the events in the consumer's inbox at a restored producer, with their flow types. */
@@ -59,7 +60,7 @@ final class InboxReplay {
       throw new CommandFailed(
           ExitCode.REFUSED,
           ("the consumer has %d steps that do not fit what is committed here, such as %s (the first:"
-                  + " %s); fix that and resume again, or go on all the same with --as-it-is")
+                  + " %s); evict, void or acknowledge them and resume again, or go on all the same with --as-it-is")
               .formatted(refused, String.join(", ", refusedIds), firstCause));
     }
     return committed;
@@ -75,8 +76,8 @@ final class InboxReplay {
     for (var item : page.path("items")) {
       var advance = (ObjectNode) item.path("event");
       advance.put("expected_seq", advance.remove("seq").asLong() - 1);
-      new Kind(advance.path("kind").asText()).type().ifPresent(this::copyType);
-      batch.add(advance);
+      type(advance).ifPresent(this::copyType);
+      batch.add(item);
       batchBytes += ExactJson.compact(advance).getBytes(UTF_8).length;
       if (batchBytes >= BATCH_BYTES) {
         commit(batch);
@@ -115,7 +116,7 @@ final class InboxReplay {
 
   private void commit(List<JsonNode> batch) {
     var body = ExactJson.MAPPER.createObjectNode();
-    body.putArray("advances").addAll(batch);
+    batch.stream().map(item -> item.get("event")).forEach(body.putArray("advances")::add);
     var query = new Query("/flows/advance").with("recovered", true);
     var results = servers.producer().post(query, body).body().path("results");
     for (int i = 0; i < results.size(); i++) {
@@ -123,24 +124,50 @@ final class InboxReplay {
     }
   }
 
-  private void count(JsonNode advance, JsonNode result) {
+  private void count(JsonNode item, JsonNode result) {
     if (result.path("result").asText().equals("committed")) {
       committed++;
-    } else if (result.has("code")) {
-      noteRefusal(advance, result);
+    } else if (result.has("code") && !isSettled(item, result)) {
+      noteRefusal(item.get("event"), result);
     }
   }
 
+  /**
+   * Whether the producer needs no copy of a refused event: it has one, or an operator decided so.
+   */
+  private boolean isSettled(JsonNode item, JsonNode result) {
+    if (item.has("voided") || result.path("code").asText().equals("damaged_event")) {
+      return true;
+    }
+    long seq = item.at("/event/expected_seq").asLong() + 1;
+    return result.path("current_seq").asLong(seq) >= seq
+        && servers
+            .producer()
+            .find(Query.of("/flows/", item.at("/event/flow_id").asText()))
+            .filter(flow ->
+                item.has("damaged")
+                    ? flow.path("seq").asLong() >= seq
+                    : FlowCommand.isAcknowledged(flow, seq))
+            .isPresent();
+  }
+
+  /** Empty also for a damaged event, which has no kind. */
+  private static Optional<String> type(JsonNode advance) {
+    return Kind.parse(advance.path("kind").asText()).flatMap(Kind::type);
+  }
+
   private void noteRefusal(JsonNode advance, JsonNode result) {
-    if (new Kind(advance.path("kind").asText()).type().isPresent()
-        && refusedAfterSeq.size() < FLOWS_REMEMBERED) {
+    if (type(advance).isPresent() && refusedAfterSeq.size() < FLOWS_REMEMBERED) {
       refusedAfterSeq.merge(
           advance.path("flow_id").asText(), advance.path("expected_seq").asLong(), Math::min);
     }
     if (++refused <= REFUSALS_SHOWN) {
       refusedIds.add(advance.path("event_id").asText());
       if (refused == 1) {
-        firstCause = result.path("code").asText() + ", " + result.path("detail").asText();
+        firstCause =
+            advance.has("kind")
+                ? result.path("code").asText() + ", " + result.path("detail").asText()
+                : "its body is damaged";
       }
     }
   }

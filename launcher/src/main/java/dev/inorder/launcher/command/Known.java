@@ -22,7 +22,11 @@ enum Known {
   OUTBOX(Group.ASK),
   INBOX(Group.ASK),
   PROJECTION(Group.ASK),
-  RETRY(Group.ASK),
+  RETRY(Group.RESOLVE),
+  VOID(Group.RESOLVE),
+  EVICT(Group.RESOLVE),
+  ACKNOWLEDGE(Group.RESOLVE),
+  REPAIR(Group.RESOLVE),
   CHECK(Group.KEEP),
   BACKUP(Group.KEEP),
   RESTORE(Group.KEEP),
@@ -43,6 +47,7 @@ enum Known {
   private enum Group {
     RUN("Run the programs"),
     ASK("Ask programs that run"),
+    RESOLVE("Resolve a stalled flow"),
     KEEP("Look after the databases"),
     MEASURE("Try, measure, and more");
 
@@ -84,6 +89,10 @@ enum Known {
       case INBOX -> new InboxCommand();
       case PROJECTION -> new ProjectionCommand();
       case RETRY -> new RetryCommand();
+      case VOID -> new InterventionCommand.VoidEvent();
+      case EVICT -> new InterventionCommand.Evict();
+      case ACKNOWLEDGE -> new InterventionCommand.Acknowledge();
+      case REPAIR -> new InterventionCommand.Repair();
       case CHECK -> new CheckCommand();
       case BACKUP -> new BackupCommand();
       case RESTORE -> new RestoreCommand();

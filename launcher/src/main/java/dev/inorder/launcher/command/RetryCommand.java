@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder retry}. */
 @Command(
     name = "retry",
-    header = "Do by hand what can move a flow that stands still.",
+    header = "Retry a stalled flow, or all that match a filter.",
     description = {
       "Find out what a flow waits for, and do the one thing that can move it now: have its next"
           + " event sent again, or have the consumer look at it again. Nothing is stepped over.",
@@ -29,8 +29,9 @@ final class RetryCommand implements Callable<Integer> {
 
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
+  @Mixin private BulkRetry bulk = new BulkRetry();
 
-  @Parameters(paramLabel = "FLOW", description = "The id of the flow.")
+  @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The id of the flow.")
   private String flow = "";
 
   @Option(
@@ -48,12 +49,24 @@ final class RetryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (flow.isEmpty() ? !bulk.isAll() || reason.isEmpty() : bulk.hasOptions()) {
+      throw new CommandFailed(
+          ExitCode.WRONG_USE,
+          "give either FLOW, or --all with --reason and any filters; see ./inorder retry --help");
+    }
+    if (bulk.isAll()) {
+      bulk.run(servers, signature(), output);
+      return ExitCode.DONE.code();
+    }
     var found = servers.producer().get(Query.of("/flows/", flow));
     var ledgers = found.path("ledgers");
     long next = ledgers.path("applied").asLong() + 1;
+    while (FlowCommand.isAcknowledged(found, next)) {
+      next++;
+    }
     boolean isCommitted = next <= ledgers.path("committed").asLong();
     if (isCommitted && next > ledgers.path("accepted").asLong()) {
-      return sendNext(found);
+      return sendNext(found, next);
     }
     // The consumer may also stand before steps that did not come from this producer.
     if (isCommitted || found.path("processing").has("since")) {
@@ -65,7 +78,7 @@ final class RetryCommand implements Callable<Integer> {
         : tell(explanation, "Nothing of " + flow + " waits.", ExitCode.DONE);
   }
 
-  private int sendNext(JsonNode found) {
+  private int sendNext(JsonNode found, long seq) {
     var refused = Optional.ofNullable(found.path("delivery").path("event_id").textValue());
     if (refused.isPresent() && reason.isEmpty()) {
       throw new CommandFailed(
@@ -73,8 +86,8 @@ final class RetryCommand implements Callable<Integer> {
           "the consumer refused %s: %s; find out why, and say with --reason what has changed"
               .formatted(refused.get(), found.path("delivery").path("reason").asText()));
     }
-    var waiting = new Query("/outbox").with("flow_id", flow).with("accepted", false);
-    return send(refused.or(() -> firstEvent(waiting)));
+
+    return send(refused.or(() -> firstEvent(Query.outboxOf(flow, seq - 1))));
   }
 
   private int send(Optional<String> event) {
@@ -110,7 +123,7 @@ final class RetryCommand implements Callable<Integer> {
   }
 
   private int apply(long lastSeq) {
-    var query = Query.of("/projection/", flow).below("/apply");
+    var query = Query.of("/projection/", flow).below("/apply").with("source", servers.source());
     var run = servers.consumer().post(query, signature()).body();
     long applied = run.path("applied").asLong();
     var stopped = run.path("stopped").asText();

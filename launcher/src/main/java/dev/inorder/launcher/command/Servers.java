@@ -51,4 +51,11 @@ final class Servers {
         service,
         URI.create(url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "")));
   }
+
+  /** The producer's source id, if the consumer has several sources to choose from. */
+  Optional<String> source() {
+    return consumer().get(new Query("/sources")).path("sources").size() > 1
+        ? Optional.of(producer().get(new Query("/epoch")).path("source").asText())
+        : Optional.empty();
+  }
 }

@@ -1,0 +1,195 @@
+package dev.inorder.launcher.command;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.kit.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that resolve a stalled flow by an audited action on one event. */
+abstract class InterventionCommand implements Callable<Integer> {
+  @Mixin Servers servers = new Servers();
+  @Mixin private Output output = new Output();
+
+  @Option(
+      names = "--actor",
+      paramLabel = "NAME",
+      defaultValue = "${sys:user.name}",
+      description = "Who decides this, for the audit; ${DEFAULT-VALUE} if not given.")
+  private String actor = "";
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      required = true,
+      description = "Why, for the audit.")
+  private String reason = "";
+
+  @Option(names = "--dry-run", description = "Show what would happen, and change nothing.")
+  private boolean isDryRun;
+
+  abstract Server.Answer send(ObjectNode request);
+
+  @Override
+  public Integer call() {
+    var response =
+        send(ExactJson.MAPPER
+                .createObjectNode()
+                .put("actor", actor)
+                .put("reason", reason)
+                .put("dry_run", isDryRun))
+            .body();
+    var line =
+        "%s%s: step %d of %s, event %s"
+            .formatted(
+                isDryRun ? "dry run, would be " : "",
+                response.path("result").asText(),
+                response.path("seq").asLong(),
+                response.path("flow_id").asText(),
+                response.path("event_id").asText());
+    output.print(response, () -> List.of(line, response.path("detail").asText()));
+    return ExitCode.DONE.code();
+  }
+
+  Query inbox(String event) {
+    return Query.of("/inbox/", event).with("source", servers.source());
+  }
+
+  /** {@code ./inorder void}. */
+  @Command(
+      name = "void",
+      header = "Skip the blocked next event of a flow.",
+      description =
+          "The consumer takes the transition if it is legal, and ignores the payload. This cannot be undone.",
+      footer = {"", "Example: ./inorder void A2 --reason \"ticket 42\" --dry-run"})
+  static final class VoidEvent extends InterventionCommand {
+    @Parameters(paramLabel = "EVENT", description = "The id of the event.")
+    private String event = "";
+
+    @Override
+    Server.Answer send(ObjectNode request) {
+      return servers.consumer().post(inbox(event).below("/void"), request);
+    }
+  }
+
+  /** {@code ./inorder evict}. */
+  @Command(
+      name = "evict",
+      header = "Remove an unapplied or damaged event from the inbox.",
+      description = "The event is kept as evidence, and the producer's event takes its place.",
+      footer = {"", "Example: ./inorder evict X1 --reason \"ticket 42\" --dry-run"})
+  static final class Evict extends InterventionCommand {
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "EVENT",
+        description = "The id of the consumer's event.")
+    private Optional<String> event = Optional.empty();
+
+    @Option(names = "--flow", paramLabel = "FLOW", description = "Instead of EVENT: its flow.")
+    private Optional<String> flow = Optional.empty();
+
+    @Option(names = "--seq", paramLabel = "N", description = "Instead of EVENT: its step, from 1.")
+    private long seq;
+
+    @Override
+    Server.Answer send(ObjectNode request) {
+      if (event.isPresent() == flow.isPresent() || flow.isPresent() != (seq > 0)) {
+        throw new CommandFailed(
+            ExitCode.WRONG_USE, "give either EVENT, or --flow and a --seq from 1");
+      }
+      return servers
+          .consumer()
+          .post(inbox(event.orElseGet(this::eventAtStep)).below("/evict"), request);
+    }
+
+    private String eventAtStep() {
+      var query =
+          new Query("/inbox")
+              .with("flow_id", flow)
+              .with("after_seq", seq - 1)
+              .with("source", servers.source());
+      return servers.consumer().list(query, 1).stream()
+          .filter(item -> item.at("/event/seq").asLong() == seq)
+          .map(item -> item.at("/event/event_id").asText())
+          .findFirst()
+          .orElseThrow(() ->
+              new CommandFailed(
+                  ExitCode.REFUSED,
+                  "the inbox has no step %d of %s".formatted(seq, flow.orElseThrow())));
+    }
+  }
+
+  /** {@code ./inorder acknowledge}. */
+  @Command(
+      name = "acknowledge",
+      header = "Let the applied rival of a quarantined event stand.",
+      description =
+          "The quarantined event stays unaccepted, and later events of its flow are delivered.",
+      footer = {"", "Example: ./inorder acknowledge B1 --reason \"ticket 42\" --dry-run"})
+  static final class Acknowledge extends InterventionCommand {
+    @Parameters(paramLabel = "EVENT", description = "The id of the event.")
+    private String event = "";
+
+    @Override
+    Server.Answer send(ObjectNode request) {
+      return servers.producer().post(Query.of("/outbox/", event).below("/acknowledge"), request);
+    }
+  }
+
+  /** {@code ./inorder repair}. */
+  @Command(
+      name = "repair",
+      header = "Restore the damaged body of an event in the outbox.",
+      description = "The original is verified against the flow's history digest.",
+      footer = {"", "Example: ./inorder repair A1 --reason \"ticket 42\" --dry-run"})
+  static final class Repair extends InterventionCommand {
+    @Parameters(paramLabel = "EVENT", description = "The id of the event.")
+    private String event = "";
+
+    @Option(
+        names = "--file",
+        paramLabel = "FILE",
+        description =
+            "The original event as JSON, or a response that holds it. If not given, the consumer's copy.")
+    private Optional<Path> file = Optional.empty();
+
+    @Override
+    Server.Answer send(ObjectNode request) {
+      var copy = file.map(Repair::read).orElseGet(this::consumersCopy);
+      request.set("event", copy.has("event") ? copy.get("event") : copy);
+      return servers.producer().post(Query.of("/outbox/", event).below("/repair"), request);
+    }
+
+    private JsonNode consumersCopy() {
+      return servers
+          .consumer()
+          .find(inbox(event))
+          .filter(item -> !item.has("damaged"))
+          .orElseThrow(() ->
+              new CommandFailed(
+                  ExitCode.REFUSED,
+                  "the consumer has no intact copy of "
+                      + event
+                      + "; give the original with --file"));
+    }
+
+    private static JsonNode read(Path file) {
+      try {
+        return ExactJson.MAPPER.readTree(TextFile.read(file));
+      } catch (JsonProcessingException e) {
+        throw new CommandFailed(
+            ExitCode.WRONG_USE, file + " is not JSON: " + e.getOriginalMessage());
+      } catch (IOException e) {
+        throw new CommandFailed(ExitCode.WRONG_USE, file + " cannot be read: " + e);
+      }
+    }
+  }
+}
