@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import dev.inorder.event.StrictJson;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.SettingsInvalid;
+import dev.inorder.kit.text.Redaction;
 import dev.inorder.relay.kafka.Topic;
 import java.io.IOException;
 import java.io.StringReader;
@@ -51,7 +52,7 @@ final class KafkaProperties {
     try {
       given.load(new StringReader(decode(Files.readAllBytes(file))));
     } catch (IOException | IllegalArgumentException e) {
-      throw invalid(file, "cannot be read: " + e);
+      throw invalid(file, "cannot be read: " + Redaction.of(e.toString()));
     }
     Map<String, String> client = new HashMap<>();
     given.stringPropertyNames().forEach(name -> client.put(name, given.getProperty(name).trim()));
@@ -94,6 +95,7 @@ final class KafkaProperties {
   }
 
   private static SettingsInvalid invalid(Path file, String why) {
-    return new SettingsInvalid("%s is \"%s\", which %s".formatted(VARIABLE, file, why));
+    return new SettingsInvalid(
+        "%s is \"%s\", which %s".formatted(VARIABLE, Redaction.of(file.toString()), why));
   }
 }

@@ -4,6 +4,7 @@ import dev.inorder.event.EventId;
 import dev.inorder.kit.program.Program;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.SettingsInvalid;
+import dev.inorder.kit.text.Printable;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -69,13 +70,13 @@ final class RelayCommand {
   }
 
   private int say(OneRound.Result result) {
-    result.reasons().forEach(err::println);
+    result.reasons().stream().map(Printable::escape).forEach(err::println);
     out.println(result.word().word());
     return result.word().exitCode();
   }
 
   private int wrongUse(String why) {
-    err.println("relay-worker: " + why);
+    err.println("relay-worker: " + Printable.message(why));
     return Program.WRONG_SETTINGS;
   }
 }

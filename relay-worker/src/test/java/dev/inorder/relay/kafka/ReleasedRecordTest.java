@@ -3,9 +3,13 @@ package dev.inorder.relay.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.event.DeliveredEvent;
+import dev.inorder.event.Digest;
+import dev.inorder.event.Signature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
@@ -29,5 +33,18 @@ class ReleasedRecordTest {
     assertThat(written.key()).isEqualTo(released.key());
     assertThat(written.value()).isEqualTo(released.value());
     assertThat(written.headers()).containsAll(released.headers());
+  }
+
+  @Test
+  void voidTravelsInTheRecordsValue() throws IOException {
+    var body = Files.readAllLines(RECORD).get(1);
+    var by = Optional.of(new Signature("anna", "a \"bad\"\none"));
+    var found = new ConsumerRecord<>("inorder", 0, 0, "A", DeliveredEvent.write(body, by));
+    found.headers().add("digest", Digest.of(body).value().getBytes(UTF_8));
+
+    var read = EventRecord.read(found).orElseThrow();
+
+    assertThat(read.digest()).isEqualTo(Digest.of(body));
+    assertThat(DeliveredEvent.read(read.body().getBytes(UTF_8)).voided()).isEqualTo(by);
   }
 }

@@ -1,5 +1,9 @@
 package dev.inorder.kit.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.inorder.kit.text.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +47,12 @@ public record Authorities(X509TrustManager trust, SSLSocketFactory sockets) {
 
   static Collection<? extends Certificate> certificates(Path file)
       throws IOException, CertificateException {
-    try (var in = Files.newInputStream(file)) {
+    var text = TextFile.read(file);
+    // Anything but PEM may be DER, which is binary.
+    try (var in =
+        text.contains("-----BEGIN")
+            ? new ByteArrayInputStream(text.getBytes(UTF_8))
+            : Files.newInputStream(file)) {
       var certificates = CertificateFactory.getInstance("X.509").generateCertificates(in);
       if (certificates.isEmpty()) {
         throw new CertificateException("no certificate is in " + file);

@@ -1,9 +1,7 @@
 package dev.inorder.kit.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import dev.inorder.kit.text.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -50,7 +48,7 @@ public final class ServerKey {
 
   private static PrivateKey privateKey(Path file, String algorithm)
       throws IOException, GeneralSecurityException {
-    var pem = PEM.matcher(Files.readString(file, US_ASCII));
+    var pem = PEM.matcher(TextFile.read(file));
     if (!pem.find()) {
       throw new GeneralSecurityException(
           "no key is in "
