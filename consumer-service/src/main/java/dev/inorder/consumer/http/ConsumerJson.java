@@ -96,7 +96,10 @@ final class ConsumerJson {
     page.applied()
         .forEach((flow, far) -> {
           var item = applied.addObject().put("flow_id", flow.value()).put("seq", far.seq());
-          far.history().digest().ifPresent(digest -> item.put("history", digest));
+          far.history()
+              .digest()
+              .flatMap(Digest::parse)
+              .ifPresent(digest -> item.put("history", digest.value()));
         });
     var stalls = body.putArray("stalls");
     page.stalls().forEach(stall -> stalls.add(stall(stall)));

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.consumer.Effect;
+import dev.inorder.event.Damage;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
@@ -97,7 +98,7 @@ final class EffectTable {
         new EventId(row.text(2)),
         new FlowId(row.text(3)),
         row.integer(4),
-        new Kind(row.text(5)),
+        Kind.parse(row.text(5)).orElseGet(() -> new Kind(Damage.DAMAGED.word())),
         row.integer(6),
         row.time(7),
         row.optionalText(8));

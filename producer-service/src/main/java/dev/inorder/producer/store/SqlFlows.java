@@ -2,6 +2,7 @@ package dev.inorder.producer.store;
 
 import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.FlowShape;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
@@ -12,6 +13,7 @@ import dev.inorder.producer.Flow;
 import dev.inorder.producer.FlowReport;
 import dev.inorder.producer.Flows;
 import dev.inorder.producer.Situation;
+import dev.inorder.types.FlowType;
 import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -101,7 +103,10 @@ public final class SqlFlows implements Flows {
         .map(report ->
             new Situation(
                 report,
-                types.find(view, report.flow().type()).orElseThrow().shape(),
+                types
+                    .find(view, report.flow().type())
+                    .map(FlowType::shape)
+                    .orElse(FlowShape.STREAM),
                 report.applied() == report.flow().seq()
                     ? Optional.empty()
                     : OutboxTable.findStep(view, id, report.applied() + 1)
