@@ -79,7 +79,7 @@ public record Explanation(
           seq,
           next.committedAt(),
           "The body of step %d (%s) is damaged in the outbox.".formatted(seq, next.eventId()),
-          Remedy.ofDamaged(next.eventId()));
+          Remedy.ofDamaged(report, next.eventId()));
     }
     if (seq > report.accepted()) {
       return report

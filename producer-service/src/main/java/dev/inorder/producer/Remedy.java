@@ -23,7 +23,14 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
     RETRY
   }
 
-  static Remedy ofDamaged(EventId event) {
+  static Remedy ofDamaged(FlowReport report, EventId event) {
+    if (report.applied() == report.accepted()
+        && report.exceptions().consumerSeq() > report.accepted()) {
+      return on(
+          Action.ACKNOWLEDGE,
+          event,
+          "The consumer has applied this step. If that was this event, repair it; if it was another");
+    }
     return on(
         Action.REPAIR,
         event,
@@ -31,6 +38,10 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
   }
 
   static Remedy ofRefused(FlowReport report, FlowReport.Quarantined refused) {
+    if (report.stall().orElse(null) instanceof Stall.Blocked blocked
+        && blocked.reason().equals(Damage.DAMAGED.word())) {
+      return on(Action.EVICT, blocked.eventId(), "The consumer's copy is damaged. To replace it");
+    }
     if (report.exceptions().consumerSeq() >= refused.seq()) {
       return on(
           Action.ACKNOWLEDGE,
@@ -94,7 +105,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
               .formatted(step.schema().orElseThrow());
       case INVALID_PAYLOAD, UNKNOWN_KIND -> "A newer consumer that understands the step.";
       case INVALID_TRANSITION ->
-          "Find out where the steps before it came from: this producer commits no such step.";
+          "An earlier step at the consumer is not this producer's, and left another state or amount.";
     };
   }
 

@@ -28,8 +28,9 @@ public record InterventionChanges(Database database, Changes steps) implements C
     var page = steps.read(stepsAfter, limit);
     var last = hasOwn && !page.isFromStart() ? "_" + cursor.group(2) : "";
     var found =
-        database.read(
-            view -> list(view, last, last.isEmpty() ? 0 : Long.parseLong(cursor.group(3))));
+        database.poll(
+            view -> list(view, last, last.isEmpty() ? 0 : Long.parseLong(cursor.group(3))),
+            acts -> !acts.isEmpty());
     var next = found.isEmpty() ? last : cursorOf(found.getLast().act());
     return found.size() < LIMIT
         ? new ChangePage(

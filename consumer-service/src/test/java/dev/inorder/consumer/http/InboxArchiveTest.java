@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.HandClock;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -45,6 +47,25 @@ class InboxArchiveTest {
       consumer.given(step("last", 2));
       awaitApplied(consumer, 5);
       assertThat(consumer.get("/overview").body().path("to_apply").asInt()).isZero();
+    }
+  }
+
+  @Test
+  void damagedFlowStaysAndOthersAreArchived() throws SQLException {
+    try (var consumer = start()) {
+      consumer.given(steps("A"));
+      consumer.given(steps("B"));
+      consumer.given(step("last", 1));
+      awaitApplied(consumer, 7);
+    }
+    try (var connection =
+            DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("consumer.db"));
+        var statement = connection.createStatement()) {
+      statement.execute("UPDATE inbox SET body = substr(body, 1, 20) WHERE event_id = 'A2'");
+    }
+    try (var consumer = startTwoDaysLater()) {
+      awaitArchived(consumer, "B");
+      assertThat(consumer.tables().inbox()).hasSize(4);
     }
   }
 

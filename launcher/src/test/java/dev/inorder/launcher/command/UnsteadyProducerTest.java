@@ -65,10 +65,11 @@ class UnsteadyProducerTest {
     answers.add(new Said(200, "{\"items\":[]}"));
     answers.add(NOT_NOW);
     answers.add(new Said(201, "{\"result\":\"committed\",\"event\":{\"seq\":1}}"));
+    answers.add(NOT_NOW); // A failed check for a stall does not change the result.
 
     assertThat(run("advance", "A", "reserved", "--amount", "3")).isZero();
     assertThat(output.toString()).startsWith("committed: step 1 of A");
-    assertThat(asked).hasSize(4);
+    assertThat(asked).hasSize(5);
     assertThat(asked.get(3)).startsWith("POST /flows/A/advance").isEqualTo(asked.get(2));
   }
 

@@ -84,7 +84,9 @@ public record SqlOutboxInterventions(
 
   @Override
   public Map<Digest, Signature> voided(List<OutboxEntry> entries) {
-    return entries.isEmpty() ? Map.of() : database.read(view -> VoidedTable.find(view, entries));
+    return entries.isEmpty()
+        ? Map.of()
+        : database.poll(view -> VoidedTable.find(view, entries), found -> !found.isEmpty());
   }
 
   private static Outcome decide(Snapshot view, OutboxEntry entry) {
