@@ -18,6 +18,7 @@ final class ConsumerFlow {
   private final StoredTypes types;
   private Optional<Fold> fold = Optional.of(Fold.start());
   private long lastPosition;
+  private Optional<String> voidedTo = Optional.empty();
   private Optional<MergedData> merged = Optional.empty();
 
   ConsumerFlow(String flow, StoredTypes types, Report report) {
@@ -80,15 +81,22 @@ final class ConsumerFlow {
               .formatted(before.get().seq(), effect.position(), lastPosition));
     }
     lastPosition = effect.position();
-    fold = event.flatMap(step -> before.flatMap(stands -> stands.after(step, types)));
+    voidedTo = effect.voidedTo();
+    voidedTo.ifPresent(_ -> report.count(Count.VOIDED));
+    fold =
+        event.flatMap(step ->
+            before.flatMap(stands ->
+                voidedTo.isPresent()
+                    ? stands.afterVoid(step, voidedTo.get(), types)
+                    : stands.after(step, types)));
     if (isNext && event.isPresent()) {
       requireEffectLikeEvent(place, event.get(), effect);
-      merge(event.get());
+      event.filter(_ -> voidedTo.isEmpty()).ifPresent(this::merge);
     }
   }
 
   private void merge(Event event) {
-    if (event.seq() == 1) {
+    if (merged.isEmpty()) {
       merged = types.of(event.kind()).filter(FlowType::merges).map(_ -> new MergedData("{}"));
     }
     merged.ifPresent(data -> data.add(event));
@@ -98,7 +106,12 @@ final class ConsumerFlow {
     var expected =
         fold.map(stands ->
             new EffectRow(
-                place, effect.event(), event.kind().value(), stands.held(), effect.position()));
+                place,
+                effect.event(),
+                event.kind().value(),
+                stands.held(),
+                effect.position(),
+                effect.voidedTo()));
     if (!expected.equals(Optional.of(effect))) {
       report.add(
           Kind.OTHER_EFFECT,
@@ -116,7 +129,7 @@ final class ConsumerFlow {
             new ProjectionRow(
                 flow,
                 after.seq(),
-                after.standing().state(),
+                voidedTo.orElse(after.standing().state()),
                 after.held(),
                 history.map(_ -> after.history().text()),
                 after.type(),

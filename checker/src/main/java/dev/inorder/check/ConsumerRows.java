@@ -30,7 +30,9 @@ final class ConsumerRows {
   private static final String INBOX_OF_BEFORE =
       "SELECT flow_id, seq, event_id, body, state FROM inbox ORDER BY flow_id, seq";
   private static final String EFFECT =
-      "SELECT flow_id, seq, event_id, kind, held, position FROM effect ORDER BY flow_id, seq";
+      "SELECT flow_id, seq, event_id, kind, held, position, voided_to FROM effect ORDER BY flow_id, seq";
+  private static final String EFFECT_BEFORE_VOIDS =
+      "SELECT flow_id, seq, event_id, kind, held, position, NULL FROM effect ORDER BY flow_id, seq";
   private static final String PROJECTION =
       "SELECT flow_id, last_seq, state, held, history, NULL, NULL FROM projection ORDER BY flow_id";
   private static final String PROJECTION_OF_BEFORE =
@@ -54,7 +56,8 @@ FROM projection ORDER BY flow_id\
   }
 
   /** A row of {@code effect}. */
-  record EffectRow(Place place, String event, String kind, long held, long position) {
+  record EffectRow(
+      Place place, String event, String kind, long held, long position, Optional<String> voidedTo) {
     @Override
     public String toString() {
       return "%s, %s, held %d".formatted(event, kind, held);
@@ -97,14 +100,15 @@ FROM projection ORDER BY flow_id\
   static Ledger<EffectRow> effects(FrozenDatabase database) {
     var rows =
         database.rows(
-            EFFECT,
+            database.hasColumn("effect", "voided_to") ? EFFECT : EFFECT_BEFORE_VOIDS,
             row ->
                 new EffectRow(
                     new Place(row.text(1), row.integer(2)),
                     row.text(3),
                     row.text(4),
                     row.integer(5),
-                    row.integer(6)));
+                    row.integer(6),
+                    row.optionalText(7)));
     return new Ledger<>(rows, EffectRow::place);
   }
 

@@ -5,6 +5,7 @@ import dev.inorder.event.History;
 import dev.inorder.event.Standing;
 import dev.inorder.types.FlowType;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where a flow stands by its events so far.
@@ -34,5 +35,21 @@ record Fold(long seq, Standing standing, History history, Optional<String> type)
         .get()
         .step(type, standing, event, amount)
         .map(next -> new Fold(seq + 1, next, history.then(event), event.kind().type()));
+  }
+
+  /** The same for a voided event. The type may have grown since, so its transition is optional. */
+  Optional<Fold> afterVoid(Event event, String state, StoredTypes types) {
+    var rules = types.of(event.kind());
+    var from =
+        seq == 0
+            ? rules.map(known -> known.shape().start()).orElse(FlowType.UNKNOWN_STATE)
+            : standing;
+    var to = rules.map(known -> known.skip(from, event.kind())).orElse(from);
+    return Stream.of(to, from)
+        .filter(next -> next.state().equals(state) || FlowType.UNKNOWN_STATE.state().equals(state))
+        .findFirst()
+        .filter(_ -> event.seq() == seq + 1)
+        .map(next ->
+            new Fold(seq + 1, next, history.then(event), seq == 0 ? event.kind().type() : type));
   }
 }

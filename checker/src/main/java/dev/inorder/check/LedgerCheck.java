@@ -48,6 +48,7 @@ public final class LedgerCheck {
   private final Ledger<OutboxRow> outbox;
   private final Ledger<OutboxRow> earlier;
   private final Ledger<OutboxRow> setAside;
+  private final Ledger<Place> acknowledged;
   private final Ledger<InboxRow> inbox;
   private final Ledger<EffectRow> effects;
   private final Ledger<ProjectionRow> projections;
@@ -62,6 +63,7 @@ public final class LedgerCheck {
     this.outbox = ProducerRows.outbox(after);
     this.earlier = ProducerRows.outbox(before);
     this.setAside = ProducerRows.setAside(after);
+    this.acknowledged = ProducerRows.acknowledged(after);
     this.inbox = ConsumerRows.inbox(consumer);
     this.effects = ConsumerRows.effects(consumer);
     this.projections = ConsumerRows.projections(consumer);
@@ -130,7 +132,8 @@ public final class LedgerCheck {
   }
 
   private Optional<Place> nextStep() {
-    return first(Stream.of(outbox, earlier, setAside, inbox, effects).map(Ledger::next));
+    return first(
+        Stream.of(outbox, earlier, setAside, acknowledged, inbox, effects).map(Ledger::next));
   }
 
   private static Optional<Place> first(Stream<Optional<Place>> places) {
@@ -158,14 +161,19 @@ public final class LedgerCheck {
   private void checkStep(Place place, ProducerFlow committed, ConsumerFlow applied) {
     var written = outbox.take(place);
     var received = inbox.take(place);
-    written.ifPresent(committed::committed);
+    var effect = effects.take(place);
+    boolean isAcknowledged = acknowledged.take(place).isPresent();
+    boolean isVoided = effect.flatMap(EffectRow::voidedTo).isPresent();
+    written.ifPresent(isAcknowledged ? committed::acknowledged : committed::committed);
     earlier
         .take(place)
         .filter(OutboxRow::accepted)
         .ifPresent(marked -> requireReceived(marked, received));
-    received.ifPresent(row -> requireCommitted(row, written));
+    received
+        .filter(_ -> !isAcknowledged && !isVoided)
+        .ifPresent(row -> requireCommitted(row, written));
     setAside.take(place).ifPresent(this::requireNotAccepted);
-    applied.step(place, received, effects.take(place));
+    applied.step(place, received, effect);
   }
 
   private void requireReceived(OutboxRow marked, Optional<InboxRow> received) {

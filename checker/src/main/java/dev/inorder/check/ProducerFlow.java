@@ -4,6 +4,7 @@ import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.ProducerRows.FlowRow;
 import dev.inorder.check.ProducerRows.OutboxRow;
 import dev.inorder.check.Report.Count;
+import dev.inorder.event.StoredBody;
 import java.util.Optional;
 
 /** One flow as the producer committed it: its events, and then its row. */
@@ -17,6 +18,17 @@ final class ProducerFlow {
     this.types = types;
     this.flow = flow;
     this.report = report;
+  }
+
+  /** An event whose delivery an operator gave up, possibly because its body is lost. */
+  void acknowledged(OutboxRow row) {
+    report.count(Count.ACKNOWLEDGED);
+    if (StoredBody.parse(row.body()).isPresent()) {
+      committed(row);
+    } else {
+      report.count(Count.COMMITTED);
+      fold = Optional.empty();
+    }
   }
 
   void committed(OutboxRow row) {

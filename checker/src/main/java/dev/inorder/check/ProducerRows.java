@@ -33,6 +33,9 @@ final class ProducerRows {
       SELECT o.flow_id, o.seq, o.event_id, o.body, o.accepted
       FROM quarantine q JOIN outbox o ON o.event_id = q.event_id ORDER BY o.flow_id, o.seq\
       """;
+  private static final String ACKNOWLEDGED =
+      "SELECT flow_id, seq FROM acknowledged ORDER BY flow_id, seq";
+  private static final String NO_STEPS = "SELECT '', 0 WHERE 1 = 0";
   private static final String TOLD =
       "SELECT flow_id, applied FROM flow WHERE applied > 0 ORDER BY flow_id";
   private static final String BODY =
@@ -83,6 +86,12 @@ final class ProducerRows {
                     row.optionalText(5),
                     row.optionalText(6)));
     return new Ledger<>(rows, flow -> new Place(flow.flow(), 0));
+  }
+
+  static Ledger<Place> acknowledged(FrozenDatabase database) {
+    var sql = database.hasColumn("acknowledged", "seq") ? ACKNOWLEDGED : NO_STEPS;
+    return new Ledger<>(
+        database.rows(sql, row -> new Place(row.text(1), row.integer(2))), place -> place);
   }
 
   static Ledger<Told> told(FrozenDatabase database) {

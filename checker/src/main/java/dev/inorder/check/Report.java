@@ -30,7 +30,9 @@ public final class Report {
     RECEIVED,
     PENDING,
     BLOCKED,
-    APPLIED
+    APPLIED,
+    VOIDED,
+    ACKNOWLEDGED
   }
 
   void add(Kind kind, String where, String what) {
@@ -83,6 +85,11 @@ public final class Report {
     });
     if (count(Kind.DAMAGED_FILE) == 0) {
       lines.addAll(counted());
+    }
+    if (counted(Count.VOIDED) + counted(Count.ACKNOWLEDGED) > 0) {
+      lines.add(
+          "by operators: %d voided, %d acknowledged"
+              .formatted(counted(Count.VOIDED), counted(Count.ACKNOWLEDGED)));
     }
     long faults = found.values().stream().mapToLong(Long::longValue).sum();
     lines.add(

@@ -71,7 +71,7 @@ final class ProducerTelemetry {
 
   void on(AppliedLedger.Kept kept) {
     lost.increment(kept.lostEvents());
-    if (!kept.lost().isEmpty()) {
+    if (kept.lostEvents() > 0) {
       var one = kept.lost().iterator().next();
       LogMembers.of(log.atWarn(), one.value())
           .log(
@@ -85,6 +85,7 @@ final class ProducerTelemetry {
           .log("diverged: the consumer has applied other steps of {} than are committed", flow);
     }
     if (!kept.areRetold()) {
+      timeline.add(kept.changes().interventions(), Happening::intervened);
       timeline.add(List.copyOf(kept.changes().applied().entrySet()), Happening::applied);
       timeline.add(
           List.copyOf(kept.changes().stalls().entrySet()),
