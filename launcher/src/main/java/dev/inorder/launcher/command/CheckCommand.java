@@ -57,6 +57,7 @@ final class CheckCommand implements Callable<Integer> {
           .put("where", fault.where())
           .put("what", fault.what());
     }
+    report.warnings().forEach(warning -> json.withArrayProperty("warnings").add(warning));
     return json;
   }
 }

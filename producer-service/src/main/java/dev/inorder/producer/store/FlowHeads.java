@@ -90,7 +90,9 @@ final class FlowHeads {
     return !inTurn(find(view, now)).isEmpty();
   }
 
-  /** Leases up to {@code limit} events. Needs {@link LeaseColumns#beginClaim}. */
+  /**
+   * Leases up to {@code limit} events. Needs {@link LeaseColumns#followIndexes} and READ COMMITTED.
+   */
   List<OutboxEntry> take(Transaction tx, Instant now, LeaseId lease, int limit) {
     var found = find(tx, now);
     var heads = inTurn(found);

@@ -25,9 +25,6 @@ import java.util.stream.Stream;
  * on the road is claimed by the word {@code sent}.
  */
 final class LeaseColumns {
-  /** Work on one state would be refused where another claim was faster, in place of passing it. */
-  private static final String SEE_WHAT_OTHERS_COMMIT =
-      "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
   /** A backlog outgrows the statistics, and the planner would sort all of it to find 100 rows. */
   private static final String FOLLOW_INDEXES =
@@ -151,11 +148,6 @@ final class LeaseColumns {
   /** Call first in a transaction: without it the queries here may read a whole backlog. */
   static void followIndexes(Snapshot view) {
     var _ = view.find(FOLLOW_INDEXES, _ -> true);
-  }
-
-  static void beginClaim(Transaction tx) {
-    tx.change(SEE_WHAT_OTHERS_COMMIT);
-    followIndexes(tx);
   }
 
   /** Leases up to {@code most} events, within the byte budget of a claim. */

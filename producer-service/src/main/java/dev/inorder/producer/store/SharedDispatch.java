@@ -185,7 +185,7 @@ public final class SharedDispatch implements Dispatch {
           default -> List.of(ordinary, failing, alone);
         };
     return database.writeReadCommitted(tx -> {
-      LeaseColumns.beginClaim(tx);
+      LeaseColumns.followIndexes(tx);
       if (LeaseColumns.isRoadFull(tx, now)) {
         return List.of();
       }

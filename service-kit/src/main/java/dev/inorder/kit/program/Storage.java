@@ -1,9 +1,8 @@
 package dev.inorder.kit.program;
 
-import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.postgres.PostgresDatabase;
+import dev.inorder.kit.postgres.PostgresUrl;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /** Where a service keeps a database. */
 public sealed interface Storage {
@@ -42,24 +41,10 @@ public sealed interface Storage {
    *     {@code public}
    */
   record Server(String url) implements Storage {
-    private static final Pattern SCHEMA = Pattern.compile("([?&]currentSchema=)([^&]*)");
-
-    /** PostgreSQL cuts longer ones. */
-    private static final int LONGEST_SCHEMA = 63;
 
     @Override
     public Storage beside(String name) {
-      var schema = SCHEMA.matcher(url);
-      if (!schema.find()) {
-        throw new IllegalStateException("the URL names no schema");
-      }
-      var other = schema.group(2) + "_" + name.replace('-', '_');
-      if (other.length() > LONGEST_SCHEMA) {
-        throw new DatabaseUnusable(
-            "the schema %s cannot be made: its name may have %d characters"
-                .formatted(other, LONGEST_SCHEMA));
-      }
-      return new Server(schema.replaceFirst("$1" + other));
+      return new Server(PostgresUrl.beside(url, name));
     }
 
     @Override
