@@ -25,10 +25,10 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
   private static final Pattern FILE_SCHEME =
       Pattern.compile("(?i)^((jdbc:)?sqlite3?:(?!//))?(file:(//(?=/)|(?!//)))?");
 
-  /** Connection strings, unbalanced quotes, and what a shell should have expanded. */
+  /** Connection strings, comments, unbalanced quotes, and what a shell should have expanded. */
   private static final Pattern NOT_A_PATH =
       Pattern.compile(
-          "(?i)://|^(jdbc|postgres(ql)?):|^[^/]+:[^/]*@|(^|[\\s;?&])(host|dbname|password|pwd|data source)\\s*=|^[\"'$]|^~\\w+/|\\$[{(]");
+          "(?i)://|^[\\w.-]+:\\d+/|\\s#\\s|^(jdbc|postgres(ql)?):|^[^/]+:[^/]*@|(^|[\\s;?&])(host|dbname|password|pwd|data source)\\s*=|^[\"'$]|^~\\w+/|\\$[{(]");
 
   /** Without the white space and the pair of quotes that env files leave around a value. */
   public String text() {

@@ -73,7 +73,7 @@ public final class VariableNames {
    */
   static void checkService(Settings settings, String service) {
     for (var setting : unknown(settings)) {
-      var meant = meant(setting.name());
+      var meant = meantBy(service, setting.name());
       if (meant.isEmpty() && setting.name().startsWith(service + "_")) {
         setting.warn("is not a setting and is ignored");
       }
@@ -93,6 +93,21 @@ public final class VariableNames {
           .filter(OF_COMMAND_LINE.asMatchPredicate())
           .ifPresent(name -> suggest(setting, name));
     }
+  }
+
+  /** Also recognises credentials under names that are spelled nothing like ours. */
+  private static Optional<String> meantBy(String service, String typed) {
+    if (typed.matches("INORDER_TOKENS(_FILE)?")) {
+      return Optional.of(typed.replace("INORDER", service));
+    }
+    if (typed.matches("CONSUMER_(SIGNING|HMAC|WEBHOOK)_KEYS?(_FILE)?")) {
+      return Optional.of("CONSUMER_SECRETS");
+    }
+    boolean isCredential =
+        typed.matches(service + "_((ADMIN|OPERATOR)_TOKEN|(API|AUTH)_KEY|SECRET)S?(_FILE)?");
+    return meant(typed)
+        .filter(name -> !isCredential || name.contains("SECRET"))
+        .or(() -> Optional.of(service + "_TOKENS").filter(_ -> isCredential));
   }
 
   private static void requireProtection(Settings settings, Setting typed, String meant) {

@@ -62,6 +62,8 @@ class StorageSettingTest {
         "jdbc:sqlite::memory:",
         "jdbc:sqlite:",
         "${DATA}/p.db",
+        "db:5432/orders",
+        "data/p.db # main",
         "~ann/p.db"
       })
   void unusableValueIsRefusedWithoutItsPassword(String typed) {
