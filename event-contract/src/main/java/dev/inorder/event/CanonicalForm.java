@@ -16,12 +16,22 @@ final class CanonicalForm {
   private CanonicalForm() {}
 
   static String of(EventId eventId, FlowId flowId, long seq, Kind kind, int schema, Data data) {
-    var out = new StringBuilder(192 + data.text().length());
-    quote(out.append("{\"event_id\":"), eventId.value());
-    quote(out.append(",\"flow_id\":"), flowId.value());
+    var out = ids(new StringBuilder(192 + data.text().length()), eventId, flowId);
     out.append(",\"kind\":\"").append(kind.value()).append('"');
     out.append(BEFORE_PAYLOAD).append(data.text()).append(AFTER_PAYLOAD).append(schema);
     return out.append(",\"seq\":").append(seq).append('}').toString();
+  }
+
+  /** Whether a text begins and ends like the canonical form of this event. */
+  static boolean isFramed(String body, EventId eventId, FlowId flowId, long seq) {
+    return body.startsWith(ids(new StringBuilder(128), eventId, flowId).toString())
+        && body.endsWith(",\"seq\":" + seq + "}");
+  }
+
+  private static StringBuilder ids(StringBuilder out, EventId eventId, FlowId flowId) {
+    quote(out.append("{\"event_id\":"), eventId.value());
+    quote(out.append(",\"flow_id\":"), flowId.value());
+    return out;
   }
 
   /** Cuts the payload out of an event. The ids before it contain no unescaped quote. */

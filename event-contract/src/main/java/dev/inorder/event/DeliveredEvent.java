@@ -1,7 +1,5 @@
 package dev.inorder.event;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,8 +35,7 @@ public record DeliveredEvent(EventReader.Reading reading, Optional<Signature> vo
     var marker = Fields.of(members.get(MEMBER), Set.of("actor", "reason"));
     var by = Signature.read(marker);
     var faults = marker.faults().stream().map(fault -> fault.within("/" + MEMBER)).toList();
-    var event = new LinkedHashMap<>(members);
-    event.remove(MEMBER);
+    var event = ParsedMembers.without(members, MEMBER);
     return new DeliveredEvent(
         faults.isEmpty()
             ? EventReader.read(new Json.Members(event, repeated, size - 1))
@@ -49,10 +46,9 @@ public record DeliveredEvent(EventReader.Reading reading, Optional<Signature> vo
   /** The text to deliver for a canonical form. */
   public static String write(String body, Optional<Signature> voided) {
     return voided
-        .filter(_ -> body.startsWith("{"))
         .map(by ->
-            "{\"%s\":{\"actor\":\"%s\",\"reason\":\"%s\"},%s"
-                .formatted(MEMBER, escape(by.actor()), escape(by.reason()), body.substring(1)))
+            "{\"%s\":{\"actor\":%s,\"reason\":%s},%s"
+                .formatted(MEMBER, quoted(by.actor()), quoted(by.reason()), body.substring(1)))
         .orElse(body);
   }
 
@@ -62,7 +58,9 @@ public record DeliveredEvent(EventReader.Reading reading, Optional<Signature> vo
         : Optional.empty();
   }
 
-  private static String escape(String text) {
-    return new String(JsonStringEncoder.getInstance().quoteAsString(text));
+  private static String quoted(String text) {
+    var out = new StringBuilder();
+    CanonicalForm.quote(out, text);
+    return out.toString();
   }
 }

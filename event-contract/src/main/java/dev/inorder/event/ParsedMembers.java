@@ -23,6 +23,17 @@ final class ParsedMembers extends LinkedHashMap<String, Json> {
     return name.equals("payload") || name.equals("data");
   }
 
+  /** A copy without one member, which keeps the payload's source text. */
+  static Map<String, Json> without(Map<String, Json> members, String name) {
+    var copy = new ParsedMembers();
+    copy.putAll(members);
+    copy.remove(name);
+    if (members instanceof ParsedMembers parsed) {
+      copy.sources = parsed.sources;
+    }
+    return copy;
+  }
+
   void setSource(String name, Source source) {
     if (sources.isEmpty()) {
       sources = HashMap.newHashMap(1);

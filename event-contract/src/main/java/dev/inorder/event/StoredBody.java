@@ -23,6 +23,11 @@ public interface StoredBody {
     return intact().isEmpty();
   }
 
+  /** A check without parsing: false if the body is cut off or names another id, flow or seq. */
+  default boolean isFramed() {
+    return CanonicalForm.isFramed(body(), eventId(), flowId(), seq());
+  }
+
   /** Whether the row has the id, flow and seq of an event. */
   default boolean names(Event event) {
     return event.eventId().equals(eventId())

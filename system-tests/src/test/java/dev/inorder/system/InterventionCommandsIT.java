@@ -42,6 +42,10 @@ class InterventionCommandsIT extends StackTest {
                 .contains("voided")
                 .doesNotContain("waiting"));
     assertThat(run("retry", "A")).contains("Nothing of A waits");
+    assertThat(
+            CommandRun.against(stack, "advance", "A", "reserved", "--event-id=A1", "--wait=applied")
+                .exitCode())
+        .isEqualTo(1);
     repair();
 
     var backup = new Backup(folder.resolve("backup"));
@@ -74,7 +78,8 @@ class InterventionCommandsIT extends StackTest {
   }
 
   private void repair() throws IOException, SQLException {
-    var original = Files.writeString(folder.resolve("A1.json"), run("outbox", "A1", "--json"));
+    var original =
+        Files.writeString(folder.resolve("A1.json"), "\uFEFF" + run("outbox", "A1", "--json"));
     try (var connection =
             DriverManager.getConnection("jdbc:sqlite:" + stack.database(Service.PRODUCER));
         var statement = connection.createStatement()) {

@@ -115,7 +115,8 @@ final class AdvanceCommand implements Callable<Integer> {
     if (isDone && !answer.body().path("reached").asText().equals("applied")) {
       warnIfStalled();
     }
-    return (isDone ? ExitCode.DONE : ExitCode.NOT_YET).code();
+    var otherwise = answer.body().has("acknowledged") ? ExitCode.REFUSED : ExitCode.NOT_YET;
+    return (isDone ? ExitCode.DONE : otherwise).code();
   }
 
   private void warnIfStalled() {

@@ -100,7 +100,7 @@ final class FlowCommand implements Callable<Integer> {
             Column.word("committed"),
             Column.word("accepted"),
             Column.word("applied"));
-    steps.forEach(entry -> table.row(cells(entry, applied)));
+    steps.forEach(entry -> table.row(cells(entry, found)));
     List<String> lines = new ArrayList<>();
     lines.add(heading(flow, found));
     lines.addAll(table.lines(output.terminal()));
@@ -125,10 +125,14 @@ final class FlowCommand implements Callable<Integer> {
     return "%s is %s, %s".formatted(flow, found.path("state").asText(), detail);
   }
 
-  private static String[] cells(JsonNode entry, long applied) {
+  private static String[] cells(JsonNode entry, JsonNode flow) {
+    long applied = flow.at("/ledgers/applied").asLong();
     var event = entry.path("event");
     var delivery = entry.path("delivery").path("state").asText();
-    var done = entry.has("voided") ? "voided" : "yes";
+    var done =
+        flow.path("voided_seqs").valueStream().anyMatch(event.path("seq")::equals)
+            ? "voided"
+            : "yes";
     return new String[] {
       event.path("seq").asText(),
       EventTable.kind(entry),

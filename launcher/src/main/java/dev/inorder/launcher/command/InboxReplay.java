@@ -60,7 +60,7 @@ final class InboxReplay {
       throw new CommandFailed(
           ExitCode.REFUSED,
           ("the consumer has %d steps that do not fit what is committed here, such as %s (the first:"
-                  + " %s); evict, void or acknowledge them and resume again, or go on all the same with --as-it-is")
+                  + " %s); fix that (docs/stalled-flows.md) and resume again, or go on all the same with --as-it-is")
               .formatted(refused, String.join(", ", refusedIds), firstCause));
     }
     return committed;

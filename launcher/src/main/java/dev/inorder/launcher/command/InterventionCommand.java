@@ -3,7 +3,8 @@ package dev.inorder.launcher.command;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.kit.text.TextFile;
+import dev.inorder.event.Limits;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -182,13 +183,16 @@ abstract class InterventionCommand implements Callable<Integer> {
     }
 
     private static JsonNode read(Path file) {
-      try {
-        return ExactJson.MAPPER.readTree(TextFile.read(file));
+      try (var in = new FileInputStream(file.toFile())) {
+        return ExactJson.MAPPER.readTree(in.readNBytes(Limits.BATCH_BYTES));
       } catch (JsonProcessingException e) {
         throw new CommandFailed(
-            ExitCode.WRONG_USE, file + " is not JSON: " + e.getOriginalMessage());
+            ExitCode.WRONG_USE,
+            file
+                + " is not JSON of at most 16 MiB"
+                + (e.getLocation() == null ? "" : "; see line " + e.getLocation().getLineNr()));
       } catch (IOException e) {
-        throw new CommandFailed(ExitCode.WRONG_USE, file + " cannot be read: " + e);
+        throw new CommandFailed(ExitCode.WRONG_USE, "cannot read " + e.getMessage());
       }
     }
   }

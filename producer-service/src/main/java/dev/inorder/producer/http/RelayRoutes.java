@@ -39,6 +39,11 @@ public final class RelayRoutes {
 
   private static final int LONGEST_FAILURE = 500;
 
+  /**
+   * Sent for a damaged body, which might pass for another flow's event. The consumer refuses it.
+   */
+  private static final String DAMAGED = "{\"damaged\":true}";
+
   private final Dispatch dispatch;
   private final OutboxInterventions interventions;
   private final Recovery recovery;
@@ -108,7 +113,9 @@ public final class RelayRoutes {
               .put("digest", digest.value())
               .put(
                   "body",
-                  DeliveredEvent.write(entry.body(), Optional.ofNullable(voided.get(digest))));
+                  entry.isFramed()
+                      ? DeliveredEvent.write(entry.body(), Optional.ofNullable(voided.get(digest)))
+                      : DAMAGED);
       entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
     }
     return Answer.json(200, body);

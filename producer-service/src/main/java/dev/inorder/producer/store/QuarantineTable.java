@@ -71,8 +71,13 @@ final class QuarantineTable {
 
   /** Adds an event that is still to send, or counts its next refusal. */
   static void add(Transaction tx, EventId event, ReceiveWord reason, Instant now) {
-    tx.changeOne(KEEP_TO_SEND, event.value());
+    lockUnaccepted(tx, event);
     tx.changeOne(ADD, reason.word(), now.toString(), event.value());
+  }
+
+  /** Makes a concurrent receipt for the event conflict with this transaction. */
+  static void lockUnaccepted(Transaction tx, EventId event) {
+    tx.changeOne(KEEP_TO_SEND, event.value());
   }
 
   /** Lets the event's flow go on until the event is refused again. */

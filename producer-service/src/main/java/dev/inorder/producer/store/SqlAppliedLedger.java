@@ -50,6 +50,7 @@ public final class SqlAppliedLedger implements AppliedLedger {
     if (changes.fromStart()) {
       FlowTable.forgetApplied(tx);
       AheadTable.forget(tx);
+      VoidedTable.doubtAll(tx);
       StallTable.endAll(tx);
       DivergedTable.forget(tx);
       ConsumerPositionTable.beginAnew(tx);

@@ -42,6 +42,7 @@ public record SqlOutboxInterventions(
         return new Written<>(outcome, List.of());
       }
       var entry = found.orElseThrow();
+      QuarantineTable.lockUnaccepted(tx, event);
       AcknowledgedTable.add(tx, entry);
       QuarantineTable.remove(tx, List.of(event));
       DivergedTable.remove(tx, entry.flowId());

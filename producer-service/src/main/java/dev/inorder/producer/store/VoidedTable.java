@@ -16,17 +16,24 @@ final class VoidedTable {
   private static final String ADD =
       """
       INSERT INTO voided (digest, flow_id, seq, actor, reason) VALUES (?, ?, ?, ?, ?)
-      ON CONFLICT (digest) DO NOTHING\
+      ON CONFLICT (digest) DO UPDATE SET known = 1\
       """;
 
   private static final String ANY = "SELECT 1 FROM voided ORDER BY digest LIMIT 1";
   private static final String SEQS =
-      "SELECT DISTINCT seq FROM voided WHERE flow_id = ? ORDER BY seq";
+      "SELECT DISTINCT seq FROM voided WHERE flow_id = ? AND known = 1 ORDER BY seq";
   private static final String FIND = "SELECT digest, actor, reason FROM voided WHERE digest IN (?)";
   private static final String REMOVE_RIVALS =
       "DELETE FROM voided WHERE flow_id = ? AND seq = ? AND digest <> ?";
 
+  private static final String DOUBT = "UPDATE voided SET known = 0";
+
   private VoidedTable() {}
+
+  /** A restored consumer may apply an event before its void is redelivered. */
+  static void doubtAll(Transaction tx) {
+    tx.change(DOUBT);
+  }
 
   /** Also for a step that is not committed here: a restored producer may get it back. */
   static void add(Transaction tx, Changes.Intervened voided) {

@@ -6,6 +6,7 @@ import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,9 +40,7 @@ class InterventionsTest extends InProcessStack {
     awaitJson(consumer, "/effects?limit=1", "'voided':true");
     awaitJson(consumer, "/inbox/D1", "'voided':true");
     awaitJson(consumer, "/acts", "'act':'void'", "anna", "bad");
-    assertThat(get(producer, "/flows/D?wait=applied:1"))
-        .startsWith("200")
-        .contains("\"voided\":true");
+    awaitJson(producer, "/flows/D?wait=applied:1", "'applied':2", "'voided':true");
     assertThat(get(producer, "/flows/D?wait=applied:2")).doesNotContain("\"voided\":true");
     assertCheckPasses();
   }
@@ -58,6 +57,20 @@ class InterventionsTest extends InProcessStack {
     advance("D", "D2", "door.closed", "");
     awaitJson(consumer, "/projection/D", "'state':'shut','last_seq':2");
     assertCheckPasses();
+  }
+
+  @Test
+  void stepThatRestoredConsumerExecutedIsNotShownAsVoided() throws Exception {
+    var relay = startRelay();
+    advance("D", "D1", "door.opened", "");
+    awaitJson(producer, "/flows/D/explain", "'action':'void'");
+    act(consumer, "/inbox/D1/void", "");
+    awaitJson(producer, "/flows/D", "voided_seqs");
+
+    rebuildConsumer(relay, event("D1", "D", 1, "door.opened", "{}"));
+    advance("D", "D2", "door.closed", "");
+    awaitJson(producer, "/flows/D", "'applied':2");
+    assertThat(get(producer, "/flows/D?wait=applied:1")).doesNotContain("voided");
   }
 
   @Test
@@ -176,7 +189,7 @@ class InterventionsTest extends InProcessStack {
         .containsExactly("eu:2", "eu:3", "us:1");
   }
 
-  private void rebuildConsumer(Served relay) {
+  private void rebuildConsumer(Served relay, String... applied) {
     shutDown(relay);
     shutDown(consumer);
     settings.put(
@@ -186,6 +199,8 @@ class InterventionsTest extends InProcessStack {
             : folder.resolve("rebuilt").toString());
     consumer = keep(Served.consumer(folder, 1000, settings));
     register(consumer, DOOR);
+    Stream.of(applied).forEach(event -> postJson(consumer, "/inbox", event));
+    post(consumer, "/apply", "{}");
     startRelay();
   }
 }

@@ -4,7 +4,9 @@ CREATE TABLE voided (
   flow_id text COLLATE "C" NOT NULL,
   seq     bigint NOT NULL,
   actor   text   NOT NULL,
-  reason  text   NOT NULL
+  reason  text   NOT NULL,
+  -- 0 after the consumer was restored or rebuilt, until it reports the void again.
+  known   smallint NOT NULL DEFAULT 1
 );
 CREATE INDEX voided_of_flow ON voided (flow_id, seq);
 

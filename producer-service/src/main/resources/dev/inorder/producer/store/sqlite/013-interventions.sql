@@ -4,7 +4,9 @@ CREATE TABLE voided (
   flow_id TEXT    NOT NULL,
   seq     INTEGER NOT NULL,
   actor   TEXT    NOT NULL,
-  reason  TEXT    NOT NULL
+  reason  TEXT    NOT NULL,
+  -- 0 after the consumer was restored or rebuilt, until it reports the void again.
+  known   INTEGER NOT NULL DEFAULT 1
 ) STRICT;
 CREATE INDEX voided_of_flow ON voided (flow_id, seq);
 
