@@ -36,6 +36,15 @@ final class ConsumerFlow {
     }
   }
 
+  /** The damaged rival of an acknowledged event, of which no copy exists. */
+  void lostRival(Place place, InboxRow received, Optional<EffectRow> effect) {
+    count(received);
+    requireMarkLikeEffect(place, Optional.of(received), effect);
+    report.warn(
+        "the effects of flow %s are not verified: %s is damaged".formatted(flow, received.event()));
+    fold = Optional.empty();
+  }
+
   /** Compares with the projection; of a flow whose effects are at fault nothing more is said. */
   void end(Optional<ProjectionRow> row) {
     fold.map(stands -> row(stands, row.flatMap(ProjectionRow::history)))

@@ -11,6 +11,7 @@ import dev.inorder.check.ProducerRows.FlowRow;
 import dev.inorder.check.ProducerRows.OutboxRow;
 import dev.inorder.check.ProducerRows.Told;
 import dev.inorder.check.Report.Count;
+import dev.inorder.event.StoredBody;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.FrozenDatabase;
 import dev.inorder.kit.postgres.FrozenSchema;
@@ -173,7 +174,12 @@ public final class LedgerCheck {
         .filter(_ -> !isAcknowledged && !isVoided)
         .ifPresent(row -> requireCommitted(row, written));
     setAside.take(place).ifPresent(this::requireNotAccepted);
-    applied.step(place, received, effect);
+    if (isAcknowledged
+        && received.filter(row -> StoredBody.parse(row.body()).isEmpty()).isPresent()) {
+      applied.lostRival(place, received.orElseThrow(), effect);
+    } else {
+      applied.step(place, received, effect);
+    }
   }
 
   private void requireReceived(OutboxRow marked, Optional<InboxRow> received) {

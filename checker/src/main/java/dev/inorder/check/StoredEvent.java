@@ -18,7 +18,12 @@ final class StoredEvent {
   static Optional<Event> read(Report report, Place place, String id, String body) {
     return switch (EventReader.read(body.getBytes(UTF_8))) {
       case NotAnEvent(var faults) -> {
-        report.add(Kind.OTHER_BODY, place.toString(), "%s is no event: %s".formatted(id, faults));
+        report.add(
+            Kind.OTHER_BODY,
+            place.toString(),
+            "%s is no event: %s"
+                .formatted(
+                    id, (faults.getFirst().pointer() + " " + faults.getFirst().detail()).strip()));
         yield Optional.empty();
       }
       case Read(var event) when isOf(event, place, id) && event.body().equals(body) ->

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param trace where its advance stands in a trace, if that is known
  * @param reason why it is blocked, where it is
  * @param receivedAt when it came; nothing in old databases
+ * @param isVoided whether an operator voided it; read only where it is shown or applied
  */
 public record InboxEntry(
     long position,
@@ -28,7 +29,8 @@ public record InboxEntry(
     Optional<TraceParent> trace,
     InboxState state,
     Optional<Word> reason,
-    Optional<Instant> receivedAt)
+    Optional<Instant> receivedAt,
+    boolean isVoided)
     implements StoredBody {
 
   /** One whose time is not known. */
@@ -41,7 +43,12 @@ public record InboxEntry(
       Optional<TraceParent> trace,
       InboxState state,
       Optional<Word> reason) {
-    this(position, eventId, flowId, seq, body, trace, state, reason, Optional.empty());
+    this(position, eventId, flowId, seq, body, trace, state, reason, Optional.empty(), false);
+  }
+
+  public InboxEntry voided() {
+    return new InboxEntry(
+        position, eventId, flowId, seq, body, trace, state, reason, receivedAt, true);
   }
 
   public Digest digest() {

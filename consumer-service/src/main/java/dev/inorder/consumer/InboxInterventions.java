@@ -1,12 +1,10 @@
 package dev.inorder.consumer;
 
-import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What an operator can do to an accepted event. Each method is one whole transaction. */
 public interface InboxInterventions {
@@ -18,9 +16,6 @@ public interface InboxInterventions {
 
   /** Evicted events after a position, the oldest first, until one exceeds the byte budget. */
   List<Evicted> evicted(Optional<FlowId> flow, long after, int limit);
-
-  /** The digests of the voided events of some flows. */
-  Set<Digest> voided(List<FlowId> flows);
 
   /** An eviction, with the state and the body that the inbox had stored. */
   record Evicted(Acts.Act act, String state, String body) {}

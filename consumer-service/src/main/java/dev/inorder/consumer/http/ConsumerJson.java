@@ -19,7 +19,6 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.types.MergedData;
 import dev.inorder.types.http.EventBodies;
-import java.util.Set;
 
 /** The consumer's answers as JSON (protocol.md, Consumer). */
 final class ConsumerJson {
@@ -29,9 +28,9 @@ final class ConsumerJson {
 
   private ConsumerJson() {}
 
-  static ObjectNode entry(InboxEntry entry, Set<Digest> voided) {
+  static ObjectNode entry(InboxEntry entry) {
     var body = EventBodies.item(entry);
-    if (!voided.isEmpty() && voided.contains(entry.digest())) {
+    if (entry.isVoided()) {
       body.put("voided", true);
     }
     body.put("digest", entry.digest().value()).put("state", entry.state().word());

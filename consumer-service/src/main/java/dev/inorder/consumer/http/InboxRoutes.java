@@ -2,7 +2,6 @@ package dev.inorder.consumer.http;
 
 import dev.inorder.consumer.Inbox;
 import dev.inorder.consumer.InboxEntry;
-import dev.inorder.consumer.InboxInterventions;
 import dev.inorder.consumer.Provenance;
 import dev.inorder.consumer.ReceiveOutcome;
 import dev.inorder.consumer.UnknownSource;
@@ -45,7 +44,6 @@ public final class InboxRoutes {
   private static final String MARK = "mark";
 
   private final Inbox inbox;
-  private final InboxInterventions interventions;
   private final Received received;
 
   /**
@@ -53,9 +51,8 @@ public final class InboxRoutes {
    *
    * @param received told of the outcomes of each request once they are on disk
    */
-  public InboxRoutes(Inbox inbox, InboxInterventions interventions, Received received) {
+  public InboxRoutes(Inbox inbox, Received received) {
     this.inbox = inbox;
-    this.interventions = interventions;
     this.received = received;
   }
 
@@ -163,9 +160,7 @@ public final class InboxRoutes {
     var event = Interventions.eventId(request);
     return inbox
         .find(event)
-        .map(entry ->
-            Answer.json(
-                200, ConsumerJson.entry(entry, interventions.voided(List.of(entry.flowId())))))
+        .map(entry -> Answer.json(200, ConsumerJson.entry(entry)))
         .orElseThrow(() ->
             new Refused(
                 ProblemCode.NOT_FOUND.problem(
@@ -180,10 +175,9 @@ public final class InboxRoutes {
         paging.isBySeq()
             ? inbox.listBySeq(filter.flow().orElseThrow(), paging.afterPosition(), paging.toRead())
             : inbox.list(filter, paging.afterPosition(), paging.toRead());
-    var voided = interventions.voided(found.stream().map(InboxEntry::flowId).toList());
     return paging.answer(
         found,
-        entry -> ConsumerJson.entry(entry, voided),
+        ConsumerJson::entry,
         entry -> paging.keyOf(entry.position(), entry.seq()),
         InboxEntry::body);
   }

@@ -5,7 +5,6 @@ import dev.inorder.consumer.Applying;
 import dev.inorder.consumer.ChangeFeed;
 import dev.inorder.consumer.Changes;
 import dev.inorder.consumer.Inbox;
-import dev.inorder.consumer.InboxInterventions;
 import dev.inorder.consumer.Origin;
 import dev.inorder.consumer.Overview;
 import dev.inorder.consumer.ReceiveOutcome;
@@ -130,7 +129,7 @@ record Lane(
             });
     var routes =
         Stream.of(
-                inboxRoutes(inbox, interventions, telemetry, loop),
+                inboxRoutes(inbox, telemetry, loop),
                 new InterventionRoutes(
                         interventions,
                         flow -> {
@@ -173,13 +172,9 @@ record Lane(
   }
 
   private static List<Route> inboxRoutes(
-      Inbox inbox,
-      InboxInterventions interventions,
-      ConsumerTelemetry telemetry,
-      Optional<ApplyLoop> loop) {
+      Inbox inbox, ConsumerTelemetry telemetry, Optional<ApplyLoop> loop) {
     return new InboxRoutes(
             inbox,
-            interventions,
             (outcomes, traces, voided) -> {
               telemetry.on(outcomes, traces);
               loop.ifPresent(apply -> apply.received(toApply(outcomes, voided)));

@@ -80,8 +80,9 @@ final class AcceptedLedger {
             trace,
             InboxState.PENDING,
             Optional.empty(),
-            Optional.of(now));
-    events.put(event.eventId(), new LazyEntry(entry, false));
+            Optional.of(now),
+            false);
+    events.put(event.eventId(), new LazyEntry(entry));
     holders.put(Step.of(event), event.eventId());
     added.add(entry);
     addedOfFlow.merge(event.flowId(), 1L, Long::sum);

@@ -74,11 +74,15 @@ final class ActTable {
     return view.list(ON_EVENTS, ActTable::act, from, limit);
   }
 
-  /** The digests of the voided events of some flows. */
-  static Set<Digest> voided(Snapshot view, List<FlowId> flows) {
-    return Set.copyOf(
-        view.list(
-            VOIDED, row -> new Digest(row.text(1)), flows.stream().map(FlowId::value).toList()));
+  /** The entries with their voids, which the archives do not store. */
+  static List<InboxEntry> withVoids(Snapshot view, List<InboxEntry> entries) {
+    var flows = entries.stream().map(entry -> entry.flowId().value()).distinct().toList();
+    var voided = Set.copyOf(view.list(VOIDED, row -> new Digest(row.text(1)), flows));
+    return voided.isEmpty()
+        ? entries
+        : entries.stream()
+            .map(entry -> voided.contains(entry.digest()) ? entry.voided() : entry)
+            .toList();
   }
 
   static void addApplying(Transaction tx, FlowId flow, Signature by, Instant now) {

@@ -66,12 +66,20 @@ final class EvictedTable {
     }
   }
 
-  /** Gives an evicted applied row the body of its redelivered event; false for any other row. */
-  static boolean replace(Transaction tx, InboxEntry entry, Event event) {
-    return entry.state() == InboxState.APPLIED
-        && entry.names(event)
-        && tx.find(IS_EVICTED, _ -> true, entry.position(), entry.body()).isPresent()
-        && REPLACE.stream().anyMatch(sql -> tx.change(sql, event.body(), entry.position()) == 1);
+  /**
+   * Whether a delivered event is the one that a damaged, applied row held. If the row was evicted,
+   * it gets the body back.
+   */
+  static boolean recognise(Transaction tx, InboxEntry entry, Event event) {
+    if (entry.state() != InboxState.APPLIED || !entry.names(event) || !entry.isDamaged()) {
+      return false;
+    }
+    boolean isEvicted = tx.find(IS_EVICTED, _ -> true, entry.position(), entry.body()).isPresent();
+    boolean isSame = AppliedHistory.includes(tx, event).orElse(isEvicted);
+    if (isSame && isEvicted) {
+      REPLACE.forEach(sql -> tx.change(sql, event.body(), entry.position()));
+    }
+    return isSame;
   }
 
   /** Inserts into SQLite's inbox, which would reuse the position of an evicted last row. */

@@ -275,6 +275,7 @@ final class InboxTable {
         row.optionalText(6).flatMap(TraceParent::parse),
         Word.parse(InboxState.class, row.text(7)).orElseThrow(),
         row.optionalText(8).map(BlockReasons::parse),
-        row.time(9));
+        row.time(9),
+        false);
   }
 }

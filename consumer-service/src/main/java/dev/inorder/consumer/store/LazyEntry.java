@@ -9,7 +9,7 @@ import dev.inorder.kit.database.Snapshot;
  *
  * @param header the entry, with an empty body if that was left out
  */
-record LazyEntry(InboxEntry header, boolean isVoided) {
+record LazyEntry(InboxEntry header) {
   private static final String LOAD =
       """
       SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
@@ -18,7 +18,8 @@ record LazyEntry(InboxEntry header, boolean isVoided) {
       """;
 
   static LazyEntry read(Row row) {
-    return new LazyEntry(InboxTable.entry(row), row.flag(10));
+    var header = InboxTable.entry(row);
+    return new LazyEntry(row.flag(10) ? header.voided() : header);
   }
 
   /** The entry with its body. */

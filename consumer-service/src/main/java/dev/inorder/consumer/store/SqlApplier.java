@@ -165,7 +165,7 @@ public final class SqlApplier implements Applier {
       StepOutcome step;
       if (entry.isPresent() && next.isEmpty()) {
         step = new Blocked(entry.get().eventId(), entry.get().seq(), Damage.DAMAGED);
-      } else if (next.isPresent() && left.getFirst().isVoided()) {
+      } else if (next.isPresent() && left.getFirst().header().isVoided()) {
         step = skip(projection, next.get(), types);
       } else {
         step = projection.decide(next, !left.isEmpty(), supported, types::of);

@@ -59,7 +59,7 @@ public final class SqlInbox implements Inbox {
         var recorded = ledger.recorded(tx, event);
         var outcome = Receiving.decide(event, recorded, ledger.holder(event), room);
         if (outcome instanceof ReceiveOutcome.IdConflict
-            && EvictedTable.replace(tx, recorded.orElseThrow(), event)) {
+            && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
           outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
         }
         if (outcome instanceof Accepted(var accepted)) {
@@ -80,17 +80,21 @@ public final class SqlInbox implements Inbox {
 
   @Override
   public Optional<InboxEntry> find(EventId event) {
-    return database.read(view -> InboxTable.find(view, event));
+    return database.read(view ->
+        InboxTable.find(view, event)
+            .map(entry -> ActTable.withVoids(view, List.of(entry)).getFirst()));
   }
 
   @Override
   public List<InboxEntry> listBySeq(FlowId flow, long afterSeq, int limit) {
-    return database.read(view -> InboxPages.listBySeq(view, flow, afterSeq, limit));
+    return database.read(
+        view -> ActTable.withVoids(view, InboxPages.listBySeq(view, flow, afterSeq, limit)));
   }
 
   @Override
   public List<InboxEntry> list(Filter filter, long after, int limit) {
-    return database.read(view -> InboxPages.list(view, filter, after, limit));
+    return database.read(
+        view -> ActTable.withVoids(view, InboxPages.list(view, filter, after, limit)));
   }
 
   @Override

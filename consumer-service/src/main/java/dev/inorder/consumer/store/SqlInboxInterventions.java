@@ -4,7 +4,6 @@ import dev.inorder.consumer.Acts;
 import dev.inorder.consumer.ApplyEvent;
 import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.InboxInterventions;
-import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
@@ -21,7 +20,6 @@ import dev.inorder.types.store.FlowTypeTable;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Void and evict in the consumer's database. */
 public final class SqlInboxInterventions implements InboxInterventions {
@@ -71,11 +69,6 @@ public final class SqlInboxInterventions implements InboxInterventions {
     return database.read(view -> EvictedTable.list(view, flow, after, limit));
   }
 
-  @Override
-  public Set<Digest> voided(List<FlowId> flows) {
-    return database.read(view -> ActTable.voided(view, flows));
-  }
-
   private Outcome decideVoid(Snapshot view, InboxEntry entry) {
     if (entry.isDamaged()) {
       return new NotApplicable(
@@ -117,7 +110,7 @@ public final class SqlInboxInterventions implements InboxInterventions {
         ? new Done(
             "evicted",
             entry,
-            "The damaged body is kept in /evicted and replaced by the producer's. The event is not applied again.")
+            "The damaged body is kept in /evicted. The producer's replaces it if that is the applied event; nothing is applied again.")
         : new NotApplicable(
             "already_applied",
             "%s has taken effect; if it conflicts with the producer's event, acknowledge that one at the producer"

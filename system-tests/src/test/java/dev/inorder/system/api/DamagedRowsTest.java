@@ -109,4 +109,35 @@ class DamagedRowsTest extends InProcessStack {
     awaitJson(producer, "/overview", "'flow_id':'A'");
     awaitJson(consumer, "/effects", "'kind':'damaged'");
   }
+
+  @Test
+  void bodyThatNamesAnotherFlowIsNotDelivered() throws Exception {
+    register(consumer, DOOR);
+    advance("A", "A1", "door.opened", "");
+    advance("B", "B1", "door.opened", "");
+    update(jdbcUrl("PRODUCER_DB"), "UPDATE outbox SET body = replace(body, '\"A\"', '\"B\"')");
+    startRelay();
+    awaitJson(producer, "/flows/B", "'applied':1");
+    awaitJson(producer, "/outbox/A1", "quarantined");
+  }
+
+  @Test
+  void damagedAppliedRowIsMatchedByHistory() throws Exception {
+    register(consumer, DOOR);
+    postJson(consumer, "/inbox", event("A1", "A", 1, "door.opened", "{}"));
+    postJson(consumer, "/inbox", event("B1", "B", 1, "door.opened", "{'n':999}"));
+    post(consumer, "/apply", "{}");
+    update(jdbcUrl("CONSUMER_DB"), "UPDATE inbox SET body = ''");
+    act(consumer, "/inbox/B1/evict", "");
+    advance("A", "A1", "door.opened", "");
+    advance("B", "B1", "door.opened", "");
+    startRelay();
+    awaitJson(producer, "/flows/A", "'applied':1");
+    awaitJson(producer, "/flows/B/explain", "'action':'acknowledge'");
+
+    act(producer, "/outbox/B1/acknowledge", "");
+    act(consumer, "/inbox/A1/evict", "");
+    awaitJson(consumer, "/inbox/A1", "door.opened");
+    assertCheckPasses();
+  }
 }

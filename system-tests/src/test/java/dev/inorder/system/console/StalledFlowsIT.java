@@ -55,7 +55,7 @@ class StalledFlowsIT extends BrowserTest {
     act(row("E"), "evict", "sent by a test rig");
     awaitCells("applied: step 1: done");
     open("#flow=E");
-    awaitText(".evicted", "rival", "tester: sent by a test rig", "\"kind\":\"unheard_of\"");
+    awaitText(".steps.evicted", "rival", "tester: sent by a test rig", "\"kind\":\"unheard_of\"");
   }
 
   @Test
