@@ -119,7 +119,10 @@ class PostgresOperationsIT extends StackTest {
     awaitApplied("A");
 
     server.client("pg_dump", "--format=custom", "--file=dump");
-    server.client("pg_restore", "--clean", "dump");
+    // Dropping the tables, as --clean does, can deadlock with the services' queries.
+    server.query(
+        "ALTER SCHEMA orders RENAME TO old_orders; ALTER SCHEMA \"Stock\" RENAME TO old_stock");
+    server.client("pg_restore", "dump");
     resumeAndDeliver("C");
   }
 
