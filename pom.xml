@@ -13,14 +13,16 @@
 
   <modules>
     <module>event-contract</module>
-    <module>scratch</module>
-    <module>scratch-kafka</module>
+    <module>test-fixtures/scratch</module>
+    <module>test-fixtures/scratch-kafka</module>
     <module>service-kit</module>
+    <module>storage</module>
     <module>flow-types</module>
     <module>producer-service</module>
     <module>consumer-service</module>
     <module>relay-worker</module>
     <module>checker</module>
+    <module>backup-restore</module>
     <module>launcher</module>
     <module>benchmarks</module>
     <module>system-tests</module>
@@ -121,6 +123,11 @@
       </dependency>
       <dependency>
         <groupId>dev.inorder</groupId>
+        <artifactId>storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
         <artifactId>flow-types</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -142,6 +149,11 @@
       <dependency>
         <groupId>dev.inorder</groupId>
         <artifactId>checker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>backup-restore</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>flow-types</artifactId>
     </dependency>
     <dependency>

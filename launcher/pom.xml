@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>backup-restore</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>flow-types</artifactId>
     </dependency>
     <dependency>

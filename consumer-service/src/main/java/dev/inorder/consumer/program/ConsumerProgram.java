@@ -1,6 +1,8 @@
 package dev.inorder.consumer.program;
 
+import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.program.Migration;
 import dev.inorder.kit.program.Program;
 import dev.inorder.kit.program.Rehearsal;
 import dev.inorder.kit.program.Settings;
@@ -14,7 +16,8 @@ public final class ConsumerProgram {
 
   public static void main(String[] arguments) {
     if (arguments.length > 0) {
-      ConsumerMigration.OF_FILES.runAndExit("consumer-service", List.of(arguments));
+      new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES)
+          .runAndExit("consumer-service", List.of(arguments));
     }
     Program.run("consumer-service", System.getenv(), ConsumerProgram::start);
   }

@@ -6,6 +6,7 @@ import dev.inorder.event.Event;
 import dev.inorder.kit.http.HttpServer;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.ApiRoutes;
+import dev.inorder.kit.operations.DatabaseGauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
 import dev.inorder.types.FlowFiles;
@@ -41,7 +42,7 @@ public final class ConsumerService implements AutoCloseable {
       settings.sources().forEach(lanes::add);
       FlowFiles.register(settings.flowTypes(), lanes);
       new ConsumerGauges(kit.registry(), clock).show(lanes::totals);
-      kit.show(lanes::databases);
+      DatabaseGauges.register(kit, lanes::databases);
       var routes =
           Stream.of(
                   lanes.routes(),

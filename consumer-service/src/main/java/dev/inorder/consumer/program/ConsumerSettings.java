@@ -47,7 +47,7 @@ public record ConsumerSettings(
   public static ConsumerSettings from(Settings settings) {
     return new ConsumerSettings(
         EntranceSettings.read(settings, "CONSUMER", 8082),
-        settings.storage("CONSUMER_DB", "data/consumer.db"),
+        Storage.of(settings, "CONSUMER_DB", "data/consumer.db"),
         settings.choice("CONSUMER_APPLY", ApplyMode.AUTO),
         settings.numbers("CONSUMER_SCHEMAS", Set.of(1), FlowShape.RESERVATION.schemas()),
         new InboxLimits(

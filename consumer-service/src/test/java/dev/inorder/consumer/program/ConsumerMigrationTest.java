@@ -22,6 +22,7 @@ import dev.inorder.kit.database.Archive;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.postgres.PostgresDatabase;
+import dev.inorder.kit.program.Migration;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.kit.sqlite.SqliteDatabase;
 import dev.inorder.scratch.PostgresServer;
@@ -43,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
 class ConsumerMigrationTest {
   private static final String OTHER_SOURCE = "bc679113-a754-4cc8-84a4-e6b60a6157db";
+  private static final Migration MIGRATION =
+      new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES);
   private static final InstantSource CLOCK = InstantSource.system();
 
   @TempDir Path folder;
@@ -65,8 +68,8 @@ class ConsumerMigrationTest {
       before = rows(database);
     }
     List<String> told = new ArrayList<>();
-    ConsumerMigration.OF_FILES.run(file, server, told::add);
-    ConsumerMigration.OF_FILES.run(file, server, told::add);
+    MIGRATION.run(file, server, told::add);
+    MIGRATION.run(file, server, told::add);
     assertThat(told).endsWith(file + " was brought before");
 
     try (var database = open(server);
@@ -104,7 +107,7 @@ class ConsumerMigrationTest {
       int moved = database.write(tx -> archive.move(tx, all) + archive.move(tx, all));
       assertThat(moved).isEqualTo(19);
     }
-    ConsumerMigration.OF_FILES.run(file, server, _ -> {});
+    MIGRATION.run(file, server, _ -> {});
     try (var database = open(server)) {
       assertThat(rows(database)).isEqualTo(before);
     }
@@ -117,21 +120,21 @@ class ConsumerMigrationTest {
     try (var database = open(file)) {
       receive(database, List.of(step("A", 1), step("B", 1)));
     }
-    ConsumerMigration.OF_FILES.run(file, server, _ -> {});
+    MIGRATION.run(file, server, _ -> {});
     Files.move(folder.resolve("consumer.db.moved"), file.path());
     List<String> now;
     try (var database = open(file)) {
       receive(database, List.of(step("A", 2)));
       now = rows(database);
     }
-    assertThatThrownBy(() -> ConsumerMigration.OF_FILES.run(file, server, _ -> {}))
+    assertThatThrownBy(() -> MIGRATION.run(file, server, _ -> {}))
         .isInstanceOf(DatabaseUnusable.class)
         .hasMessageContaining("would be lost");
 
     try (var whole = open(server)) {
       var _ = whole.write(tx -> tx.change("UPDATE identity SET is_whole = 0"));
     }
-    ConsumerMigration.OF_FILES.run(file, server, _ -> {});
+    MIGRATION.run(file, server, _ -> {});
     try (var database = open(server)) {
       assertThat(rows(database)).isEqualTo(now);
     }

@@ -68,10 +68,11 @@ final class Databases {
 
   private Storage resolve(Service service) {
     var settings = new Settings(System.getenv());
-    return (service == Service.PRODUCER ? producer : consumer)
-        .map(given -> settings.option("--" + service.word() + "-db", given))
-        .orElseGet(() -> settings.get(service.prefix() + "DB", "data/" + service.word() + ".db"))
-        .storage();
+    return Storage.of(
+        (service == Service.PRODUCER ? producer : consumer)
+            .map(given -> settings.option("--" + service.word() + "-db", given))
+            .orElseGet(
+                () -> settings.get(service.prefix() + "DB", "data/" + service.word() + ".db")));
   }
 
   private static Storage present(Storage storage, String option) {

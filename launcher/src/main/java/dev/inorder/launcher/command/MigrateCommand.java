@@ -46,7 +46,7 @@ final class MigrateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     // The service prints the warnings.
-    if (!(new Setting("--to", to, _ -> {}).storage() instanceof Storage.Server server)) {
+    if (!(Storage.of(new Setting("--to", to, _ -> {})) instanceof Storage.Server server)) {
       throw new CommandFailed(
           ExitCode.WRONG_USE, "--to must be a URL as jdbc:postgresql://... or postgres://...");
     }

@@ -1,10 +1,12 @@
 package dev.inorder.producer.program;
 
 import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.program.Migration;
 import dev.inorder.kit.program.Program;
 import dev.inorder.kit.program.Rehearsal;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.tracing.Tracing;
+import dev.inorder.producer.store.ProducerSchema;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -14,7 +16,8 @@ public final class ProducerProgram {
 
   public static void main(String[] arguments) {
     if (arguments.length > 0) {
-      ProducerMigration.OF_FILES.runAndExit("producer-service", List.of(arguments));
+      new Migration(ProducerSchema.SQLITE, ProducerSchema.POSTGRES)
+          .runAndExit("producer-service", List.of(arguments));
     }
     Program.run("producer-service", System.getenv(), ProducerProgram::start);
   }

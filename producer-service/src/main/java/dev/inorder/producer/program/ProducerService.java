@@ -6,6 +6,7 @@ import dev.inorder.kit.database.Database;
 import dev.inorder.kit.http.HttpServer;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.ApiRoutes;
+import dev.inorder.kit.operations.DatabaseGauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
 import dev.inorder.kit.postgres.PostgresDatabase;
@@ -141,7 +142,7 @@ public final class ProducerService implements AutoCloseable {
     gauges.show(backlog);
     gauges.show(dispatch);
     gauges.show(recovery);
-    kit.show(() -> List.of(database));
+    DatabaseGauges.register(kit, () -> List.of(database));
     var routes =
         Stream.of(
                 new AdvanceRoutes(advancing, types, watches, clock).routes(),

@@ -39,7 +39,7 @@ public record ProducerSettings(
     int lease = settings.integer("PRODUCER_LEASE_MS", 10_000, LEAST_LEASE_MS, LONGEST_LEASE_MS);
     return new ProducerSettings(
         EntranceSettings.read(settings, "PRODUCER", 8081),
-        settings.storage("PRODUCER_DB", "data/producer.db"),
+        Storage.of(settings, "PRODUCER_DB", "data/producer.db"),
         settings.integer("PRODUCER_BACKLOG_LIMIT", 10_000_000, 1, LARGEST_BACKLOG),
         Duration.ofMillis(lease),
         settings.days("PRODUCER_KEEP_DAYS"),

@@ -1,7 +1,7 @@
 package dev.inorder.kit.database;
 
 /** Nothing of the request is on disk, and the same request may succeed later. */
-public sealed class StorageUnavailable extends RuntimeException permits RowsLocked {
+public class StorageUnavailable extends RuntimeException {
   public StorageUnavailable(String message) {
     super(message);
   }

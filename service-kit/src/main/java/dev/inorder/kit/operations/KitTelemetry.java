@@ -1,8 +1,6 @@
 package dev.inorder.kit.operations;
 
-import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseEvent;
-import dev.inorder.kit.database.DiskUse;
 import dev.inorder.kit.http.HttpEvent;
 import dev.inorder.kit.tracing.Tracing;
 import io.micrometer.core.instrument.Counter;
@@ -11,9 +9,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
@@ -97,28 +93,6 @@ public final class KitTelemetry {
 
   public PrometheusMeterRegistry registry() {
     return registry;
-  }
-
-  /** Shows what the databases take together, until the program ends. */
-  public void show(Supplier<List<Database>> databases) {
-    new Gauges<>(registry, () -> databases.get().stream().mapToInt(Database::waitingWrites).sum())
-        .show("inorder.database.queue", "Writes that wait for their turn", Integer::doubleValue);
-    if (diskUse(databases).isPresent()) {
-      showDisk(() -> diskUse(databases).orElseThrow());
-    }
-  }
-
-  private static Optional<DiskUse> diskUse(Supplier<List<Database>> databases) {
-    return databases.get().stream()
-        .flatMap(database -> database.diskUse().stream())
-        .reduce(DiskUse::with);
-  }
-
-  private void showDisk(Supplier<DiskUse> diskUse) {
-    new Gauges<>(registry, diskUse)
-        .show("inorder.database.bytes", "Size of the database", DiskUse::database)
-        .show("inorder.database.wal.bytes", "Size of its write-ahead log", DiskUse::log)
-        .show("inorder.database.disk.free.bytes", "What its disk has left", DiskUse::free);
   }
 
   public void on(DatabaseEvent event) {

@@ -36,17 +36,6 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
     return QUOTED.matcher(text).matches() ? text.substring(1, text.length() - 1).strip() : text;
   }
 
-  /** A PostgreSQL URL, or the path of a SQLite file. */
-  public Storage storage() {
-    if (DatabaseUrl.matches(text()) && existing(raw).isEmpty()) {
-      return new Storage.Server(DatabaseUrl.toJdbc(this));
-    }
-    return new Storage.LocalFile(
-        path()
-            .orElseThrow(
-                () -> invalid("the path of a file, postgres://... or jdbc:postgresql://...")));
-  }
-
   /** The path that was meant, unless there is already a file under the literal name. */
   public Optional<Path> path() {
     var text = FILE_SCHEME.matcher(text()).replaceFirst("");
@@ -110,7 +99,7 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
         .orElseGet(() -> System.getProperty("user.home"));
   }
 
-  private static Optional<Path> existing(String text) {
+  static Optional<Path> existing(String text) {
     return toPath(text).filter(Files::exists);
   }
 

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * one that cannot be understood throws {@link SettingsInvalid}.
  */
 public final class Settings {
-  private static final String FILE_RULE = "the path of a file, without ? and control characters";
+  static final String FILE_RULE = "the path of a file, without ? and control characters";
   private static final int MOST_DAYS = 36_500;
 
   private final Map<String, String> environment;
@@ -118,16 +118,6 @@ public final class Settings {
   public Path file(String name, String otherwise) {
     var setting = get(name, otherwise);
     return setting.path().filter(Settings::isPlain).orElseThrow(() -> setting.invalid(FILE_RULE));
-  }
-
-  /** A file as in {@link #file}, or the URL of a PostgreSQL database. */
-  public Storage storage(String name, String otherwise) {
-    var setting = get(name, otherwise);
-    var storage = setting.storage();
-    if (storage instanceof Storage.LocalFile(var path) && !isPlain(path)) {
-      throw setting.invalid(FILE_RULE + ", or postgres://...");
-    }
-    return storage;
   }
 
   /** The address of a service. */
@@ -285,7 +275,7 @@ public final class Settings {
     return Optional.of(numbers);
   }
 
-  private static boolean isPlain(Path path) {
+  static boolean isPlain(Path path) {
     return path.toString().matches("(?!:)[^?\\x00-\\x1f]+");
   }
 

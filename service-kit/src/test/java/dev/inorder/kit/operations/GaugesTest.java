@@ -3,21 +3,12 @@ package dev.inorder.kit.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inorder.kit.database.Database;
-import dev.inorder.kit.database.Schema;
-import dev.inorder.kit.sqlite.SqliteDatabase;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class GaugesTest {
   private final PrometheusMeterRegistry registry =
@@ -81,20 +72,5 @@ class GaugesTest {
         });
     end.complete(2);
     await().untilAsserted(() -> assertThat(registry.scrape()).contains("\na 2.0\n"));
-  }
-
-  @Test
-  void aDatabaseThatIsGoneLeavesTheRestOfTheMetrics(@TempDir Path folder) throws IOException {
-    var kit = KitTelemetry.silent();
-    var file = folder.resolve("a.db");
-    var schema = new Schema(77, Database.class, List.of());
-    try (var database = SqliteDatabase.open(file, schema, InstantSource.system(), kit::on)) {
-      kit.show(() -> List.of(database));
-      new Gauges<>(kit.registry(), database::identity).show("identity", "", String::length);
-    }
-    Files.delete(file);
-    assertThat(kit.registry().scrape())
-        .contains("\nidentity NaN\n", "\ninorder_database_bytes NaN\n")
-        .contains("\ninorder_database_queue 0.0\n", "\ninorder_database_refused_total 0.0\n");
   }
 }

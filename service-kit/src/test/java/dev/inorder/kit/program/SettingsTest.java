@@ -160,9 +160,6 @@ class SettingsTest {
     assertThat(with(form.formatted("a")).host("NAME", "x")).isEqualTo("a");
     assertThat(with(form.formatted("red")).choice("NAME", Color.DARK_BLUE)).isEqualTo(Color.RED);
     assertThat(with(form.formatted("HTTP://a")).url("NAME", "")).hasToString("http://a");
-    assertThat(with(form.formatted("a.db")).storage("NAME", "")).hasToString("a.db");
-    assertThat(with(form.formatted("jdbc:postgresql://h/d")).storage("NAME", ""))
-        .isEqualTo(new Storage.Server("jdbc:postgresql://h/d"));
   }
 
   @ParameterizedTest

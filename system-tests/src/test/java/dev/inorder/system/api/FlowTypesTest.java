@@ -8,6 +8,7 @@ import dev.inorder.check.LedgerCheck;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.SettingsInvalid;
+import dev.inorder.kit.program.Storage;
 import dev.inorder.scratch.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -222,7 +223,8 @@ class FlowTypesTest extends InProcessStack {
 
   private List<String> check() {
     var all = new Settings(settings);
-    return LedgerCheck.of(all.storage("PRODUCER_DB", ""), all.storage("CONSUMER_DB", ""), List.of())
+    return LedgerCheck.of(
+            Storage.of(all, "PRODUCER_DB", ""), Storage.of(all, "CONSUMER_DB", ""), List.of())
         .faults()
         .stream()
         .map(fault -> fault.line())

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.check.LedgerCheck;
 import dev.inorder.kit.program.Settings;
+import dev.inorder.kit.program.Storage;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
@@ -156,7 +157,9 @@ projection: merge
     var given = new Settings(settings);
     assertThat(
             LedgerCheck.of(
-                    given.storage("PRODUCER_DB", ""), given.storage("CONSUMER_DB", ""), List.of())
+                    Storage.of(given, "PRODUCER_DB", ""),
+                    Storage.of(given, "CONSUMER_DB", ""),
+                    List.of())
                 .faults())
         .isEmpty();
   }

@@ -3,14 +3,18 @@ package dev.inorder.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.sqlite.FrozenFile;
+import dev.inorder.kit.sqlite.SqliteDatabase;
+import dev.inorder.producer.store.ProducerSchema;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,12 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** A backup that cannot be made whole. */
 class BackupTest {
   @TempDir Path folder;
-  private Databases databases = new Databases(Path.of(""));
+
   private Path to = Path.of("");
 
   @BeforeEach
   void write() throws IOException {
-    databases = Databases.inOrder(Files.createDirectory(folder.resolve("data")));
+    SqliteDatabase.open(
+            folder.resolve("producer.db"), ProducerSchema.SQLITE, InstantSource.system(), _ -> {})
+        .close();
+    SqliteDatabase.open(
+            folder.resolve("consumer.db"), ConsumerSchema.SQLITE, InstantSource.system(), _ -> {})
+        .close();
     to = Files.createDirectory(folder.resolve("backup"));
   }
 
@@ -40,7 +49,7 @@ class BackupTest {
   @Test
   void nothingStaysOfADatabaseThatCannotBeReadToItsEnd() throws IOException {
     long page = pageOfEffects();
-    try (var channel = FileChannel.open(databases.consumer(), StandardOpenOption.WRITE)) {
+    try (var channel = FileChannel.open(folder.resolve("consumer.db"), StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.allocate(4_096), (page - 1) * 4_096);
     }
     assertThatThrownBy(this::make)
@@ -51,13 +60,14 @@ class BackupTest {
 
   private long pageOfEffects() {
     var find = "SELECT rootpage FROM sqlite_schema WHERE name = 'effect'";
-    try (var consumer = FrozenFile.open(databases.consumer(), ConsumerRows.APPLICATION_ID);
+    try (var consumer =
+            FrozenFile.open(folder.resolve("consumer.db"), ConsumerRows.APPLICATION_ID);
         var rows = consumer.rows(find, row -> row.integer(1))) {
       return rows.present().orElseThrow();
     }
   }
 
   private void make() {
-    var _ = new Backup(to).make(databases.producer(), databases.consumer());
+    var _ = new Backup(to).make(folder.resolve("producer.db"), folder.resolve("consumer.db"));
   }
 }

@@ -109,7 +109,16 @@ class StorageSettingTest {
     assertThat(warnings).singleElement().asString().contains("DB is taken literally", typed);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"%s ", " %s", "%s\r", "%s\n", "\"%s\"\r", "'%s'", "“%s”", "\uFEFF%s\u00a0"})
+  void quotesAndPaddingAreStripped(String form) {
+    assertThat(read(form.formatted("a.db"))).hasToString("a.db");
+    assertThat(read(form.formatted("jdbc:postgresql://h/d")))
+        .isEqualTo(new Storage.Server("jdbc:postgresql://h/d"));
+  }
+
   private Storage read(String typed) {
-    return new Settings(Map.of("DB", typed), warnings::add).storage("DB", "");
+    return Storage.of(new Settings(Map.of("DB", typed), warnings::add), "DB", "");
   }
 }

@@ -4,9 +4,9 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.database.Snapshot;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** What a database must offer. Each check throws {@link DatabaseUnusable} with the remedy. */
@@ -63,9 +63,9 @@ final class Requirements {
     }
   }
 
-  /** The tables that the migrations leave. The schema may have users' tables, too. */
+  /** The tables that the migrations leave, oldest first. The schema may have users' tables, too. */
   static Set<String> tables(Schema schema) {
-    var tables = new TreeSet<>(Set.of("identity"));
+    var tables = new LinkedHashSet<>(Set.of("identity"));
     for (int version = 1; version <= schema.version(); version++) {
       for (var ddl = TABLE_DDL.matcher(schema.script(version)); ddl.find(); ) {
         if (ddl.group(1) != null) {

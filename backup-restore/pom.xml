@@ -8,13 +8,23 @@
     <artifactId>inorder</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>scratch</artifactId>
-  <name>Inorder: scratch servers for tests</name>
+  <artifactId>backup-restore</artifactId>
+  <name>Inorder: backup and restore</name>
 
   <dependencies>
     <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
+      <groupId>dev.inorder</groupId>
+      <artifactId>checker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>producer-service</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>consumer-service</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

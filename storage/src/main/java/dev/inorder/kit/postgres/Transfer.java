@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.database.Schema;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -25,6 +26,7 @@ public final class Transfer {
       ORDER BY ordinal_position\
       """;
   private static final String HAS_COLUMN = "SELECT 1 FROM pragma_table_info(?) WHERE name = ?";
+  private static final String KEYS = "SELECT name, type FROM pragma_table_info(?) WHERE pk > 0";
   private static final String PAGE = "SELECT json_group_array(json_object(%s)) FROM (%s)";
   private static final String WRITE =
       """
@@ -63,10 +65,10 @@ public final class Transfer {
    * @param last the last key that is there already, or one before the first
    * @param page the rows behind a key, up to a number of keys, in the order of the keys
    */
-  public record Table(String from, String into, String last, String page) {
+  private record Table(String from, String into, String last, String page) {
 
     /** One whose key is a number from 0 on. */
-    public static Table byNumber(String name, String key) {
+    static Table byNumber(String name, String key) {
       return new Table(
           name,
           name,
@@ -76,7 +78,7 @@ public final class Transfer {
     }
 
     /** One whose key is a text. */
-    public static Table byText(String name, String key) {
+    static Table byText(String name, String key) {
       return new Table(
           name,
           name,
@@ -85,7 +87,7 @@ public final class Transfer {
     }
 
     /** The archive, of which the file has a row for each flow. */
-    public static Table archive() {
+    static Table archive() {
       return new Table(
           "builtin_archived",
           "archive",
@@ -99,11 +101,46 @@ public final class Transfer {
   }
 
   /**
+   * Copies every table of the server's schema that the file also has, in order of creation, so that
+   * referenced rows come first. Each needs a single-column primary key; a key named {@code one}
+   * marks a single-row table.
+   */
+  public void copy(Schema ofServer) {
+    for (var table : Requirements.tables(ofServer)) {
+      if (table.equals("identity")) {
+        continue; // Setup writes the new database's own.
+      }
+      var keys =
+          from.read(view -> view.list(KEYS, row -> new Key(row.text(1), row.text(2)), table));
+      if (keys.size() == 1) {
+        copy(table, keys.getFirst());
+      } else if (!columns(table, table).isEmpty()) {
+        throw new IllegalStateException(table + " has no single-column primary key");
+      }
+    }
+  }
+
+  private record Key(String name, String type) {}
+
+  private void copy(String table, Key key) {
+    if (key.name().equals("one")) {
+      bringRow(table);
+    } else if (table.equals("archive")) {
+      bring(Table.archive());
+    } else {
+      bring(
+          key.type().equals("TEXT")
+              ? Table.byText(table, key.name())
+              : Table.byNumber(table, key.name()));
+    }
+  }
+
+  /**
    * Brings all rows of a table.
    *
    * @throws DatabaseUnusable if there are not as many as in the file then
    */
-  public void bring(Table table) {
+  private void bring(Table table) {
     if (beginning == Beginning.ANEW) {
       // With all that refers to it, which comes behind it.
       var _ = to.write(tx -> tx.change("TRUNCATE %s CASCADE".formatted(table.into)));
@@ -117,11 +154,14 @@ public final class Transfer {
     if (columns.contains("position")) {
       goOnCounting(table.into);
     }
+    if (columns.contains("incarnation")) {
+      takeIncarnation(table.into);
+    }
     requireAll(table);
   }
 
   /** Brings the row of a table that always has one. */
-  public void bringRow(String table) {
+  private void bringRow(String table) {
     var columns = columns(table, table);
     var read = PAGE.formatted(named(columns), "SELECT * FROM " + table);
     var row = from.read(view -> view.find(read, found -> found.text(1))).orElseThrow();
@@ -136,7 +176,7 @@ public final class Transfer {
    * Has a table name the new database where it names the old one. Where it names another, the old
    * one was a copy that nobody has served yet, and the new one is that as well.
    */
-  public void takeIncarnation(String table) {
+  private void takeIncarnation(String table) {
     var sql =
         """
         UPDATE %s SET incarnation = CASE incarnation WHEN ? THEN ? ELSE 'before ' || incarnation END\

@@ -15,10 +15,8 @@ import java.util.function.Consumer;
 /**
  * Brings all databases of a service from files to a server. One that was broken off goes on where
  * it was when it is run again.
- *
- * @param tables brings each table, those first that others refer to
  */
-public record Migration(Schema ofFile, Schema ofServer, Consumer<Transfer> tables) {
+public record Migration(Schema ofFile, Schema ofServer) {
 
   /**
    * Does what the arguments of a program say, {@code --migrate FILE URL}, and ends the process:
@@ -91,7 +89,7 @@ public record Migration(Schema ofFile, Schema ofServer, Consumer<Transfer> table
     if (!server.isWhole()) {
       server.fillFrom(file.openings());
       var beginning = wasServed ? Transfer.Beginning.ANEW : Transfer.Beginning.GO_ON;
-      tables.accept(new Transfer(file, server, beginning, told));
+      new Transfer(file, server, beginning, told).copy(ofServer);
       server.markWhole();
     } else if (wasServed) {
       throw new DatabaseUnusable(

@@ -7,6 +7,7 @@
     <groupId>dev.inorder</groupId>
     <artifactId>inorder</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>scratch-kafka</artifactId>
   <name>Inorder: Kafka for tests</name>

@@ -13,7 +13,29 @@ public sealed interface Storage {
    * @throws SettingsInvalid if it is neither
    */
   static Storage of(String text) {
-    return new Setting("the database", text, _ -> {}).storage();
+    return of(new Setting("the database", text, _ -> {}));
+  }
+
+  /** A PostgreSQL URL, or the path of a SQLite file. */
+  static Storage of(Setting setting) {
+    if (DatabaseUrl.matches(setting.text()) && Setting.existing(setting.raw()).isEmpty()) {
+      return new Server(DatabaseUrl.toJdbc(setting));
+    }
+    return new LocalFile(
+        setting
+            .path()
+            .orElseThrow(() ->
+                setting.invalid("the path of a file, postgres://... or jdbc:postgresql://...")));
+  }
+
+  /** Reads a service's database variable. */
+  static Storage of(Settings settings, String name, String otherwise) {
+    var setting = settings.get(name, otherwise);
+    var storage = of(setting);
+    if (storage instanceof LocalFile(var path) && !Settings.isPlain(path)) {
+      throw setting.invalid(Settings.FILE_RULE + ", or postgres://...");
+    }
+    return storage;
   }
 
   /**
