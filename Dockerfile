@@ -20,7 +20,7 @@ COPY . .
 # its own for the poms would keep them only until a pom changes. Tests, checks of the code and the
 # format are for `mvn verify`, not again for here.
 RUN --mount=type=cache,target=/root/.m2 \
-    mvn -B -ntp -q -T1C package -Pimage -Dmaven.test.skip -Dexec.skip -Dcompile.checks=-g -am \
+    mvn -B -ntp -q -T1C package -Pimage -Dquick -am \
         -pl producer-service,consumer-service,relay-worker
 # Libraries change seldom and our own jars often, so what all three programs share is a layer of its own.
 RUN set -eu; \
@@ -80,7 +80,7 @@ ENV PRODUCER_HOST=0.0.0.0 PRODUCER_DB=/var/lib/inorder/producer.db
 EXPOSE 8081
 ENTRYPOINT ["java", "@/opt/inorder/java-options", "-jar", "/opt/inorder/producer-service.jar"]
 LABEL org.opencontainers.image.title="Inorder: producer service" \
-      org.opencontainers.image.description="Commits the steps of flows, each with its event"
+      org.opencontainers.image.description="Commits a flow's state and its outbox event in one transaction"
 
 
 FROM runtime AS consumer-service
@@ -92,7 +92,7 @@ ENV CONSUMER_HOST=0.0.0.0 CONSUMER_DB=/var/lib/inorder/consumer.db
 EXPOSE 8082
 ENTRYPOINT ["java", "@/opt/inorder/java-options", "-jar", "/opt/inorder/consumer-service.jar"]
 LABEL org.opencontainers.image.title="Inorder: consumer service" \
-      org.opencontainers.image.description="Accepts events, and lets the steps of each flow take effect once and in order"
+      org.opencontainers.image.description="Stores events and applies them exactly once, in order per flow"
 
 
 FROM runtime AS relay-worker
@@ -104,4 +104,4 @@ ENV RELAY_HOST=0.0.0.0
 EXPOSE 8083
 ENTRYPOINT ["java", "@/opt/inorder/java-options", "-jar", "/opt/inorder/relay-worker.jar"]
 LABEL org.opencontainers.image.title="Inorder: relay worker" \
-      org.opencontainers.image.description="Carries events from a producer service to a consumer service"
+      org.opencontainers.image.description="Forwards events from a producer service to a consumer service"

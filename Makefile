@@ -9,68 +9,74 @@ EVENTS := 100000
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
 
-check: ## build and run the everyday tests (the README's test command)
+check: ## build and run the everyday tests
 	mvn verify
 
-proof: ## run the tests that take minutes: the experiment, the images, crashes, faults of wire and disk
+proof: ## run the slow tests: end to end, console, package, images, crashes, network and disk faults
 	time mvn verify -Pproof
 
-crash: ## kill the programs at random in 200 rounds; SEED=n repeats a run, ROUNDS=n is how many
+crash: ## kill the services at random; ROUNDS=200, and SEED=n repeats a run
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test='CrashIT#however*' \
 	  -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
 	  -Dfailsafe.timeout=$$((300 + 15 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
-storm: ## three relays carry 100,000 events while programs are killed; EVENTS=n is how many
+storm: ## deliver EVENTS=100000 events through three relays while services are killed
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test='ManyRelaysIT#whatever*' \
 	  -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
 	  -Dfailsafe.timeout=1800 -Dinorder.events=$(EVENTS)
 	./inorder check --producer-db system-tests/target/storm/producer.db \
 	  --consumer-db system-tests/target/storm/consumer.db
 
-mutation: ## change the rules in small ways, and find the changes that no test notices (more than an hour)
+mutation: ## run mutation tests on the domain rules (over an hour)
 	mvn test -Pmutation -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -pl event-contract,producer-service,consumer-service,relay-worker -am
 
-bench: ## measure how fast it is beside the limits of the machine, which must do nothing else (most of an hour)
+bench: ## measure throughput and latency on an idle machine (up to an hour)
 	./inorder bench --json docs/performance.json
-	{ printf '# What a run measured\n\n'; ./inorder bench --show docs/performance.json; } >docs/performance-run.md
 
-microbench: ## measure how long reading, writing and deciding one event takes (three minutes)
+microbench: ## measure parsing, serialising and deciding one event (three minutes)
 	./inorder microbench
 
-peers: ## do the same job with a library of others, on a scratch PostgreSQL, to compare (minutes)
+peers: ## benchmark other outbox libraries on a temporary PostgreSQL server (minutes)
 	benchmarks/peers/run
 
-many: ## measure 1, 2 and 4 of each program on a scratch PostgreSQL (ten minutes)
+many: ## benchmark 1, 2 and 4 instances of each service on PostgreSQL (ten minutes)
 	benchmarks/many/run
 
-screenshots: ## take the pictures of the console that are in docs/images; needs pngquant
+screenshots: ## retake the console screenshots in docs/images; needs pngquant
 	mvn -q verify -pl system-tests -am -Dtest=None -Dit.test=Screenshots \
 	  -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 	pngquant --force --ext .png docs/images/console*.png
 
-experiment: ## run the scenarios of the study and compare with the frozen results
+experiment: ## run the fault scenarios and compare them with the golden file
 	./inorder experiment --check
 
-demo: ## show the point on a scratch folder
+demo: ## show ordering and crash recovery on temporary data
 	./inorder demo
 
-up: ## run all three programs on loopback until Ctrl-C
+up: ## run all three services on loopback until Ctrl-C
 	./inorder up
 
-images: ## build the images for docker compose, and print how large they are
+dist: ## write the package, target/inorder-<version>.tar.gz
+	mvn -q package -Dquick -Pdist -am -pl build/dist
+	@ls target/inorder-*.tar.gz
+
+images: ## build the container images and print their sizes
 	REVISION=$$(git rev-parse HEAD) docker compose build
 	docker image ls --filter 'reference=inorder-*'
 
-again: ## build once more in another folder, and compare every byte
+again: ## check that the build is reproducible
 	build/again
 
-licences: ## write THIRD-PARTY.md anew, after a library was changed
-	mvn -q package -Pimage -Dmaven.test.skip -am -pl producer-service,consumer-service,relay-worker,launcher
+licences: ## regenerate THIRD-PARTY.md after changing a library
+	mvn -q package -Pimage -Dquick -am -pl producer-service,consumer-service,relay-worker,launcher
 	build/third-party . >THIRD-PARTY.md
+
+lint: ## lint JavaScript, shell and Python files, and type-check Python
+	build/lint/run
 
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash storm mutation bench microbench peers many screenshots experiment demo up images again licences format
+.PHONY: help check proof crash storm mutation bench microbench peers many screenshots experiment demo up dist lint images again licences format

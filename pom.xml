@@ -34,7 +34,7 @@
     <program>false</program>
     <program.main />
     <format.mode>check</format.mode>
-    <!-- The image build leaves these out: `mvn verify` is where code has to pass them. -->
+    <classes.folder>classes</classes.folder>
     <compile.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR</compile.checks>
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</argLine>
@@ -43,7 +43,9 @@
     <failsafe.timeout>900</failsafe.timeout>
     <!-- Tests that take minutes; `make proof` runs them and no other. -->
     <excludedGroups>proof</excludedGroups>
-    <system.tests.parallel>true</system.tests.parallel>
+    <!-- What tests print goes to target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- One build of the same commit is byte for byte the next one. -->
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
@@ -393,12 +395,35 @@
 
   <profiles>
     <profile>
+      <!-- -Dquick builds only what runs: no tests, test fixtures, formatter or static analysis. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <exec.skip>true</exec.skip>
+        <enforcer.skip>true</enforcer.skip>
+        <compile.checks>-g</compile.checks>
+        <!-- Apart, so that the next full build does not take unchecked classes as up to date. -->
+        <classes.folder>quick-classes</classes.folder>
+      </properties>
+    </profile>
+    <profile>
+      <id>dist</id>
+      <modules>
+        <module>build/dist</module>
+      </modules>
+    </profile>
+    <profile>
       <id>proof</id>
       <properties>
         <groups>proof</groups>
         <excludedGroups />
-        <failsafe.timeout>1500</failsafe.timeout>
-        <system.tests.parallel>false</system.tests.parallel>
+        <surefire.timeout>600</surefire.timeout>
+        <failsafe.timeout>1800</failsafe.timeout>
       </properties>
     </profile>
     <profile>
@@ -489,6 +514,7 @@
   </profiles>
 
   <build>
+    <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -541,6 +567,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
+          <configuration>
+            <silent>true</silent>
+          </configuration>
           <executions>
             <execution>
               <id>libraries</id>

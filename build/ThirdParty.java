@@ -13,14 +13,14 @@ import java.util.stream.StreamSupport;
 class ThirdParty {
   private static final String HEAD =
       """
-      # What others wrote
+      # Third-party licences
 
-      The libraries of the programs and of the command line, with the licences that each names; where there are several,
-      one may choose. Their jars are as their authors made them, with the notices that they carry. Of `swagger-ui` some
-      files are in the jar of `service-kit`. `make licences` writes this page, and the build fails where it is old.
+      The services and the command line use these libraries. Where a library names several licences, you may choose one.
+      The jars are unmodified and keep their notices. Some files of `swagger-ui` are bundled in the `service-kit` jar.
+      `make licences` generates this page, and the build fails if it is out of date.
       The jar of `re2j` carries no licence, so its text (BSD-3-Clause) is [below](#re2j).
 
-      An image also holds some of Debian (licences in `/usr/share/doc/*/copyright`) and OpenJDK (in `/opt/java/legal`).
+      The container images also contain parts of Debian (licences in `/usr/share/doc/*/copyright`) and OpenJDK (in `/opt/java/legal`).
 
       | library | version | licences |
       | --- | --- | --- |

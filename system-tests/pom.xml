@@ -159,11 +159,6 @@
               <systemPropertyVariables>
                 <inorder.home>${maven.multiModuleProjectDirectory}</inorder.home>
               </systemPropertyVariables>
-              <properties>
-                <configurationParameters>
-                  junit.jupiter.execution.parallel.enabled=${system.tests.parallel}
-                </configurationParameters>
-              </properties>
             </configuration>
           </execution>
         </executions>

@@ -26,9 +26,11 @@ public enum Service {
     return module;
   }
 
-  /** The jar that the build made of it. */
+  /** Its jar in an unpacked package or in a checkout. */
   public Path jar(Path home) {
-    return home.resolve(module).resolve("target").resolve(module + ".jar");
+    var folder =
+        Boolean.getBoolean("inorder.packaged") ? home : home.resolve(module).resolve("target");
+    return folder.resolve(module + ".jar");
   }
 
   /** The beginning of the names of its settings. */

@@ -1,0 +1,64 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>dist</id>
+  <formats>
+    <format>tar.gz</format>
+  </formats>
+  <fileSets>
+    <fileSet>
+      <directory>../..</directory>
+      <outputDirectory>bin</outputDirectory>
+      <includes>
+        <include>inorder</include>
+      </includes>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>../..</directory>
+      <outputDirectory />
+      <includes>
+        <include>CHANGELOG.md</include>
+        <include>LICENSE</include>
+        <include>README*.md</include>
+        <include>SECURITY.md</include>
+        <include>THIRD-PARTY.md</include>
+        <include>docs/**</include>
+        <include>flows/**</include>
+        <include>observability/**</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- SQLite's native libraries. -->
+      <directory>../../launcher/target/lib/org</directory>
+      <outputDirectory>lib/org</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+  </fileSets>
+  <dependencySets>
+    <dependencySet>
+      <!-- The executable jars, whose manifests refer to lib/ beside them. -->
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>dev.inorder:*-service</include>
+        <include>dev.inorder:relay-worker</include>
+        <include>dev.inorder:launcher</include>
+      </includes>
+      <outputFileNameMapping>${artifact.artifactId}.jar</outputFileNameMapping>
+      <fileMode>0644</fileMode>
+    </dependencySet>
+    <dependencySet>
+      <useProjectArtifact>false</useProjectArtifact>
+      <outputDirectory>lib</outputDirectory>
+      <excludes>
+        <exclude>dev.inorder:*-service</exclude>
+        <exclude>dev.inorder:relay-worker</exclude>
+        <exclude>dev.inorder:launcher</exclude>
+        <exclude>org.webjars:swagger-ui</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+    </dependencySet>
+  </dependencySets>
+</assembly>
