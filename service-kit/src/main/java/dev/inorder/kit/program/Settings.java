@@ -61,7 +61,7 @@ public final class Settings {
 
   /** A value from the command line, which is read like that of a variable. */
   public Setting option(String name, String value) {
-    return new Setting(name, value, warnings);
+    return new Setting(name, value, warnings, this::find);
   }
 
   /** Every variable that {@link #find} finds, ordered by name. */
@@ -244,7 +244,7 @@ public final class Settings {
   }
 
   private Setting given(String name) {
-    return new Setting(name, environment.getOrDefault(name, ""), warnings);
+    return option(name, environment.getOrDefault(name, ""));
   }
 
   private <T> T read(

@@ -24,7 +24,8 @@ public final class VariableNames {
               names("PRODUCER_", COMMON + "DB FLOWS BACKLOG_LIMIT LEASE_MS KEEP_DAYS URL"),
               names("CONSUMER_", COMMON + "DB FLOWS APPLY SCHEMAS INBOX_LIMIT FLOW_LIMIT"),
               names("CONSUMER_", "SECRETS SECRETS_FILE KEEP_DAYS SOURCES URL"),
-              names("RELAY_", COMMON + "TLS_AUTHORITIES ROAD KAFKA TOPIC KAFKA_PROPERTIES"),
+              names("RELAY_", COMMON + "TLS_AUTHORITIES TRANSPORT ROAD"),
+              names("RELAY_", "KAFKA TOPIC KAFKA_PROPERTIES"),
               names("RELAY_PRODUCER_", "URL TOKEN TOKEN_FILE"),
               names("RELAY_CONSUMER_", "URL TOKEN TOKEN_FILE SECRET SECRET_FILE"),
               names("INORDER_", "TOKEN TOKEN_FILE TLS_AUTHORITIES"),
@@ -60,9 +61,7 @@ public final class VariableNames {
           "PATH",
           "FILE",
           "DATABASE",
-          "DB",
-          "TRANSPORT",
-          "ROAD");
+          "DB");
 
   private VariableNames() {}
 

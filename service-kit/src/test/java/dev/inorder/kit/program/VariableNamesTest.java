@@ -82,6 +82,15 @@ class VariableNamesTest {
   }
 
   @Test
+  void transportAndItsAliasAreBothKnown() {
+    VariableNames.checkService(
+        settings(Map.of("RELAY_TRANSPORT", "http", "RELAY_ROAD", "http")), "RELAY");
+    assertThat(warnings).isEmpty();
+    assertThat(VariableNames.meant("RELAY_TRANSPROT")).contains("RELAY_TRANSPORT");
+    assertThat(VariableNames.meant("RELAY_RAOD")).contains("RELAY_ROAD");
+  }
+
+  @Test
   void kubernetesServiceLinkLeavesTheDefaultPort() {
     assertThat(settings(Map.of("PRODUCER_PORT", "tcp://192.0.2.1:80")).port("PRODUCER_PORT", 8081))
         .isEqualTo(8081);
