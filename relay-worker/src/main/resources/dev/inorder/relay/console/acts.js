@@ -31,7 +31,7 @@ export function offered(flow, schemas) {
     acts.push({ name: 'send again', prepare: () => sendNow(flow) });
   }
   if (processing.blocked || processing.progress === 'ready') {
-    acts.push({ name: 'look again', prepare: () => lookAgain(flow) });
+    acts.push({ name: 'apply now', prepare: () => lookAgain(flow) });
   }
   return [...acts, ...recommended(flow)];
 }
@@ -49,10 +49,10 @@ async function sendNow(flow) {
   const [next] = await items('producer/outbox', eventsFrom(flow.flow_id, wanted), 1);
   const { event_id: id, seq } = next.event;
   return {
-    title: `Send step ${seq} of ${flow.flow_id} now?`,
+    title: `Send event ${seq} of flow ${flow.flow_id} now?`,
     effects: [
-      `${id} is sent to the consumer at once, as it is: same id, same step, same body.`,
-      'Nothing is skipped, and nothing is done twice: a consumer that has it says so.',
+      `${id} is sent to the consumer immediately, with the same ID, seq and body.`,
+      'No event is skipped. If the consumer already has this one, it is deduplicated.',
     ],
     ...redelivery(id),
   };
@@ -63,8 +63,8 @@ async function release(flow) {
   return {
     title: `Release ${flow.flow_id} from quarantine?`,
     effects: [
-      `${id} is sent again as it is. If the consumer takes it now, the flow goes on.`,
-      `Nothing is corrected by it: where the consumer still says ${reason}, the flow stays aside.`,
+      `${id} is sent again unchanged. If the consumer accepts it, delivery resumes.`,
+      `This does not fix the cause. If the consumer returns ${reason} again, the flow stays quarantined.`,
     ],
     ...redelivery(id),
   };
@@ -75,36 +75,36 @@ const redelivery = id => ({
   path: `api/producer/outbox/${encodeURIComponent(id)}/redeliver`,
   body: {},
   told({ accepted, delivery }) {
-    if (accepted) return good(`${id} was sent: the consumer has it.`);
+    if (accepted) return good(`${id} was sent and accepted.`);
     return delivery.state === 'quarantined'
-      ? bad(`${id} was sent and refused again: ${delivery.reason}.`)
-      : good(`${id} is not answered yet. It is sent as soon as its flow may go on.`);
+      ? bad(`${id} was sent and rejected again: ${delivery.reason}.`)
+      : good(`No result for ${id} yet. It will be sent as soon as its flow can proceed.`);
   },
 });
 
 async function lookAgain({ flow_id: id }) {
   return {
-    title: `Have the consumer look at ${id} again?`,
+    title: `Apply the pending events of flow ${id} now?`,
     effects: [
-      'It tries the next step of this flow now, and those behind it.',
-      'Nothing is stepped over: a step that still cannot be applied stays where it is.',
+      'The consumer tries to apply the next event of this flow, then the later ones.',
+      'No event is skipped. An event that still cannot be applied stays in the inbox.',
     ],
     method: 'POST',
     path: `api/consumer/projection/${encodeURIComponent(id)}/apply`,
     body: {},
     told: ({ applied, stopped }) =>
       (ENDS[stopped].isBad ? bad : good)(
-        `${plural(applied, 'step')} applied. ${ENDS[stopped].text}`,
+        `${plural(applied, 'event')} applied. ${ENDS[stopped].text}`,
       ),
   };
 }
 
 /** What an apply run ended at. */
 const ENDS = {
-  idle: { text: 'Nothing else of it waits.' },
-  limit: { text: 'There are more.' },
-  gap: { text: 'The next step is missing.', isBad: true },
-  blocked: { text: 'The next step still cannot be applied.', isBad: true },
+  idle: { text: 'No more events are pending.' },
+  limit: { text: 'More events are pending.' },
+  gap: { text: 'The next event is missing.', isBad: true },
+  blocked: { text: 'The next event still cannot be applied.', isBad: true },
 };
 
 async function support({ processing }) {
@@ -115,17 +115,17 @@ async function support({ processing }) {
   const schema = entry?.event.schema;
   const known = schemas.find(item => item.schema === schema);
   if (!known)
-    throw new Error(`This consumer cannot decode schema ${schema}: it needs a newer one.`);
+    throw new Error(`The consumer cannot decode schema ${schema}. Upgrade the consumer.`);
   const flows = plural(known.blocked_flows, 'flow');
   return {
     title: `Support schema ${schema}?`,
     effects: [
-      `The consumer decodes events of schema ${schema} from now on. This frees ${flows} at once.`,
+      `The consumer starts decoding events of schema ${schema}. This unblocks ${flows} immediately.`,
       'Flows that are blocked for another reason stay blocked. No event is changed.',
     ],
     method: 'PUT',
     path: `api/consumer/schemas/${schema}`,
     body: { supported: true },
-    told: () => good(`Schema ${schema} is supported now; ${flows} can go on.`),
+    told: () => good(`Schema ${schema} is now supported; ${flows} can proceed.`),
   };
 }

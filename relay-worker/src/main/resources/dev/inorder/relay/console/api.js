@@ -53,7 +53,7 @@ export async function find(path) {
 async function ask(path, options, parse = parseKeepingData) {
   const signal = AbortSignal.timeout(PATIENCE_MS);
   let status = 0;
-  let body = { detail: 'the relay does not answer' };
+  let body = { detail: 'the relay is not responding' };
   try {
     const response = await fetch(path, { ...options, signal, cache: 'no-store' });
     body = parse(await response.text());

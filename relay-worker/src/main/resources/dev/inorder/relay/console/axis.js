@@ -58,7 +58,7 @@ function line(mark, before) {
 
 function labelled({ seq, kind, exception, isForeign }) {
   if (exception) return [cell(seq, exception), ` ${exception}`];
-  if (isForeign) return [cell(seq, 'stopped'), ' not from here'];
+  if (isForeign) return [cell(seq, 'stopped'), ' not from this producer'];
   const name = kind.slice(kind.indexOf('.') + 1);
   return [cell(seq, 'done'), el('span', { class: 'kind' }, ` ${name}`)];
 }

@@ -18,7 +18,7 @@ export function showBulkRetry(flows = []) {
 
 function prepare() {
   const { type, starts_with: prefix } = read();
-  const scope = [type && ` of type ${type}`, prefix && ` whose id begins with ${prefix}`].join('');
+  const scope = [type && ` of type ${type}`, prefix && ` whose ID starts with ${prefix}`].join('');
   const filter = { type: type || undefined, starts_with: prefix || undefined };
   const reasons = el(
     'select',
@@ -29,7 +29,7 @@ function prepare() {
     title: `Retry the quarantined events of all flows${scope}?`,
     effects: [
       'Each event is sent again unchanged, including those of flows beyond the end of the list.',
-      'An event that the consumer refuses again returns to quarantine.',
+      'An event that the consumer rejects again returns to quarantine.',
     ],
     options: el('label', 'Quarantine reason ', reasons),
     method: 'POST',

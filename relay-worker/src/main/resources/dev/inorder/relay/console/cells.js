@@ -9,8 +9,8 @@ const MAX_CELLS_PER_LINE = 8;
 
 export const STATES = {
   done: 'done',
-  waiting: 'waits to get here',
-  stopped: 'stopped here',
+  waiting: 'pending',
+  stopped: 'stalled',
   missing: 'missing',
   yet: 'not yet',
   voided: 'voided',
@@ -85,7 +85,7 @@ const ranges = ends =>
     .map((to, i, sorted) => ({ from: (sorted[i - 1] ?? 0) + 1, to }));
 
 const described = ({ from, to, state }) =>
-  `${from === to ? 'step' : `steps ${count(from)} to`} ${count(to)}: ${STATES[state]}`;
+  `${from === to ? 'event' : `events ${count(from)} to`} ${count(to)}: ${STATES[state]}`;
 
 export function cell(from, state, to = from) {
   const title = described({ from, to, state });

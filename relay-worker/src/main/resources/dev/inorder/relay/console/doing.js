@@ -27,7 +27,7 @@ export const button = (id, act) =>
 export function answer(id) {
   const told = answers.get(id);
   if (!told) return undefined;
-  const away = { type: 'button', class: 'away', 'aria-label': 'Put away', onclick: () => keep(id) };
+  const away = { type: 'button', class: 'away', 'aria-label': 'Dismiss', onclick: () => keep(id) };
   return el(
     'p',
     { class: `answer ${told.kind}`, role: 'status' },
@@ -47,20 +47,20 @@ export async function run(id, act) {
     const wanted = await ask(act.name, prepared);
     if (wanted) carryOut(id, wanted, prepared);
   } catch (trouble) {
-    keep(id, bad(`Not done: ${trouble.message}`));
+    keep(id, bad(`Action failed: ${trouble.message}`));
   } finally {
     isAsking = false;
   }
 }
 
 async function carryOut(id, wanted, prepared) {
-  keep(id, { kind: 'asked', text: 'Asked; waiting for what comes of it …' });
+  keep(id, { kind: 'asked', text: 'Request sent; waiting for the result …' });
   try {
     keep(id, prepared.told(await prepared.send(wanted)));
   } catch (trouble) {
     // Without an answer, or after a failure of the service, it may have been done all the same.
     const isOpen = trouble.status === 0 || trouble.status >= 500;
-    const what = isOpen ? 'It is not known what came of it' : 'Not done';
+    const what = isOpen ? 'Outcome unknown' : 'Action failed';
     keep(id, bad(`${what}: ${trouble.message}`));
   }
 }

@@ -2,7 +2,7 @@
 import { changed, read } from './address.js';
 import { byId, el, list } from './dom.js';
 
-const CHOICES = { '': 'All', attention: 'Needs a look' };
+const CHOICES = { '': 'All', attention: 'Needs attention' };
 const TYPING_MS = 250;
 const input = byId('starts-with');
 const select = byId('type');

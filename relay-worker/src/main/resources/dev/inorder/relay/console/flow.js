@@ -14,7 +14,7 @@ import { evictions, steps } from './steps.js';
 import { ageOf, dayAndTime, plural } from './words.js';
 
 const NOTHING = { flow: null, outbox: [], inbox: [], effects: [], redeliveries: [], changes: [] };
-const NO_STEP = 'The producer has committed no step of this flow.';
+const NO_STEP = 'The producer has committed no event of this flow.';
 const MOST_ACTS = 100;
 const MAX_EVICTIONS = 20;
 let seen = {};
@@ -81,7 +81,7 @@ function draw(all, schemas, definition) {
     'div',
     el('p', { class: 'back' }, el('a', { href: '#' }, '← All flows')),
     el('h2', { class: 'id' }, id),
-    flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'It is not known.'),
+    flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
     answer(id),
     el(
       'div',
@@ -93,10 +93,10 @@ function draw(all, schemas, definition) {
     el(
       'div',
       { class: 'two' },
-      part('What happened when', moments({ flow, outbox, inbox, effects })),
-      part('Who intervened', audit({ producer: redeliveries, consumer: changes })),
+      part('Event history', moments({ flow, outbox, inbox, effects })),
+      part('Operator actions', audit({ producer: redeliveries, consumer: changes })),
     ),
-    part('What is stored', steps({ id, outbox, inbox })),
+    part('Stored events', steps({ id, outbox, inbox })),
     all.evicted?.length > 0 ? part('Evicted from the inbox', evictions(all.evicted)) : '',
   );
 }
@@ -108,7 +108,7 @@ function mergedData({ data, data_error: error, last_seq: seq }) {
   return el(
     'section',
     { class: 'merged' },
-    el('h3', `Merged data after ${plural(seq, 'applied step')}`),
+    el('h3', `Merged data after ${plural(seq, 'applied event')}`),
     error ? el('p', { class: 'differs' }, error) : formatted(data, 'merged'),
   );
 }
@@ -116,9 +116,9 @@ function mergedData({ data, data_error: error, last_seq: seq }) {
 function standing(flow, schemas) {
   const { explain, delivery } = flow;
   const since = explain.since ? [' for ', ageOf(explain.since)] : [];
-  const tried = explain.attempts > 1 ? ` Delivery was begun ${explain.attempts} times.` : '';
+  const tried = explain.attempts > 1 ? ` Delivery attempts: ${explain.attempts}.` : '';
   const refused = delivery.refusals
-    ? ` Refused ${plural(delivery.refusals, 'time')}, last at ${dayAndTime(delivery.last)} UTC.`
+    ? ` Rejected ${plural(delivery.refusals, 'time')}, last at ${dayAndTime(delivery.last)} UTC.`
     : '';
   return el(
     'div',
@@ -148,8 +148,8 @@ function audit(sides) {
     .flatMap(acts => acts ?? [])
     .sort((a, b) => b.at.localeCompare(a.at));
   const silent = Object.keys(sides).filter(name => !sides[name]);
-  const notes = silent.map(name => `The ${name} does not say.`);
-  if (acts.length + notes.length === 0) notes.push('Nobody.');
+  const notes = silent.map(name => `Could not load the ${name}'s operator actions.`);
+  if (acts.length + notes.length === 0) notes.push('None.');
   return el(
     'div',
     el('ol', { class: 'audit' }, acts.map(intervention)),

@@ -12,9 +12,9 @@ const LARGEST_LIMIT = 200;
 const TYPE_NAME = /^[A-Za-z0-9][\w-]{0,63}$/;
 const SHOWS = {
   all: 'All flows',
-  attention: 'Flows that need a look',
-  to_send: 'Flows with steps to send',
-  to_apply: 'Flows with steps to apply',
+  attention: 'Flows that need attention',
+  to_send: 'Flows with events to send',
+  to_apply: 'Flows with events to apply',
   gap: 'Flows with a gap',
   blocked: 'Blocked flows',
   quarantined: 'Quarantined flows',
@@ -86,7 +86,7 @@ export function look(flow) {
 export function where({ explain, ledgers, processing }) {
   const seq = processing.waiting_for ?? explain.seq;
   const ledger = Object.keys(ledgers).find(name => seq > ledgers[name]);
-  return ledger ? `step ${seq} is not ${ledger}` : `step ${seq}`;
+  return ledger ? `event ${seq} is not ${ledger}` : `event ${seq}`;
 }
 
 function row({ flow, schemas }) {
@@ -121,23 +121,23 @@ function empty({ isNew, show, beginning, type }) {
   if (isNew) {
     return el(
       'div',
-      el('p', 'Nothing is committed yet. The first step of a first flow, from a terminal:'),
+      el('p', 'No events have been committed yet. To commit the first one, run:'),
       command(curl(FIRST_STEP)),
     );
   }
-  if (show === 'all' && !type) return el('p', `No flow id begins with ${beginning}.`);
-  const found = beginning ? ` among those whose id begins with ${beginning}` : '';
-  const none = `None${type ? ` of type ${type}` : ''}${found}. `;
+  if (show === 'all' && !type) return el('p', `No flow ID starts with ${beginning}.`);
+  const found = beginning ? ` whose ID starts with ${beginning}` : '';
+  const none = `No matching flows${type ? ` of type ${type}` : ''}${found}. `;
   return el('p', { class: 'good' }, none, el('a', { href: '#' }, 'Show all flows'));
 }
 
 const tellMore = shown =>
   el(
     'span',
-    `There are more than these ${count(shown)}. `,
+    `Showing the first ${count(shown)} flows. `,
     shown < LARGEST_LIMIT
       ? el('a', { href: changed({ limit: LARGEST_LIMIT }) }, `Show ${LARGEST_LIMIT}`)
-      : 'Type how the id begins to find the others.',
+      : 'Filter by flow ID prefix to find the others.',
   );
 
 byId('legend').append(...legend());

@@ -30,8 +30,8 @@ async function state([name, path]) {
     return isSilent
       ? {
           name,
-          state: 'no answer',
-          trouble: `The ${name} does not answer.`,
+          state: 'no response',
+          trouble: `The ${name} is not responding.`,
           seen: lastSeen.get(name),
         }
       : { name, state: 'not ready', trouble: `The ${name} is not ready: ${message}` };
@@ -45,7 +45,7 @@ const notice = ({ name, trouble, seen }) =>
   el(
     'li',
     trouble,
-    seen ? [` What you see${name === 'relay' ? '' : ' of it'} is `, ageOf(seen), ' old.'] : [],
+    seen ? [` ${name === 'relay' ? 'The' : 'Its'} data on this page is `, ageOf(seen), ' old.'] : [],
   );
 
 /** Says of when the answer is that is shown, and how old that is. */

@@ -80,7 +80,7 @@ addEventListener('hashchange', () => {
 let isPaused = false;
 byId('pause').addEventListener('click', ({ currentTarget }) => {
   isPaused = !isPaused;
-  say(currentTarget, isPaused ? 'Go on' : 'Pause');
+  say(currentTarget, isPaused ? 'Resume' : 'Pause');
   showState();
   live.pause(isPaused);
 });

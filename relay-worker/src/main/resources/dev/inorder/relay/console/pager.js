@@ -20,11 +20,11 @@ export function firstShown(flow) {
 export function pager(from, length) {
   if (from === 1 && length <= PAGE) return undefined;
   const to = Math.min(length, from + PAGE - 1);
-  const range = from <= to ? `Steps ${count(from)} to ${count(to)}` : `No step ${count(from)}`;
+  const range = from <= to ? `Events ${count(from)} to ${count(to)}` : `No event ${count(from)}`;
   const link = (name, seq) => el('a', { href: changed({ from: Math.max(1, seq) }) }, name);
   return el(
     'nav',
-    { class: 'pager', 'aria-label': 'Steps' },
+    { class: 'pager', 'aria-label': 'Event pages' },
     el('strong', `${range} of ${count(length)}`),
     from > 1 ? [link('First', 1), link('Earlier', from - PAGE)] : [],
     to < length ? [link('Later', to + 1), link('Last', length - PAGE + 1)] : [],

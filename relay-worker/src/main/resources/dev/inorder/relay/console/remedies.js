@@ -15,15 +15,15 @@ const REMEDIES = {
     table: 'consumer/inbox',
     title: id => `Evict ${id} from the consumer's inbox?`,
     effects: [
-      "The consumer's copy leaves the inbox and is kept as evidence.",
-      'If the producer has an event for this step, it is delivered again automatically.',
+      "The consumer's copy is removed from the inbox and is kept as evidence.",
+      'If the producer has an event with this seq, it is delivered again automatically.',
     ],
   },
   acknowledge: {
     table: 'producer/outbox',
     title: id => `Acknowledge the conflict of ${id}?`,
     effects: [
-      'The event that the consumer applied at this step stays in effect.',
+      'The event that the consumer applied at this seq stays in effect.',
       "The producer's event is never delivered, but its later events are. This cannot be undone.",
       "A later event that does not fit the consumer's state will block the flow.",
     ],
@@ -50,7 +50,7 @@ async function rival({ flow_id: id, explain, delivery }) {
   const seq = outbox.find(({ event }) => event.event_id === delivery.event_id)?.event.seq;
   const [entry] = await from('consumer/inbox', seq ?? explain.seq, 1);
   if (entry && (!delivery.event_id || entry.event.seq === seq)) return entry.event.event_id;
-  throw new Error(`Found no event of ${id} to evict. Its page lists what the consumer has.`);
+  throw new Error(`Found no event of flow ${id} to evict. The flow's page lists its inbox events.`);
 }
 
 function request(name, id) {
@@ -64,7 +64,7 @@ function request(name, id) {
     hasDryRun: true,
     told: ({ result, dry_run: isDryRun, flow_id: flow, seq, detail }) => ({
       kind: 'told',
-      text: `${id} (step ${seq} of ${flow}) ${isDryRun ? 'would be' : 'is'} ${result}. ${detail}`,
+      text: `${id} (seq ${seq} of ${flow}) ${isDryRun ? 'would be' : 'is'} ${result}. ${detail}`,
     }),
   };
 }

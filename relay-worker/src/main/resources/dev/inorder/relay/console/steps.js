@@ -23,7 +23,7 @@ export function steps({ id, outbox, inbox }) {
       el(
         'li',
         title(entry),
-        differs(`Only the consumer has it (${status(entry)}):`),
+        differs(`Only in the consumer's inbox (${status(entry)}):`),
         stored(entry),
         actions(entry),
       ),
@@ -33,7 +33,7 @@ export function steps({ id, outbox, inbox }) {
 
 function ofOneSide(entries, silent) {
   const items = entries.map(entry => el('li', title(entry), stored(entry)));
-  return el('div', same(`The ${silent} does not say what it has.`), el('ol', { class: 'steps' }, items));
+  return el('div', same(`Could not load the ${silent}'s events.`), el('ol', { class: 'steps' }, items));
 }
 
 /** What the consumer has under the same id or else in the same place. */
@@ -64,21 +64,21 @@ function status({ state, voided }) {
 }
 
 function compared(entry, other) {
-  if (!other) return [same('The producer has it; the consumer has not.'), stored(entry)];
+  if (!other) return [same("In the producer's outbox, but not in the consumer's inbox."), stored(entry)];
   const both = () => el('div', copy('producer', entry), copy('consumer', other));
   if (entry.damaged || other.damaged) return [both()];
   if (other.digest === entry.digest) {
-    return [same(`The same on both sides; ${status(other)} at the consumer.`), stored(entry)];
+    return [same(`Identical in outbox and inbox; ${status(other)} at the consumer.`), stored(entry)];
   }
   return [
-    differs(`The consumer has another event in its place (${status(other)}):`),
+    differs(`The consumer has a different event with this ID or seq (${status(other)}):`),
     diff(entry.event, other.event),
     folded('Both events in full', `both ${entry.digest}`, both),
   ];
 }
 
 const copy = (service, entry) => [
-  entry.damaged ? differs(`The ${service}'s copy is damaged:`) : same(`The ${service} has:`),
+  entry.damaged ? differs(`The ${service}'s copy is damaged:`) : same(`The ${service}'s copy:`),
   stored(entry),
 ];
 

@@ -24,7 +24,7 @@ export function showTiles(producer, consumer) {
       name: 'committed',
       show: 'all',
       value: number(producer?.events.committed),
-      note: producer?.restored && 'restored: ./inorder resume',
+      note: producer?.restored && 'restored: run inorder resume',
       level: producer?.restored && 'blocked',
     },
     {

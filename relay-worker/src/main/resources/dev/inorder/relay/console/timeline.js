@@ -26,4 +26,4 @@ const line = ({ at, word, flow_id: id, seq, reason }) =>
     reason && el('span', { class: 'reason' }, reason),
   );
 
-const nothing = () => el('li', { class: 'nothing' }, 'Nothing since the producer was started.');
+const nothing = () => el('li', { class: 'nothing' }, 'No activity since the producer started.');

@@ -53,7 +53,7 @@ class ConsoleIT extends BrowserTest {
   @Order(1)
   void anEmptyPageHasACommandThatFillsIt() throws Exception {
     open("");
-    eventually(() -> assertThat(browser.text("#empty")).contains("Nothing is committed yet"));
+    eventually(() -> assertThat(browser.text("#empty")).contains("No events have been committed yet"));
     paste(browser.text("#empty pre"));
     eventually(() -> assertThat(browser.text(row("A"))).contains("reserved", "All that is"));
   }
@@ -75,16 +75,16 @@ class ConsoleIT extends BrowserTest {
     open("#show=blocked");
     eventually(() ->
         assertThat(browser.text(row("S")))
-            .contains("blocked", "step 1 is not applied", "unsupported_schema"));
+            .contains("blocked", "event 1 is not applied", "unsupported_schema"));
 
-    act(row("S"), "look again", "perhaps now");
+    act(row("S"), "apply now", "perhaps now");
     eventually(() ->
         assertThat(browser.text(row("S")))
-            .contains("0 steps applied. The next step still cannot be applied."));
+            .contains("0 events applied. The next event still cannot be applied."));
     act(row("S"), "support schema 2", "we read it now");
     eventually(() ->
         assertThat(browser.text(row("S")))
-            .containsPattern("Schema 2 is supported now; \\d+ flows? can go on\\.")
+            .containsPattern("Schema 2 is now supported; \\d+ flows? can proceed\\.")
             .contains("reserved"));
     assertThat(consumer().get("/projection/S").body().path("last_seq").asInt()).isEqualTo(1);
     assertThat(consumer().get("/acts").body().at("/items/0/reason").asText())
@@ -99,17 +99,17 @@ class ConsoleIT extends BrowserTest {
     open("#show=quarantined");
     eventually(() ->
         assertThat(browser.text(row("Q")))
-            .contains("quarantined", "step 1 is not accepted", "id_conflict"));
+            .contains("quarantined", "event 1 is not accepted", "id_conflict"));
 
     act(row("Q"), "release quarantine", MARKUP);
     eventually(() ->
-        assertThat(browser.text(row("Q"))).contains("Q1 was sent and refused again: id_conflict."));
+        assertThat(browser.text(row("Q"))).contains("Q1 was sent and rejected again: id_conflict."));
     assertThat(producer().get("/flows/Q").body().at("/delivery/refusals").asInt()).isEqualTo(2);
 
     browser.find(row("Q") + " a").click();
     eventually(() ->
         assertThat(browser.text("#flow"))
-            .contains("another event", "\"amount\": 3", "\"amount\": 99", "tester", MARKUP));
+            .contains("a different event", "\"amount\": 3", "\"amount\": 99", "tester", MARKUP));
   }
 
   @Test
@@ -118,7 +118,7 @@ class ConsoleIT extends BrowserTest {
     open("#flow=R");
     ask("#flow", "release quarantine", "it's a try");
     paste(browser.text("#ask pre"));
-    eventually(() -> assertThat(browser.text("#flow")).contains("Refused 2 times", "it's a try"));
+    eventually(() -> assertThat(browser.text("#flow")).contains("Rejected 2 times", "it's a try"));
     browser.press("#ask", "Cancel");
   }
 
@@ -131,11 +131,11 @@ class ConsoleIT extends BrowserTest {
     stack.process(Service.CONSUMER).stop();
     eventually(() ->
         assertThat(browser.text("#notices"))
-            .contains("The consumer does not answer. What you see of it is"));
+            .contains("The consumer is not responding. Its data on this page is"));
     assertThat(browser.text(row("K"))).contains("reserved");
     advance("KX");
     act(row("KX"), "send now", "it cannot wait");
-    eventually(() -> assertThat(browser.text(row("KX"))).contains("KX1 is not answered yet."));
+    eventually(() -> assertThat(browser.text(row("KX"))).contains("No result for KX1 yet."));
     Files.delete(stack.database(Service.CONSUMER));
     Files.delete(Path.of(stack.database(Service.CONSUMER) + ".lock"));
     stack.start(Service.CONSUMER);
@@ -156,7 +156,7 @@ class ConsoleIT extends BrowserTest {
     stack.process(Service.RELAY).kill();
     eventually(() ->
         assertThat(browser.text("#notices"))
-            .contains("The relay does not answer. What you see is"));
+            .contains("The relay is not responding. The data on this page is"));
     assertThat(browser.text(row("L"))).contains("All that is committed is applied");
     advance("L2");
     stack.start(Service.RELAY);
@@ -179,7 +179,7 @@ class ConsoleIT extends BrowserTest {
     browser.type("#ask-reason", "once");
     browser.press("#ask", "release quarantine");
     eventually(() ->
-        assertThat(browser.text(row(asked))).contains(asked + "1 was sent and refused again"));
+        assertThat(browser.text(row(asked))).contains(asked + "1 was sent and rejected again"));
     assertThat(producer().get("/acts").body().findValuesAsText("reason")).containsOnlyOnce("once");
   }
 
@@ -189,9 +189,9 @@ class ConsoleIT extends BrowserTest {
     try {
       advance("M");
       open("#show=to_apply");
-      act(row("M"), "look again", "nothing is applied by itself");
+      act(row("M"), "apply now", "nothing is applied by itself");
       eventually(() ->
-          assertThat(browser.text(row("M"))).contains("1 step applied.", "All that is commit"));
+          assertThat(browser.text(row("M"))).contains("1 event applied.", "All that is commit"));
       assertThat(consumer().get("/projection/M").body().path("last_seq").asInt()).isEqualTo(1);
     } finally {
       restartConsumer(Map.of());
@@ -216,7 +216,7 @@ class ConsoleIT extends BrowserTest {
     eventually(() -> assertThat(streamsEnded()).isGreaterThan(ended));
     assertThat(browser.requestsSince(paused)).isZero();
     assertThat(browser.has(row("P2"))).isFalse();
-    browser.press("header", "Go on");
+    browser.press("header", "Resume");
     eventually(() -> assertThat(browser.has(row("P2"))).isTrue());
   }
 
@@ -242,7 +242,7 @@ class ConsoleIT extends BrowserTest {
     assertThatAllCanUseIt();
     browser.press("#ask", "Cancel");
     open("#flow=T");
-    eventually(() -> assertThat(browser.text("#flow")).contains("another event"));
+    eventually(() -> assertThat(browser.text("#flow")).contains("a different event"));
     assertThatAllCanUseIt();
   }
 
@@ -294,14 +294,14 @@ class ConsoleIT extends BrowserTest {
     IntStream.rangeClosed(1, 34).forEach(seq -> append("long", "log.n" + seq, "{}"));
     append("long", "log.large", "{\"text\":\"" + "x ".repeat(130_000) + "\"}");
     open("#flow=long");
-    eventually(() -> assertThat(browser.text(".pager")).contains("Steps 26 to 35 of 35"));
+    eventually(() -> assertThat(browser.text(".pager")).contains("Events 26 to 35 of 35"));
     eventually(() -> assertThat(browser.count("#flow .cells .cell")).isEqualTo(3));
     assertThat(browser.count(".steps li")).isEqualTo(10);
     assertThat(browser.has("details pre")).isFalse();
 
     eventually(() -> browser.find(".steps summary").click());
     append("long", "log.later", "{}");
-    eventually(() -> assertThat(browser.text(".pager")).contains("Steps 27 to 36 of 36"));
+    eventually(() -> assertThat(browser.text(".pager")).contains("Events 27 to 36 of 36"));
     assertThat(browser.has("details[open] pre")).isTrue();
     eventually(() -> browser.find(".pager a").click());
     eventually(() -> assertThat(browser.text(".steps h4")).startsWith("1 log.n1 "));

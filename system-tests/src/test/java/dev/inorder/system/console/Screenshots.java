@@ -25,13 +25,13 @@ class Screenshots extends BrowserTest {
     browser.show(1280, 860, "light");
     open("");
     eventually(() -> assertThat(browser.text("#tiles")).contains("gaps\n1", "blocked\n1"));
-    eventually(() -> assertThat(browser.text("#rows")).contains("step 2 is not committed"));
+    eventually(() -> assertThat(browser.text("#rows")).contains("event 2 is not committed"));
     keep("console");
     browser.show(1280, 860, "dark");
     keep("console-dark");
     browser.show(1280, 860, "light");
     open("#flow=order-1063");
-    eventually(() -> assertThat(browser.text("#flow")).contains("another event"));
+    eventually(() -> assertThat(browser.text("#flow")).contains("a different event"));
     keep("console-flow");
     takeTypedFlow();
   }
@@ -47,7 +47,7 @@ class Screenshots extends BrowserTest {
     }
     browser.show(1280, 860, "light");
     open("#flow=order:42");
-    eventually(() -> assertThat(browser.text("#flow")).contains("25 applied steps", "All that is"));
+    eventually(() -> assertThat(browser.text("#flow")).contains("25 applied events", "All that is"));
     keep("console-typed");
   }
 

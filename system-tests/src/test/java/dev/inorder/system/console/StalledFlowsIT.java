@@ -36,12 +36,12 @@ class StalledFlowsIT extends BrowserTest {
     open("#flow=V");
     ask(".standing", "void", "cancelled by phone");
     browser.press("#ask", "Dry run");
-    awaitText("#ask-preview", "nothing changed", "V1 (step 1 of V) would be voided");
+    awaitText("#ask-preview", "nothing changed", "V1 (seq 1 of V) would be voided");
     assertThat(consumer().get("/inbox/V1").body().path("state").asText()).isEqualTo("blocked");
 
     browser.press("#ask", "void");
     awaitText(".audit", "tester void V1: cancelled by phone");
-    awaitCells("applied: step 1: voided, step 2: done");
+    awaitCells("applied: event 1: voided, event 2: done");
     awaitText(".steps li", "voided, not executed", "voided at the consumer");
     awaitText(".axis", "voided");
   }
@@ -53,7 +53,7 @@ class StalledFlowsIT extends BrowserTest {
     advance("E");
     open("#show=quarantined&starts_with=E");
     act(row("E"), "evict", "sent by a test rig");
-    awaitCells("applied: step 1: done");
+    awaitCells("applied: event 1: done");
     open("#flow=E");
     awaitText(".steps.evicted", "rival", "tester: sent by a test rig", "\"kind\":\"unheard_of\"");
   }
@@ -64,13 +64,13 @@ class StalledFlowsIT extends BrowserTest {
     advance("K");
     open("#flow=K");
     act("#flow [data-key=K]", "acknowledge", "same booking");
-    awaitCells("accepted: step 1: conflict acknowledged");
+    awaitCells("accepted: event 1: conflict acknowledged");
     eventually(() -> assertThat(browser.text(".standing .look")).startsWith("reserved"));
     assertThat(browser.has(".standing button")).isFalse();
 
     commit(Step.of("K", 3).get(1));
-    awaitCells("accepted: step 1: conflict acknowledged, step 2: done");
-    awaitCells("applied: step 1: conflict acknowledged, step 2: done");
+    awaitCells("accepted: event 1: conflict acknowledged, event 2: done");
+    awaitCells("applied: event 1: conflict acknowledged, event 2: done");
     awaitText(".steps li", "never accepted");
     awaitText(".audit", "tester acknowledge K1: same booking");
   }
@@ -120,7 +120,7 @@ class StalledFlowsIT extends BrowserTest {
     append("G", "log.noted", "{}");
     List.of(3, 4, 9).forEach(seq -> receive(logEvent("G", seq, "{}")));
     var cells =
-        "accepted: step 1: done, step 2: not yet, steps 3 to 4: done, steps 5 to 8: not yet, step 9: done";
+        "accepted: event 1: done, event 2: not yet, events 3 to 4: done, events 5 to 8: not yet, event 9: done";
     open("#starts_with=G");
     awaitCells(cells);
     open("#flow=G");
@@ -128,7 +128,7 @@ class StalledFlowsIT extends BrowserTest {
     awaitCells(cells);
 
     act(".standing", "evict", "not ours");
-    awaitCells("accepted: step 1: done, step 2: not yet, step 3: not yet, step 4: done");
+    awaitCells("accepted: event 1: done, event 2: not yet, event 3: not yet, event 4: done");
   }
 
   /** Another flow has the ID of step 1, so the producer delivers nothing. */
@@ -140,7 +140,7 @@ class StalledFlowsIT extends BrowserTest {
     receive(Step.of("R", 99).getLast().event());
     steps.forEach(this::commit);
     open("#flow=R");
-    awaitCells("accepted: step 1: stopped here, step 2: done, step 3: waits to get here");
+    awaitCells("accepted: event 1: stalled, event 2: done, event 3: pending");
     awaitText(".diff", "+   \"flow_id\": \"elsewhere\"");
   }
 
@@ -152,10 +152,10 @@ class StalledFlowsIT extends BrowserTest {
     advance("I");
     commit(second);
     open("#flow=I");
-    awaitCells("accepted: step 1: done, step 2: damaged");
+    awaitCells("accepted: event 1: done, event 2: damaged");
     awaitText(".steps", "The consumer's copy is damaged:\n{\"event_id\":\"I2\",\"fl\n");
     act(".steps", "evict this event", "bad disk");
-    awaitCells("applied: step 1: done, step 2: done");
+    awaitCells("applied: event 1: done, event 2: done");
   }
 
   @Test
@@ -166,7 +166,7 @@ class StalledFlowsIT extends BrowserTest {
     awaitText(".standing", "O1", "id_conflict");
     damage(Service.PRODUCER, "outbox", "O1");
     open("#flow=O&from=1");
-    awaitCells("committed: step 1: damaged");
+    awaitCells("committed: event 1: damaged");
     awaitText("#flow", "inorder repair", "The producer's copy is damaged");
     assertThat(browser.has(".standing button")).isFalse();
   }
