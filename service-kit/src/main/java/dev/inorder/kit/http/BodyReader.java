@@ -100,7 +100,7 @@ final class BodyReader implements AutoCloseable {
     } catch (IOException e) {
       throw e.getCause() instanceof TimeoutException
           ? tooSlow()
-          : new Refused(Problem.ofWhole("the body is cut short or malformed"));
+          : new Refused(Problem.ofWhole("the body is truncated or malformed"));
     } finally {
       if (connection.getIdleTimeout() != idle) {
         connection.setIdleTimeout(idle);
@@ -140,7 +140,7 @@ final class BodyReader implements AutoCloseable {
     client.startWaiting();
     int read = in.read(buffer);
     if (!client.stopWaiting()) {
-      throw new EOFException("the connection was given up");
+      throw new EOFException("the server closed the connection");
     }
     return read;
   }

@@ -66,10 +66,10 @@ final class Exchange implements AutoCloseable {
 
   /** What was read can be read again; what was done has to be asked for once more. */
   private static Problem withoutRoom(Route route) {
-    var detail = "too many long answers are still on their way to slow clients";
+    var detail = "too many large responses are still being sent to slow clients";
     return route.method().equals("GET")
         ? ProblemCode.STORAGE_UNAVAILABLE.problem(detail)
-        : ProblemCode.COMMIT_UNKNOWN.problem(detail + "; ask again with the same body");
+        : ProblemCode.COMMIT_UNKNOWN.problem(detail + "; retry with the same body");
   }
 
   private void tellAnswered(Route route, Answer answer, long start) {
@@ -115,16 +115,16 @@ final class Exchange implements AutoCloseable {
     return switch (failure) {
       case Refused refused -> refused.problem();
       case StorageUnavailable _ -> {
-        var detail = "nothing of it is on disk; the same may succeed later";
+        var detail = "nothing was written; retry the request later";
         yield ProblemCode.STORAGE_UNAVAILABLE.problem(detail);
       }
       case CommitUnknown _ -> {
-        var detail = "ask again with the same event_id: it is then answered from what is on disk";
+        var detail = "the write may or may not have been committed; retry with the same event_id to get the stored outcome";
         yield ProblemCode.COMMIT_UNKNOWN.problem(detail);
       }
       default -> {
         events.accept(new HttpEvent.Failed(route.method(), route.path(), failure));
-        yield ProblemCode.INTERNAL.problem("nothing of it was kept");
+        yield ProblemCode.INTERNAL.problem("the request failed and nothing was written");
       }
     };
   }

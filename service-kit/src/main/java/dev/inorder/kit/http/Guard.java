@@ -36,11 +36,11 @@ final class Guard {
   private void require(Role needed, Optional<String> authorization) {
     var roles = tokens.get().roles(authorization.flatMap(Guard::token).orElse(""));
     if (roles.isEmpty()) {
-      var detail = "it needs the header Authorization: Bearer, with a token that is known here";
+      var detail = "the token is missing or unknown; send Authorization: Bearer with a token configured for this service";
       throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail));
     }
     if (roles.stream().noneMatch(role -> role.mayDo(needed))) {
-      var detail = "it needs a token with the role " + needed.word();
+      var detail = "this route requires a token with the role " + needed.word();
       throw new Refused(ProblemCode.FORBIDDEN.problem(detail));
     }
   }

@@ -22,13 +22,13 @@ final class HeadRules implements HttpConfiguration.Customizer {
   public Request customize(Request request, HttpFields.Mutable responseHeaders) {
     var headers = request.getHeaders();
     if (headers.size() > MOST_HEADERS) {
-      var rule = "there may be at most " + MOST_HEADERS + " headers";
+      var rule = "a request may have at most " + MOST_HEADERS + " headers";
       throw new HttpException.RuntimeException(
           HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431, rule);
     }
     var scheme = request.getConnectionMetaData().isSecure() ? "https" : "http";
     if (!scheme.equalsIgnoreCase(request.getHttpURI().getScheme())) {
-      throw refusal("only " + scheme + " is served here");
+      throw refusal("this port serves only " + scheme);
     }
     var path = request.getHttpURI().getPath();
     if (path != null && path.contains("%") && ENCODED_CONTROL.matcher(path).find()) {
@@ -38,7 +38,7 @@ final class HeadRules implements HttpConfiguration.Customizer {
     for (var header : headers) {
       boolean isType = header.getHeader() == HttpHeader.CONTENT_TYPE;
       if ((isType && hasType) || !isUnderstood(header, request)) {
-        throw refusal(header.getName() + " cannot be understood as it is sent");
+        throw refusal("the " + header.getName() + " header is repeated or has an unsupported value");
       }
       hasType |= isType;
     }

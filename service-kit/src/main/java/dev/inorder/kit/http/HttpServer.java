@@ -109,7 +109,7 @@ public final class HttpServer implements AutoCloseable {
     }
     return "Address already in use".equals(cause.getMessage())
         ? address + " is in use by another process"
-        : address + " cannot be listened on: " + cause;
+        : "cannot listen on " + address + ": " + cause;
   }
 
   /**
@@ -181,7 +181,9 @@ public final class HttpServer implements AutoCloseable {
               config.routes.addHttpHandler(
                   method, route.path(), context -> exchange.handle(route, context)));
     }
-    config.routes.exception(HttpResponseException.class, HttpServer::refuseUnmatched);
+    var suggestions = new PathSuggestions(routes);
+    config.routes.exception(
+        HttpResponseException.class, (e, context) -> refuseUnmatched(e, context, suggestions));
   }
 
   /** Jetty leaves the body of an answer to HEAD out by itself. */
@@ -190,8 +192,12 @@ public final class HttpServer implements AutoCloseable {
     return method.equals(HandlerType.GET) ? List.of(method, HandlerType.HEAD) : List.of(method);
   }
 
-  private static void refuseUnmatched(HttpResponseException e, Context context) {
-    var answer = JettyErrors.problem(e.getStatus(), "").answer();
+  private static void refuseUnmatched(
+      HttpResponseException e, Context context, PathSuggestions suggestions) {
+    var answer =
+        e.getStatus() == ProblemCode.NOT_FOUND.status()
+            ? ProblemCode.NOT_FOUND.problem(suggestions.detail(context.path())).answer()
+            : JettyErrors.problem(e.getStatus(), "").answer();
     if (e.getStatus() == ProblemCode.METHOD_NOT_ALLOWED.status()) {
       // Javalin names this one detail differently for browsers and for others.
       answer = answer.with("Allow", String.join(", ", e.getDetails().values()));

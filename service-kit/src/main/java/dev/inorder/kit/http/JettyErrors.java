@@ -59,10 +59,10 @@ final class JettyErrors extends ErrorHandler {
 
   private static String detail(int status, String message) {
     return switch (status) {
-      case 404 -> "nothing is served under this path";
-      case 405 -> "the methods that this path answers are in the header Allow";
+      case 404 -> PathSuggestions.NO_ROUTE + PathSuggestions.SEE_INDEX;
+      case 405 -> "this path does not support the method; see the Allow header";
       case 503 -> "the service is stopping";
-      default -> message.isEmpty() ? "the server refused the request" : message;
+      default -> message.isEmpty() ? "the server rejected the request" : message;
     };
   }
 }

@@ -110,7 +110,7 @@ final class LineReader implements AutoCloseable {
 
   private void grow() {
     if (filled > LONGEST) {
-      var rule = "a line may be at most %d bytes".formatted(LONGEST);
+      var rule = "an NDJSON line may be at most %d bytes".formatted(LONGEST);
       throw new Refused(ProblemCode.PAYLOAD_TOO_LARGE.problem(rule));
     }
     // The first chunk counts too, once the line is known to be long.

@@ -44,7 +44,7 @@ final class LineStreams implements AutoCloseable {
   InputStream open(HttpServletRequest request) throws IOException {
     var in = request.getInputStream();
     if (!places.tryAcquire()) {
-      var detail = "there are " + MOST + " streams of lines already";
+      var detail = "the limit of " + MOST + " concurrent NDJSON streams is reached";
       throw new Refused(ProblemCode.STORAGE_UNAVAILABLE.problem(detail));
     }
     return new Body(in, BodyReader.connection(request));
@@ -125,7 +125,7 @@ final class LineStreams implements AutoCloseable {
       return switch (e.getCause()) {
         case InterruptedException _ -> stopping();
         case TimeoutException _ -> {
-          var detail = "nothing came for %d ms".formatted(silence.toMillis());
+          var detail = "the NDJSON stream was idle for %d ms".formatted(silence.toMillis());
           yield new Refused(ProblemCode.REQUEST_TIMEOUT.problem(detail));
         }
         case null, default -> throw e;

@@ -25,7 +25,7 @@ final class OtherSites {
             .orElseGet(() -> request.header("Origin").map(of -> isHere(of, request)).orElse(true));
     if (!isOurs) {
       var detail =
-          "the page of another site has sent this, or one that is open under a name of its own:"
+          "cross-site request rejected: it came from another site, or from a page on a custom host name;"
               + " use HTTPS, localhost or an IP address";
       throw new Refused(ProblemCode.FORBIDDEN.problem(detail));
     }

@@ -72,6 +72,7 @@ public record PageFiles(Role role, Class<?> beside, String folder, String policy
   }
 
   private static Refused notFound() {
-    return new Refused(ProblemCode.NOT_FOUND.problem("the page has no such file"));
+    var detail = "no such static file; " + PathSuggestions.SEE_INDEX;
+    return new Refused(ProblemCode.NOT_FOUND.problem(detail));
   }
 }

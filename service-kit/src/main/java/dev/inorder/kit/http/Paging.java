@@ -52,11 +52,11 @@ public record Paging(String list, int limit, Optional<String> after) {
   private static Optional<String> afterSeq(Map<String, String> query) {
     var seq = Optional.ofNullable(query.get(AFTER_SEQ));
     if (seq.isPresent() && position(seq.get()).isEmpty()) {
-      throw Request.invalid(AFTER_SEQ, "must be a whole number of at most 18 digits");
+      throw Request.invalid(AFTER_SEQ, "must be an integer of at most 18 digits");
     }
     if (seq.isPresent()
         && !(query.containsKey("flow_id") && WITH_AFTER_SEQ.containsAll(query.keySet()))) {
-      throw Request.invalid(AFTER_SEQ, "needs flow_id, and allows no other filter");
+      throw Request.invalid(AFTER_SEQ, "requires flow_id and cannot be combined with other filters");
     }
     return seq;
   }
@@ -137,6 +137,6 @@ public record Paging(String list, int limit, Optional<String> after) {
   }
 
   private static Refused notACursor() {
-    return Request.invalid(CURSOR, "must be a next_cursor of this list");
+    return Request.invalid(CURSOR, "must be a next_cursor returned by this list");
   }
 }

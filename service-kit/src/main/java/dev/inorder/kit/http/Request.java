@@ -76,7 +76,7 @@ public final class Request {
                 .map(Integer::valueOf)
                 .filter(number -> least <= number && number <= most)
                 .orElseThrow(() ->
-                    invalid(name, "must be a whole number from %d to %d".formatted(least, most))));
+                    invalid(name, "must be an integer from %d to %d".formatted(least, most))));
   }
 
   /** A header, if it was sent; one that was sent several times has commas in between (RFC 9110). */
@@ -158,7 +158,7 @@ public final class Request {
       var parts = pair.split("=", 2);
       var name = decode(parts[0]);
       if (!known.contains(name)) {
-        throw invalid(name, "is not a parameter of this query");
+        throw invalid(name, "is not a query parameter of this route");
       }
       if (given.put(name, parts.length == 1 ? "" : decode(parts[1])) != null) {
         throw invalid(name, "must not be given twice");
@@ -171,7 +171,7 @@ public final class Request {
     try {
       return URLDecoder.decode(part, UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new Refused(Problem.ofWhole("the URL has a broken % in " + part));
+      throw new Refused(Problem.ofWhole("the URL has invalid percent-encoding in " + part));
     }
   }
 }

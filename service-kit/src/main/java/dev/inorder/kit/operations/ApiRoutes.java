@@ -27,6 +27,7 @@ public final class ApiRoutes {
 
   private final List<Class<?>> parts;
   private byte[] description = {};
+  private String index = "";
 
   /**
    * Prepares the routes.
@@ -40,7 +41,9 @@ public final class ApiRoutes {
 
   public List<Route> routes() {
     return Stream.concat(
-            Stream.of(Route.get(Role.ANYBODY, "/openapi.json", _ -> Answer.shared(description()))),
+            Stream.of(
+                Route.get(Role.ANYBODY, "/", _ -> Answer.text(200, "application/json", index())),
+                Route.get(Role.ANYBODY, "/openapi.json", _ -> Answer.shared(description()))),
             new PageFiles(Role.ANYBODY, ApiRoutes.class, "docs", POLICY).routes().stream())
         .toList();
   }
@@ -51,6 +54,13 @@ public final class ApiRoutes {
       description = merged().toString().getBytes(UTF_8);
     }
     return description;
+  }
+
+  private synchronized String index() {
+    if (index.isEmpty()) {
+      index = RouteIndex.of(merged());
+    }
+    return index;
   }
 
   private JsonNode merged() {

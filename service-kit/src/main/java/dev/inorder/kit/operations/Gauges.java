@@ -29,7 +29,7 @@ public final class Gauges<T> {
   private final MeterRegistry registry;
   private final Supplier<T> source;
   private final CompletableFuture<T> nothing =
-      CompletableFuture.failedFuture(new IllegalStateException("nothing was read lately"));
+      CompletableFuture.failedFuture(new IllegalStateException("no recent reading is available"));
   private CompletableFuture<T> running = nothing;
   private CompletableFuture<T> reading = nothing;
   private long readAt = System.nanoTime() - FRESH_NANOS;

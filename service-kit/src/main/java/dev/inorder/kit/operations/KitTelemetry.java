@@ -20,27 +20,27 @@ public final class KitTelemetry {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final Timer commits =
       Timer.builder("inorder.database.commit")
-          .description("How long commits took, sync included")
+          .description("Commit latency, including the sync to disk")
           .register(registry);
   private final DistributionSummary groups =
       DistributionSummary.builder("inorder.database.group")
-          .description("How many writes shared a commit")
+          .description("Writes per group commit")
           .register(registry);
   private final Counter undone =
       Counter.builder("inorder.database.undone")
-          .description("Writes that were undone, alone or with their group")
+          .description("Writes rolled back, individually or with their commit group")
           .register(registry);
   private final Counter refused =
       Counter.builder("inorder.database.refused")
-          .description("Writes that were refused, since too many were waiting")
+          .description("Writes rejected because the write queue was full")
           .register(registry);
   private final Counter tooMany =
       Counter.builder("inorder.http.refused")
-          .description("Requests that were refused, since one address sent too many")
+          .description("Requests rejected by the per-address rate limit")
           .register(registry);
   private final Counter archived =
       Counter.builder("inorder.events.archived")
-          .description("Events that were moved into the archive")
+          .description("Events moved to the archive")
           .register(registry);
   private final Logger log;
   private final Logger serving;
@@ -98,14 +98,14 @@ public final class KitTelemetry {
   public void on(DatabaseEvent event) {
     switch (event) {
       case DatabaseEvent.Created(var name, var identity) ->
-          log.warn("made a new, empty database {} ({})", name, identity);
+          log.warn("created a new, empty database {} ({})", name, identity);
       case DatabaseEvent.Migrating(var name, int from, int to) ->
           // Logged at every level: the launcher lifts its start timeout on this line.
           serving.info("migrating the database {} from schema version {} to {}", name, from, to);
       case DatabaseEvent.Opened(var name, var identity) ->
           log.info("opened the database {} ({})", name, identity);
       case DatabaseEvent.Restored(var name, var identity) ->
-          log.warn("opened the database {} ({}), which was restored from a copy", name, identity);
+          log.warn("opened the database {} ({}), which was restored from a backup", name, identity);
       case DatabaseEvent.Committed(int writes, var commit) -> {
         groups.record(writes);
         commits.record(commit);
@@ -113,19 +113,19 @@ public final class KitTelemetry {
       case DatabaseEvent.Refused() -> refused.increment();
       case DatabaseEvent.WriteUndone(var cause) -> {
         undone.increment();
-        log.error("a write was undone", cause);
+        log.error("a write was rolled back", cause);
       }
       case DatabaseEvent.GroupUndone(int writes) -> undone.increment(writes);
       case DatabaseEvent.Unwritable(var cause) ->
-          log.error("the database cannot be written; trying again until it can", cause);
-      case DatabaseEvent.Writable() -> log.info("the database can be written again");
+          log.error("the database is not writable; retrying until it is", cause);
+      case DatabaseEvent.Writable() -> log.info("the database is writable again");
       case DatabaseEvent.CheckpointFailed(var cause) ->
-          log.warn("the log could not be moved into the database", cause);
+          log.warn("failed to checkpoint the write-ahead log", cause);
       case DatabaseEvent.Archived(int rows) -> archived.increment(rows);
       case DatabaseEvent.ArchivingFailed(var cause) ->
-          log.error("what is finished could not be moved into the archive", cause);
+          log.error("failed to archive finished events", cause);
       case DatabaseEvent.Broken(var cause) -> {
-        log.error("what is on disk is not known any more: the process ends", cause);
+        log.error("the state of the database on disk is unknown; exiting", cause);
         whenBroken.run();
       }
     }

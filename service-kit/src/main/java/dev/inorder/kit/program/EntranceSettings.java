@@ -34,8 +34,8 @@ public final class EntranceSettings {
     var guarded = settings.choice(program + "_GUARDED", Guarded.HERE);
     if (tokens.isEmpty() && guarded == Guarded.HERE && !isLoopback(program, host)) {
       throw new SettingsInvalid(
-          ("%1$s_HOST is \"%2$s\", where others can reach it, and there are no tokens: set"
-                  + " %1$s_TOKENS, or %1$s_GUARDED=elsewhere if something else keeps them out")
+          ("%1$s_HOST is \"%2$s\", which other hosts can reach, but no tokens are configured: set"
+                  + " %1$s_TOKENS, or %1$s_GUARDED=elsewhere if access is controlled externally")
               .formatted(program, host));
     }
     var limit = settings.optionalInteger(program + "_RATE_LIMIT", 1, LARGEST_LIMIT);
@@ -49,7 +49,7 @@ public final class EntranceSettings {
       return Optional.empty();
     }
     if (!settings.has(certificate) || !settings.has(key)) {
-      throw new SettingsInvalid("%s and %s need each other".formatted(certificate, key));
+      throw new SettingsInvalid("%s and %s must be set together".formatted(certificate, key));
     }
     return Optional.of(
         settings.pem(certificate, file -> ServerKey.read(file, settings.file(key, ""))));

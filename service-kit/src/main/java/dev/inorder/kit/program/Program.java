@@ -109,7 +109,7 @@ public final class Program {
     System.err.println(Printable.message(name + ": " + cause.getMessage()));
     exitCode.set(code);
     exit();
-    return new IllegalStateException("the process has ended", cause);
+    return new IllegalStateException("the process has exited", cause);
   }
 
   private void exit() {

@@ -40,7 +40,7 @@ public final class Rehearsal {
         delete(folder);
       }
     } catch (IOException | RuntimeException e) {
-      log.warn("nothing could be rehearsed, so the first event takes longer: {}", e.toString());
+      log.warn("warm-up failed, so the first event will be slower: {}", e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -69,7 +69,7 @@ public final class Rehearsal {
    */
   public static void require(String answer, String part) {
     if (!answer.contains(part)) {
-      throw new IllegalStateException(part + " is not in the answer " + answer);
+      throw new IllegalStateException(part + " is missing from the response " + answer);
     }
   }
 
@@ -91,11 +91,11 @@ public final class Rehearsal {
       socket.getOutputStream().write((head + json).getBytes(UTF_8));
       var answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
       if (!answer.startsWith("HTTP/1.1 2")) {
-        throw new IllegalStateException(path + " answered " + answer);
+        throw new IllegalStateException(path + " returned " + answer);
       }
       return answer.substring(answer.indexOf("\r\n\r\n")).strip();
     } catch (IOException e) {
-      throw new UncheckedIOException(path + " did not answer", e);
+      throw new UncheckedIOException(path + " did not respond", e);
     }
   }
 

@@ -87,7 +87,7 @@ public record Setting(
       return meant;
     }
     warn(
-        "is taken literally, because \"%s\" is already in use; rename it while no service runs"
+        "is taken literally, because \"%s\" is already in use; stop the service before renaming it"
             .formatted(Redaction.of(literal.orElseThrow().toAbsolutePath().toString())));
     return literal;
   }

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * one that cannot be understood throws {@link SettingsInvalid}.
  */
 public final class Settings {
-  static final String FILE_RULE = "the path of a file, without ? and control characters";
+  static final String FILE_RULE = "a file path without ? or control characters";
   private static final int MOST_DAYS = 36_500;
 
   private final Map<String, String> environment;
@@ -100,7 +100,7 @@ public final class Settings {
     return read(
         name,
         Integer.toString(otherwise),
-        "a whole number from " + least + " to " + most,
+        "an integer from " + least + " to " + most,
         value -> whole(value).filter(number -> least <= number && number <= most));
   }
 
@@ -126,7 +126,7 @@ public final class Settings {
     return setting
         .url()
         .filter(url -> url.toString().matches("https?://[^/?#@]+/?"))
-        .orElseThrow(() -> setting.invalid("an http or https URL of a host alone"));
+        .orElseThrow(() -> setting.invalid("an http or https URL without credentials, path or query"));
   }
 
   /** One of an enum's words, in any case. */
@@ -149,7 +149,7 @@ public final class Settings {
     return read(
         name,
         otherwise.stream().map(String::valueOf).reduce((a, b) -> a + "," + b).orElse(""),
-        "numbers out of " + words + " separated by commas",
+        "a comma-separated list of numbers from " + words,
         value -> numbers(value).filter(allowed::containsAll));
   }
 
@@ -187,7 +187,7 @@ public final class Settings {
     }
     if (has(name)) {
       throw new SettingsInvalid(
-          name + " and " + fileName + " are both set; only one of them can count");
+          name + " and " + fileName + " are both set; set only one of them");
     }
     var file =
         given(fileName)
@@ -195,7 +195,7 @@ public final class Settings {
             .filter(Settings::isSafeToShow)
             .orElseThrow(() ->
                 new SettingsInvalid(
-                    "%s names no existing file; if its value is the secret itself, use %s"
+                    "%s does not name an existing file; if its value is the secret itself, use %s"
                         .formatted(fileName, name)));
     try {
       return Optional.of(

@@ -55,7 +55,7 @@ public record Authorities(X509TrustManager trust, SSLSocketFactory sockets) {
             : Files.newInputStream(file)) {
       var certificates = CertificateFactory.getInstance("X.509").generateCertificates(in);
       if (certificates.isEmpty()) {
-        throw new CertificateException("no certificate is in " + file);
+        throw new CertificateException("no certificate found in " + file);
       }
       return certificates;
     }

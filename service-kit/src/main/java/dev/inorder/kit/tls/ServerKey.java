@@ -51,9 +51,9 @@ public final class ServerKey {
     var pem = PEM.matcher(TextFile.read(file));
     if (!pem.find()) {
       throw new GeneralSecurityException(
-          "no key is in "
+          "no PKCS#8 private key found in "
               + file
-              + ", or one of an old form: openssl pkcs8 -topk8 -nodes makes it new");
+              + "; convert an older key format with openssl pkcs8 -topk8 -nodes");
     }
     var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.group(1)));
     return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
@@ -73,7 +73,7 @@ public final class ServerKey {
     byte[] signed = signature.sign();
     signature.initVerify(publicKey);
     if (!signature.verify(signed)) {
-      throw new GeneralSecurityException("the key is not that of the certificate");
+      throw new GeneralSecurityException("the private key does not match the certificate");
     }
   }
 }

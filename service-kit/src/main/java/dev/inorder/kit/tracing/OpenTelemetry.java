@@ -65,7 +65,7 @@ final class OpenTelemetry implements Tracing {
     } catch (RuntimeException e) {
       var cause = e.getCause() == null ? e : e.getCause();
       throw new SettingsInvalid(
-          "the variables OTEL_... have no meaning: "
+          "invalid OTEL_* settings: "
               + redacted(String.valueOf(cause.getMessage()), variables));
     }
   }

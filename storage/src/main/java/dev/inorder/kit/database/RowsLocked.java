@@ -5,6 +5,6 @@ public final class RowsLocked extends StorageUnavailable {
   private static final long serialVersionUID = 1;
 
   public RowsLocked(SqlFailure cause) {
-    super("somebody else holds what is to be written; nothing was written", cause);
+    super("the rows are locked by another transaction; nothing was written", cause);
   }
 }

@@ -24,7 +24,7 @@ public interface Transaction extends Snapshot {
   default void changeOneEach(String sql, List<? extends List<?>> arguments) {
     var rows = changeEach(sql, arguments);
     if (IntStream.of(rows).anyMatch(changed -> changed != 1)) {
-      throw new IllegalStateException("changed not one row each time: " + sql);
+      throw new IllegalStateException("expected each statement of the batch to change one row: " + sql);
     }
   }
 
@@ -36,7 +36,7 @@ public interface Transaction extends Snapshot {
   default void changeOne(String sql, Object... arguments) {
     int rows = change(sql, arguments);
     if (rows != 1) {
-      throw new IllegalStateException("changed " + rows + " rows in place of one: " + sql);
+      throw new IllegalStateException("changed " + rows + " rows instead of one: " + sql);
     }
   }
 }

@@ -63,7 +63,7 @@ final class Continuity {
     var found = Identity.read(tx);
     if (!found.id().equals(before.identity.id())) {
       throw new DatabaseUnusable(
-          "another database is at this address now; restart the service to use it");
+          "the URL now points to a different database; restart the service to use it");
     }
     var indexes = tx.list(INDEXES, row -> row.text(1), tables);
     boolean hasMoved = !found.cluster().equals(before.identity.cluster());

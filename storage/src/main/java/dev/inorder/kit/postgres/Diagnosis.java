@@ -18,7 +18,7 @@ final class Diagnosis {
       case CommitUnknown e -> of(Objects.requireNonNull(e.getCause()));
       case SqlFailure e -> of(e.refusal());
       case SQLException e when e.getCause() instanceof UnknownHostException host ->
-          "the host %s is not known; correct the URL".formatted(host.getMessage());
+          "the host %s cannot be resolved; correct the URL".formatted(host.getMessage());
       case SQLException e -> cause(e) + "; " + remedy(e);
       default -> String.valueOf(failure.getMessage());
     };
@@ -51,7 +51,7 @@ final class Diagnosis {
       case "53100" -> "free disk space on the server";
       case "08P01" ->
           "check the pooler's users and databases, and that pool_mode is transaction or session";
-      default -> "check the URL, that the server runs, and its log";
+      default -> "check the URL, that the server is running, and the server log";
     };
   }
 }

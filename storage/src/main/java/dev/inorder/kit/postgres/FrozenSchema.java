@@ -84,7 +84,7 @@ public final class FrozenSchema implements FrozenDatabase {
       tx.list(LIFT_LIMITS, _ -> true);
       var home = SchemaChoice.resolve(tx, new PostgresUrl(url), service);
       if (!home.isInstalled(tx)) {
-        throw new DatabaseUnusable(name() + " has no tables of a service");
+        throw new DatabaseUnusable(name() + " contains no Inorder tables");
       }
       requireService();
       largeColumns.forEach(this::limitFetchSize);
@@ -107,7 +107,7 @@ public final class FrozenSchema implements FrozenDatabase {
 
     try (var rows = rows(SERVICE, row -> row.integer(1))) {
       if (rows.present().orElse(0L) != service) {
-        throw new DatabaseUnusable(name() + " is the database of another service");
+        throw new DatabaseUnusable(name() + " belongs to another service");
       }
     }
   }

@@ -38,7 +38,7 @@ record Identity(
                     row.flag(5)))
         .orElseThrow(() ->
             new DatabaseUnusable(
-                "the table identity is empty; restore the data as well as the schema"));
+                "the identity table is empty; restore the data as well as the schema"));
   }
 
   /** Records a restore into the same cluster, which the cluster's name does not reveal. */

@@ -111,7 +111,7 @@ final class Pool implements AutoCloseable {
             || Thread.currentThread().isInterrupted()) {
           var cause = Objects.requireNonNullElse(e.getCause(), e);
           throw new StorageUnavailable(
-              "the database gives no connection: " + Diagnosis.of(cause), e);
+              "cannot get a database connection: " + Diagnosis.of(cause), e);
         }
       }
     }

@@ -110,7 +110,7 @@ public final class PostgresDatabase implements Database {
       events.accept(ready.how());
       return new PostgresDatabase(url, ready.home(), continuity, events);
     } catch (DatabaseUnusable | SQLException | SqlFailure | CommitUnknown e) {
-      throw new DatabaseUnusable(name + " cannot be served: " + Diagnosis.of(e), e);
+      throw new DatabaseUnusable(name + " cannot be used: " + Diagnosis.of(e), e);
     }
   }
 
@@ -232,7 +232,7 @@ public final class PostgresDatabase implements Database {
       return Optional.empty();
     } catch (StorageUnavailable e) {
       fail(e);
-      return Optional.of("the database cannot be written: " + e.getMessage());
+      return Optional.of("the database is not writable: " + e.getMessage());
     }
   }
 

@@ -64,7 +64,7 @@ public final class PostgresUrl {
     var schema = first + "_" + source.replace('-', '_');
     if (schema.getBytes(UTF_8).length > LONGEST_SCHEMA) {
       throw new DatabaseUnusable(
-          "the schema %s cannot be made: its name may have %d bytes; give the schema %s a shorter name"
+          "the schema %s cannot be created: its name exceeds %d bytes; give the schema %s a shorter name"
               .formatted(schema, LONGEST_SCHEMA, first));
     }
     return withSchema(place, schema);

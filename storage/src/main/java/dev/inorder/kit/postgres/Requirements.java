@@ -57,7 +57,7 @@ final class Requirements {
       }
       if (!isUsable.get(table)) {
         throw new DatabaseUnusable(
-            "this user may not use the table %s; grant SELECT, INSERT, UPDATE and DELETE on it"
+            "the database user lacks privileges on the table %s; grant SELECT, INSERT, UPDATE and DELETE on it"
                 .formatted(table));
       }
     }

@@ -118,10 +118,10 @@ final class Setup {
 
   private static void requireFilling(Identity found, Optional<String> filledFrom) {
     if (filledFrom.isEmpty() && !found.isWhole()) {
-      throw new DatabaseUnusable("./inorder migrate has not filled it to the end; run it again");
+      throw new DatabaseUnusable("./inorder migrate did not finish copying into it; run it again");
     }
     if (!filledFrom.orElse(found.id()).equals(found.id())) {
-      throw new DatabaseUnusable("it is in use already, and is not written over");
+      throw new DatabaseUnusable("it is already in use and will not be overwritten");
     }
   }
 
@@ -141,7 +141,7 @@ final class Setup {
       createSchema(tx, SchemaChoice.quote(home.name()));
     } else if (!mayUse.get()) {
       throw new DatabaseUnusable(
-          "this user may not use the schema %s; grant USAGE and CREATE on it"
+          "the database user lacks privileges on the schema %s; grant USAGE and CREATE on it"
               .formatted(home.name()));
     }
     tx.runScript(MAKE);
@@ -174,11 +174,11 @@ final class Setup {
   private void migrate(Statements tx, Identity found) {
     if (found.service() != schema.applicationId()) {
       throw new DatabaseUnusable(
-          "it is the database of another service; give each service its own database or currentSchema");
+          "it belongs to another service; give each service its own database or currentSchema");
     }
     if (found.version() > schema.version()) {
       throw new DatabaseUnusable(
-          "it was written by a newer version: its schema is %d, and this one knows %d; run the newer version"
+          "it was written by a newer version: its schema version is %d, but this version supports up to %d; run the newer version"
               .formatted(found.version(), schema.version()));
     }
     if (found.version() > 0 && found.version() < schema.version()) {

@@ -103,7 +103,7 @@ final class Transactions {
     }
     return state.isLocked()
         ? new RowsLocked(failure)
-        : new StorageUnavailable("the storage failed; nothing was written", failure);
+        : new StorageUnavailable("storage failure; nothing was written", failure);
   }
 
   /** The jitter keeps those who were in each other's way from meeting again. */

@@ -210,7 +210,7 @@ public final class Transfer {
     long here = count(to, table.into);
     if (there != here) {
       throw new DatabaseUnusable(
-          "of %s there are %d rows in the file, and %d were brought"
+          "table %s has %d rows in the SQLite file, but %d were copied"
               .formatted(table.into, there, here));
     }
     told.accept("%s: %,d".formatted(table.into, here));

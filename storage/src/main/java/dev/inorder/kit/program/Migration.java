@@ -62,9 +62,9 @@ public record Migration(Schema ofFile, Schema ofServer) {
     var moved = Path.of(from + ".moved");
     if (!Files.exists(from.path())) {
       if (!Files.exists(moved)) {
-        throw new DatabaseUnusable(from + " is not there");
+        throw new DatabaseUnusable(from + " does not exist");
       }
-      told.accept(from + " was brought before");
+      told.accept(from + " was already migrated");
       return;
     }
     var clock = InstantSource.system();
@@ -74,11 +74,11 @@ public record Migration(Schema ofFile, Schema ofServer) {
       for (var other : file.others()) {
         run((Storage.LocalFile) from.beside(other), (Storage.Server) place.beside(other), told);
       }
-      told.accept("%s to %s".formatted(from, to));
+      told.accept("migrating %s to %s".formatted(from, to));
       fill(server, file, told);
     }
     DatabaseUnusable.ifFails(from + " cannot be renamed", () -> Files.move(from.path(), moved));
-    told.accept("all of it is there; the file is called %s now".formatted(moved));
+    told.accept("migration complete; the SQLite file was renamed to %s".formatted(moved));
   }
 
   /**
@@ -93,8 +93,8 @@ public record Migration(Schema ofFile, Schema ofServer) {
       server.markWhole();
     } else if (wasServed) {
       throw new DatabaseUnusable(
-          "the file was served after it had been brought, and what was done then would be lost;"
-              + " bring it to an empty database");
+          "a service used the SQLite file after it was migrated, and those changes would be lost;"
+              + " migrate it to an empty database");
     } else {
       server.fillFrom(file.openings());
     }

@@ -25,7 +25,7 @@ public sealed interface Storage {
         setting
             .path()
             .orElseThrow(() ->
-                setting.invalid("the path of a file, postgres://... or jdbc:postgresql://...")));
+                setting.invalid("a file path, postgres://... or jdbc:postgresql://...")));
   }
 
   /** Reads a service's database variable. */

@@ -200,7 +200,7 @@ final class Connections {
       var found = ask(connection, "PRAGMA " + setting.pragma);
       if (!found.toLowerCase(Locale.ROOT).equals(setting.readsBack)) {
         throw new DatabaseUnusable(
-            "%s cannot be served: SQLite keeps %s at %s, and it must be %s"
+            "%s cannot be used: the SQLite pragma %s is %s, but must be %s"
                 .formatted(file, setting.pragma, found, setting.readsBack));
       }
     }

@@ -56,7 +56,7 @@ final class DatabaseFile {
     lock.identity()
         .ifPresent(served -> {
           throw new DatabaseUnusable(
-              "%s is missing, but it was served here before (%s): put it back, or remove %s.lock to start an empty one"
+              "%s is missing, but a database was in use at this path (%s): restore it, or remove %s.lock to start with an empty database"
                   .formatted(file, served, file));
         });
     return create(connections.creating(), clock);
@@ -77,7 +77,7 @@ final class DatabaseFile {
     var id = Identity.id(connection);
     if (!lock.identity().orElse(id).equals(id)) {
       throw new DatabaseUnusable(
-          "%s is not the database that was served here before (%s, not %s): put that back, or remove %s.lock to serve this one"
+          "%s is not the database last used at this path (found %s, expected %s): restore that one, or remove %s.lock to use this one"
               .formatted(file, id, lock.identity().orElseThrow(), file));
     }
     connections.prepareWriter(connection);
@@ -127,7 +127,7 @@ final class DatabaseFile {
     int found = Integer.parseInt(Connections.ask(connection, "PRAGMA user_version"));
     if (found > schema.version()) {
       throw new DatabaseUnusable(
-          "%s was written by a newer version: its user_version is %d, and this one knows %d"
+          "%s was written by a newer version: its user_version is %d, but this version supports up to %d"
               .formatted(file, found, schema.version()));
     }
     if (found < schema.version()) {
@@ -174,7 +174,7 @@ final class DatabaseFile {
   private void requireApplicationId(int found) {
     if (found != schema.applicationId()) {
       throw new DatabaseUnusable(
-          "%s is not a database of this service: its application_id is %d, and must be %d"
+          "%s is not a database of this service: its application_id is %d, expected %d"
               .formatted(file, found, schema.applicationId()));
     }
   }
@@ -199,7 +199,7 @@ final class DatabaseFile {
   private void keepPrivate() {
     var owner = PosixFilePermissions.fromString("rw-------");
     DatabaseUnusable.ifFails(
-        file + " cannot be made private", () -> Files.setPosixFilePermissions(file, owner));
+        "cannot restrict " + file + " to its owner", () -> Files.setPosixFilePermissions(file, owner));
   }
 
   /**
@@ -212,11 +212,11 @@ final class DatabaseFile {
     var disk = DatabaseUnusable.ifFails(cannotBeUsed, () -> Files.getFileStore(folder));
     if (REMOTE.contains(disk.type())) {
       throw new DatabaseUnusable(
-          "%s lies on a %s file system, where SQLite loses data: use a local disk"
+          "%s is on a %s file system, where SQLite loses data: use a local disk"
               .formatted(file, disk.type()));
     }
     if (DatabaseUnusable.ifFails(cannotBeUsed, disk::getUsableSpace) < ROOM_FOR_MEMORY) {
-      throw new DatabaseUnusable(file + " cannot be served: its disk is full");
+      throw new DatabaseUnusable(file + " cannot be used: its disk is full");
     }
   }
 }

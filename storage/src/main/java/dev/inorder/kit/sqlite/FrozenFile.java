@@ -38,7 +38,7 @@ public final class FrozenFile implements FrozenDatabase {
     NativeLibrary.locate();
     var file = path.toAbsolutePath();
     if (!Files.isRegularFile(file)) {
-      throw new DatabaseUnusable(file + " is not there");
+      throw new DatabaseUnusable(file + " does not exist");
     }
     LeftLog.requireWhole(file);
     return freeze(file, applicationId);
@@ -102,7 +102,7 @@ public final class FrozenFile implements FrozenDatabase {
       Connections.ask(connection, "SELECT count(*) FROM sqlite_schema");
       if (!found.equals(Integer.toString(applicationId))) {
         throw new DatabaseUnusable(
-            "%s is another kind of database: its application_id is %s, and must be %d"
+            "%s is another kind of database: its application_id is %s, expected %d"
                 .formatted(file, found, applicationId));
       }
     } catch (SqlFailure | DatabaseUnusable e) {

@@ -65,7 +65,7 @@ final class GroupWriter implements AutoCloseable {
   /** Waits for its turn, does the work and returns once it is committed. */
   <T> T write(Function<? super Statements, T> work) {
     if (Thread.currentThread().equals(writing)) {
-      throw new IllegalStateException("a write inside a write cannot have a commit of its own");
+      throw new IllegalStateException("nested writes are not supported: an inner write cannot commit separately");
     }
     var pending = new PendingWrite<T>(work);
     if (closing || broken) {
@@ -73,7 +73,7 @@ final class GroupWriter implements AutoCloseable {
     }
     if (!queue.offer(pending)) {
       events.accept(new DatabaseEvent.Refused());
-      throw new StorageUnavailable("too many writes are waiting");
+      throw new StorageUnavailable("the write queue is full");
     }
     if (finished) {
       refuseWaiting();
@@ -217,7 +217,7 @@ final class GroupWriter implements AutoCloseable {
     } else {
       fail(cause);
     }
-    var refusal = new StorageUnavailable("the storage failed; nothing was written", cause);
+    var refusal = new StorageUnavailable("storage failure; nothing was written", cause);
     group.forEach(pending -> pending.refuse(refusal));
     events.accept(new DatabaseEvent.GroupUndone(group.size()));
   }

@@ -43,15 +43,15 @@ final class LeftLog {
       if (!log.isWhole() && Index.read(indexFile).equals(log.index)) {
         throw new DatabaseUnusable(
             log.file
-                + " is damaged or not whole: "
+                + " is damaged or incomplete: "
                 + (log.index.isMoved()
-                    ? "all of it is in the database, so remove it and " + indexFile
-                    : "committed steps are lost; put it back as it was, or remove it and "
+                    ? "it was fully checkpointed into the database, so remove it and " + indexFile
+                    : "committed events are lost; restore the original file, or remove it and "
                         + indexFile
                         + " and restore a backup"));
       }
     } catch (IOException e) {
-      throw new DatabaseUnusable("the log of " + database + " cannot be read: " + e, e);
+      throw new DatabaseUnusable("the write-ahead log of " + database + " cannot be read: " + e, e);
     }
   }
 

@@ -34,7 +34,7 @@ final class NativeLibrary {
       var jar = Path.of(source.toURI());
       return jar.resolveSibling("");
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the place of a jar is always a URI", e);
+      throw new IllegalStateException("the jar location is not a valid URI", e);
     }
   }
 }

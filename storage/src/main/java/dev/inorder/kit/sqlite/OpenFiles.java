@@ -37,7 +37,7 @@ final class OpenFiles {
     this.connection = connection;
     for (var file : List.of(database, log, Path.of(database + "-shm"))) {
       var found =
-          DatabaseUnusable.ifFails(file + " vanished while it was opened", () -> look(file));
+          DatabaseUnusable.ifFails(file + " disappeared while being opened", () -> look(file));
       keys.put(file, found.fileKey());
     }
   }
@@ -60,13 +60,13 @@ final class OpenFiles {
     try {
       var now = look(file);
       if (!key.equals(now.fileKey())) {
-        throw new DatabaseUnusable(file + " was replaced while it was served");
+        throw new DatabaseUnusable(file + " was replaced while in use");
       }
       if (file.equals(log)) {
         requireWhole(now.size());
       }
     } catch (IOException e) {
-      throw new DatabaseUnusable(file + " was moved or deleted while it was served", e);
+      throw new DatabaseUnusable(file + " was moved or deleted while in use", e);
     }
   }
 
@@ -74,7 +74,7 @@ final class OpenFiles {
   private void requireWhole(long size) throws IOException {
     // Asked twice, since the log may be begun anew between the two answers.
     if (size < logSize && lacksPages() && lacksPages()) {
-      throw new DatabaseUnusable(log + " was cut while it was served");
+      throw new DatabaseUnusable(log + " was truncated while in use");
     }
     logSize = size;
   }

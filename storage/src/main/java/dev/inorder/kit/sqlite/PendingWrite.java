@@ -29,7 +29,7 @@ final class PendingWrite<T> {
   /** Answers, now that the group is committed. */
   void release() {
     if (release == null) {
-      throw new IllegalStateException("a write is answered that was never run");
+      throw new IllegalStateException("cannot complete a write that never ran");
     }
     release.run();
   }

@@ -54,9 +54,9 @@ final class Readers implements AutoCloseable {
       if (ResultCode.of(e).isOfTheStatement()) {
         throw e;
       }
-      throw new StorageUnavailable("the storage failed to read", e);
+      throw new StorageUnavailable("storage failure during a read", e);
     } catch (RejectedExecutionException e) {
-      throw new StorageUnavailable("too many reads are waiting", e);
+      throw new StorageUnavailable("the read queue is full", e);
     }
   }
 

@@ -35,7 +35,7 @@ public final class Restore {
           .filter(served -> !served.equals(id))
           .ifPresent(served -> {
             throw new DatabaseUnusable(
-                "%s is a copy of another database (%s, not %s)".formatted(copy, id, served));
+                "%s is a backup of another database (found %s, expected %s)".formatted(copy, id, served));
           });
       var ready = Path.of(database + ".restoring");
       copy(copy, ready);
@@ -49,7 +49,7 @@ public final class Restore {
       sync(database.resolveSibling("."));
       return wasThere ? Optional.of(aside) : Optional.empty();
     } catch (IOException e) {
-      throw new DatabaseUnusable("%s cannot be put back: %s".formatted(database, e), e);
+      throw new DatabaseUnusable("%s cannot be restored: %s".formatted(database, e), e);
     }
   }
 
@@ -65,7 +65,7 @@ public final class Restore {
 
   private static void makeFolder(Path database) {
     DatabaseUnusable.ifFails(
-        "the folder of " + database + " cannot be made",
+        "the directory of " + database + " cannot be created",
         () -> Files.createDirectories(database.toAbsolutePath().resolveSibling(".")));
   }
 

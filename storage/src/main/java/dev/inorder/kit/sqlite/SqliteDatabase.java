@@ -75,7 +75,7 @@ public final class SqliteDatabase implements Database {
     } catch (SqlFailure e) {
       // No connection is closed: SQLite would bring the log into the damaged file, and delete it.
       lock.close();
-      throw new DatabaseUnusable(file + " cannot be served: " + e.getMessage(), e);
+      throw new DatabaseUnusable(file + " cannot be used: " + e.getMessage(), e);
     } catch (RuntimeException e) {
       lock.close();
       throw e;
@@ -142,7 +142,7 @@ public final class SqliteDatabase implements Database {
 
   @Override
   public Optional<String> fault() {
-    return writer.fault().map(reason -> "the database cannot be written: " + reason);
+    return writer.fault().map(reason -> "the database is not writable: " + reason);
   }
 
   @Override
@@ -179,7 +179,7 @@ public final class SqliteDatabase implements Database {
     var file = path.toAbsolutePath();
     var parent = file.getParent();
     if (parent == null || Files.isDirectory(file)) {
-      throw new DatabaseUnusable(file + " is a folder; a file is needed");
+      throw new DatabaseUnusable(file + " is a directory; expected a file");
     }
     try {
       var folder = Files.createDirectories(parent);
@@ -187,7 +187,7 @@ public final class SqliteDatabase implements Database {
           ? file.toRealPath()
           : folder.toRealPath().resolve(file.getFileName());
     } catch (IOException e) {
-      throw new DatabaseUnusable("the folder of " + file + " cannot be used: " + e, e);
+      throw new DatabaseUnusable("the directory of " + file + " cannot be used: " + e, e);
     }
   }
 }
