@@ -100,21 +100,21 @@ public final class Backup {
   /** An empty file of the owner alone, which SQLite then writes into. */
   private static void createPrivate(Path file) {
     if (Files.exists(file)) {
-      throw new DatabaseUnusable(file + " is there already, and is not written over");
+      throw new DatabaseUnusable(file + " already exists and will not be overwritten");
     }
     var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    DatabaseUnusable.ifFails(file + " cannot be made", () -> Files.createFile(file, owner));
+    DatabaseUnusable.ifFails("failed to create " + file, () -> Files.createFile(file, owner));
   }
 
   private void createFolder() {
     var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
     DatabaseUnusable.ifFails(
-        folder + " is not a folder, and cannot be made one",
+        folder + " is not a folder and cannot be created",
         () -> Files.createDirectories(folder, owner));
   }
 
   private static void delete(Path file) {
     DatabaseUnusable.ifFails(
-        file + " is not whole, and cannot be deleted", () -> Files.deleteIfExists(file));
+        "failed to delete the incomplete copy " + file, () -> Files.deleteIfExists(file));
   }
 }

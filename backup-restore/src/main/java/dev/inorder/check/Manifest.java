@@ -42,7 +42,7 @@ final class Manifest {
             .put("accepted", number(consumer, ACCEPTED))
             .put("applied", number(consumer, APPLIED)));
     DatabaseUnusable.ifFails(
-        file + " cannot be written",
+        "failed to write " + file,
         () -> Files.writeString(file, manifest.toPrettyString() + "\n"));
   }
 
@@ -56,11 +56,11 @@ final class Manifest {
       return;
     }
     var manifest =
-        DatabaseUnusable.ifFails(file + " cannot be read", () -> MAPPER.readTree(file.toFile()));
+        DatabaseUnusable.ifFails("failed to read " + file, () -> MAPPER.readTree(file.toFile()));
     for (var known : manifest.path("files")) {
       if (known.path("file").asText().equals(String.valueOf(copy.getFileName()))
           && !known.path("sha256").asText().equals(digest(copy))) {
-        throw new DatabaseUnusable(copy + " was changed since it was copied: " + file);
+        throw new DatabaseUnusable(copy + " has changed since the backup: its SHA-256 does not match " + file);
       }
     }
   }
@@ -83,7 +83,7 @@ final class Manifest {
 
   private static String digest(Path copy) {
     var digested = new DigestOutputStream(OutputStream.nullOutputStream(), Sha256.begin());
-    DatabaseUnusable.ifFails(copy + " cannot be read", () -> Files.copy(copy, digested));
+    DatabaseUnusable.ifFails("failed to read " + copy, () -> Files.copy(copy, digested));
     return HexFormat.of().formatHex(digested.getMessageDigest().digest());
   }
 }

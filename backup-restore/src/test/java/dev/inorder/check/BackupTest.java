@@ -41,7 +41,7 @@ class BackupTest {
     var older = Files.writeString(to.resolve("producer.db"), "an older one");
     assertThatThrownBy(this::make)
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessage(older + " is there already, and is not written over");
+        .hasMessage(older + " already exists and will not be overwritten");
     assertThat(to).isDirectoryNotContaining(file -> !file.equals(older));
     assertThat(older).hasContent("an older one");
   }

@@ -11,47 +11,54 @@ public record Fault(Kind kind, String where, String what) {
   /** What can be out of order; the checks are made in this order for each step. */
   public enum Kind {
     /** SQLite itself finds the file damaged. */
-    DAMAGED_FILE("damaged file"),
+    DAMAGED_FILE("damaged file", "damaged database file"),
     /** A body is not the canonical form of an event, or not of the event that its row names. */
-    OTHER_BODY("other body"),
+    OTHER_BODY("other body", "invalid stored body"),
     /**
      * A committed step does not follow on the one before, by number or by the shape of the flow.
      */
-    ILLEGAL_STEP("illegal step"),
+    ILLEGAL_STEP("illegal step", "illegal transition"),
     /** A flow is not the fold of its committed events. */
-    FLOW_UNLIKE_OUTBOX("flow unlike outbox"),
+    FLOW_UNLIKE_OUTBOX("flow unlike outbox", "flow does not match outbox"),
     /**
      * An event is marked as accepted and the inbox does not have it, or has another in its place.
      */
-    ACCEPTED_AND_NOT_RECEIVED("accepted and not received"),
+    ACCEPTED_AND_NOT_RECEIVED("accepted and not received", "accepted but not in inbox"),
     /** The producer was told that more steps of a flow are applied than are done. */
-    TOLD_AND_NOT_DONE("told and not done"),
+    TOLD_AND_NOT_DONE("told and not done", "reported as applied but not applied"),
     /** The inbox has an event that the producer never committed. */
-    NEVER_COMMITTED("never committed"),
+    NEVER_COMMITTED("never committed", "in inbox but never committed"),
     /** An event is set aside as refused, and marked as accepted. */
-    ACCEPTED_AND_SET_ASIDE("accepted and set aside"),
+    ACCEPTED_AND_SET_ASIDE("accepted and set aside", "both accepted and quarantined"),
     /** An event is marked as applied without an effect, or has one without being marked. */
-    MARK_UNLIKE_EFFECT("mark unlike effect"),
+    MARK_UNLIKE_EFFECT("mark unlike effect", "inbox state does not match effect"),
     /** Effects of a flow are not 1, 2, 3 in the order in which they were done. */
-    OUT_OF_ORDER("out of order"),
+    OUT_OF_ORDER("out of order", "applied out of order"),
     /** An effect is not what its event says. */
-    OTHER_EFFECT("other effect"),
+    OTHER_EFFECT("other effect", "effect does not match event"),
     /** A projection is not the fold of its effects. */
-    PROJECTION_UNLIKE_EFFECTS("projection unlike effects"),
+    PROJECTION_UNLIKE_EFFECTS("projection unlike effects", "projection does not match effects"),
     /** What was done by hand is not told as it was written. */
-    BROKEN_AUDIT("broken audit"),
+    BROKEN_AUDIT("broken audit", "broken audit chain"),
     /** A client was told that an event is committed, and it is not there as it was told. */
-    ANSWERED_AND_LOST("answered and lost"),
+    ANSWERED_AND_LOST("answered and lost", "reported as committed but not in outbox"),
     /** A client was refused, and something of it is there. */
-    REFUSED_AND_KEPT("refused and kept");
+    REFUSED_AND_KEPT("refused and kept", "rejected but in outbox");
 
     private final String words;
+    private final String label;
 
-    Kind(String words) {
+    Kind(String words, String label) {
       this.words = words;
+      this.label = label;
     }
 
-    /** What it is called in a report. */
+    /** Its name in the text report. */
+    String label() {
+      return label;
+    }
+
+    /** Its {@code kind} in the JSON report. Scripts match on it, so it never changes. */
     public String words() {
       return words;
     }
@@ -59,6 +66,6 @@ public record Fault(Kind kind, String where, String what) {
 
   /** One line that says all of it. */
   public String line() {
-    return kind.words + ": " + where + ": " + what;
+    return kind.label + ": " + where + ": " + what;
   }
 }

@@ -80,7 +80,7 @@ public final class Report {
     told.forEach(fault -> lines.add(fault.line()));
     found.forEach((kind, number) -> {
       if (number > TOLD) {
-        lines.add("%s: and %d more".formatted(kind.words(), number - TOLD));
+        lines.add("%s: and %d more".formatted(kind.label(), number - TOLD));
       }
     });
     if (count(Kind.DAMAGED_FILE) == 0) {
@@ -88,18 +88,18 @@ public final class Report {
     }
     if (counted(Count.VOIDED) + counted(Count.ACKNOWLEDGED) > 0) {
       lines.add(
-          "by operators: %d voided, %d acknowledged"
+          "operator actions: %d voided, %d acknowledged"
               .formatted(counted(Count.VOIDED), counted(Count.ACKNOWLEDGED)));
     }
     long faults = found.values().stream().mapToLong(Long::longValue).sum();
     lines.add(
-        isInOrder() ? "Everything is in order." : faults + (faults == 1 ? " fault." : " faults."));
+        isInOrder() ? "No inconsistencies found." : faults + (faults == 1 ? " inconsistency found." : " inconsistencies found."));
     return lines;
   }
 
   private List<String> counted() {
     return List.of(
-        "producer: %d flows, %d committed, %d accepted, %d set aside"
+        "producer: %d flows, %d committed, %d accepted, %d quarantined"
             .formatted(
                 counted(Count.FLOWS),
                 counted(Count.COMMITTED),

@@ -60,9 +60,9 @@ class LedgerCheckTest {
         .containsExactly(3L, 7L, 5L, 1L, 5L, 1L, 0L, 4L, 0L, 0L);
     assertThat(report.lines())
         .containsExactly(
-            "producer: 3 flows, 7 committed, 5 accepted, 1 set aside",
+            "producer: 3 flows, 7 committed, 5 accepted, 1 quarantined",
             "consumer: 5 in the inbox: 4 applied, 1 pending, 0 blocked",
-            "Everything is in order.");
+            "No inconsistencies found.");
   }
 
   @Test
@@ -217,8 +217,8 @@ class LedgerCheckTest {
     var report = databases.check();
     assertThat(report.faults()).hasSize(Report.TOLD);
     assertThat(report.lines())
-        .contains("accepted and not received: and 1 more")
-        .endsWith("21 faults.");
+        .contains("accepted but not in inbox: and 1 more")
+        .endsWith("21 inconsistencies found.");
   }
 
   /** One changed bit in the id of a row is enough, and SQLite's quick check does not see it. */
@@ -237,7 +237,7 @@ class LedgerCheckTest {
     Databases.overwrite(databases.producer(), damaged);
     var report = databases.check();
     assertFound(report, "DAMAGED_FILE " + databases.producer());
-    assertThat(String.join("\n", report.lines()).lines()).hasSize(2).endsWith("1 fault.");
+    assertThat(String.join("\n", report.lines()).lines()).hasSize(2).endsWith("1 inconsistency found.");
   }
 
   @Test

@@ -63,10 +63,10 @@ public final class Client {
       var response = HTTP.send(request.build(), BodyHandlers.ofString());
       return new Reply(response.statusCode(), json(response.body()));
     } catch (IOException e) {
-      throw new UncheckedIOException("no answer", e);
+      throw new UncheckedIOException("no response", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("the answer was not waited for", e);
+      throw new IllegalStateException("interrupted while waiting for the response", e);
     }
   }
 

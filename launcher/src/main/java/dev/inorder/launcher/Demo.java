@@ -43,7 +43,7 @@ public final class Demo implements AutoCloseable {
    */
   public boolean run() {
     try {
-      say("Starting producer, consumer and relay, each a process of its own ...");
+      say("Starting the producer, consumer and relay as separate processes ...");
       stack.startAll();
       threeStepsByHttp();
       deliveredOutOfOrder();
@@ -53,7 +53,7 @@ public final class Demo implements AutoCloseable {
       if (isClosed) {
         return false;
       }
-      title("What the programs said last:");
+      title("Last log lines of the services:");
       lastLines.forEach(this::say);
       throw e;
     }
@@ -78,7 +78,7 @@ public final class Demo implements AutoCloseable {
   }
 
   private void threeStepsByHttp() {
-    title("1. Three steps of flow A, asked of the producer alone");
+    title("1. Three events of flow A, posted to the producer only");
     // The first request of this process itself is not to be measured.
     lastApplied("A");
     for (var step : Step.of("A", AMOUNT)) {
@@ -86,7 +86,7 @@ public final class Demo implements AutoCloseable {
       long start = System.nanoTime();
       await("applied", () -> lastApplied(step.flow()) == step.seq());
       long took = Duration.ofNanos(System.nanoTime() - start).toMillis();
-      say("  %s is applied at the consumer %d ms after that answer".formatted(step.kind(), took));
+      say("  %s was applied at the consumer %d ms after the response".formatted(step.kind(), took));
     }
     await("accepted", () -> ledgers("A").isWhole());
     show("A");
@@ -95,17 +95,17 @@ public final class Demo implements AutoCloseable {
   private void deliveredOutOfOrder() {
     title("2. Flow B arrives in the order 3, 1, 2");
     stack.process(Service.RELAY).stop();
-    say("  The relay is stopped; the producer commits all the same:");
+    say("  The relay is stopped, but the producer still commits:");
     Step.of("B", AMOUNT).forEach(this::advance);
-    say("  By hand, out of order, to the consumer's inbox:");
+    say("  Posting the events directly to the consumer's inbox, out of order:");
     var steps = Step.of("B", AMOUNT);
     for (var step : List.of(steps.get(2), steps.get(0), steps.get(1))) {
       var reply = consumer().post("/inbox", step.event());
-      say("  step %d (%s): %s".formatted(step.seq(), step.kind(), word(reply)));
+      say("  seq %d (%s): %s".formatted(step.seq(), step.kind(), word(reply)));
       await("applied", () -> isSettled("B"));
       show("B");
     }
-    say("  The relay is started again. It does not know, and delivers all three once more:");
+    say("  Restarting the relay. It delivers all three again, and the inbox deduplicates them:");
     stack.start(Service.RELAY);
     await("accepted", () -> ledgers("B").isWhole());
     show("B");
@@ -117,11 +117,11 @@ public final class Demo implements AutoCloseable {
     advance(steps.get(0));
     await("applied", () -> ledgers("C").applied() == 1);
     stack.kill(Service.CONSUMER);
-    say("  The consumer is dead. The producer does not mind:");
+    say("  The consumer is down, but the producer still commits:");
     advance(steps.get(1));
     advance(steps.get(2));
     out.println(Ledgers.read("C", producer(), Optional.empty()).table());
-    say("  The consumer is started again:");
+    say("  Restarting the consumer:");
     stack.start(Service.CONSUMER);
     await("applied", () -> ledgers("C").isWhole());
     show("C");
@@ -135,8 +135,8 @@ public final class Demo implements AutoCloseable {
     boolean isRight = List.of("A", "B", "C").stream().allMatch(flow -> ledgers(flow).isWhole());
     title(
         isRight
-            ? "Every step of every flow took effect exactly once and in order."
-            : "Something is NOT as it must be: see the tables above.");
+            ? "Every event of every flow was applied exactly once and in order."
+            : "FAILED: a flow did not reach its expected state; see the tables above.");
     return isRight;
   }
 
@@ -176,7 +176,7 @@ public final class Demo implements AutoCloseable {
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
         throw new IllegalStateException(
-            "not " + what + " within " + LONGEST_WAIT.toSeconds() + " s");
+            "the event was not " + what + " within " + LONGEST_WAIT.toSeconds() + " s");
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
     }

@@ -40,7 +40,7 @@ public final class RunningService implements AutoCloseable {
         CompletableFuture.runAsync(
                 () -> read(log), Thread.ofPlatform().daemon().name(service.word() + " log")::start)
             .handle((_, failure) ->
-                url.completeExceptionally(new IllegalStateException("it ended", failure)));
+                url.completeExceptionally(new IllegalStateException("the process exited", failure)));
   }
 
   /**
@@ -56,7 +56,7 @@ public final class RunningService implements AutoCloseable {
     try {
       return new RunningService(service, builder.start(), log);
     } catch (IOException e) {
-      throw new UncheckedIOException(service.word() + " cannot be started", e);
+      throw new UncheckedIOException("failed to start the " + service.word(), e);
     }
   }
 

@@ -26,7 +26,7 @@ public record ScratchFolder(Path path, PrintStream out) implements AutoCloseable
         Files.delete(file);
       }
     } catch (IOException | UncheckedIOException e) {
-      out.println("inorder: " + path + " cannot be deleted: " + e);
+      out.println("inorder: failed to delete " + path + ": " + e);
     }
   }
 }

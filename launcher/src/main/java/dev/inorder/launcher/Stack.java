@@ -80,7 +80,7 @@ public final class Stack implements AutoCloseable {
 
   private void requireOpen(Service service) {
     if (isClosed) {
-      throw new IllegalStateException(service.word() + " is not started any more");
+      throw new IllegalStateException("cannot start the " + service.word() + " during shutdown");
     }
   }
 

@@ -57,7 +57,7 @@ public final class Up {
       if (stopping) {
         return 0;
       }
-      out.println(Printable.escape("inorder: " + e.getMessage() + "; the others are stopped"));
+      out.println(Printable.escape("inorder: " + e.getMessage() + "; stopping the other services"));
       return 1;
     }
     var ends = running.stream().map(RunningService::ended).toArray(CompletableFuture[]::new);
@@ -84,7 +84,7 @@ public final class Up {
 
   private synchronized RunningService start(Service service, Map<String, String> defaults) {
     if (stopping) {
-      throw new IllegalStateException(service.word() + " is not started any more");
+      throw new IllegalStateException("cannot start the " + service.word() + " during shutdown");
     }
     var in = surroundings.withDefaults(defaults);
     var started = RunningService.start(service, in, line -> say(service, line));
@@ -113,7 +113,7 @@ public final class Up {
       Files.createDirectories(file.getParent());
       Files.writeString(file, pid(started));
     } catch (IOException e) {
-      throw new IllegalStateException(file + " cannot be written", e);
+      throw new IllegalStateException("failed to write " + file, e);
     }
   }
 
@@ -125,7 +125,7 @@ public final class Up {
         Files.delete(file);
       }
     } catch (IOException e) {
-      out.println(Printable.escape("inorder: " + file + " cannot be deleted: " + e));
+      out.println(Printable.escape("inorder: failed to delete " + file + ": " + e));
     }
   }
 
@@ -138,8 +138,8 @@ public final class Up {
   }
 
   private void sayEnd(RunningService ended) {
-    var others = running.size() > 1 ? "; the others are stopped" : "";
-    say(ended.service(), "ended with exit code " + ended.ended().join() + others);
+    var others = running.size() > 1 ? "; stopping the other services" : "";
+    say(ended.service(), "exited with code " + ended.ended().join() + others);
   }
 
   private void say(Service service, String line) {

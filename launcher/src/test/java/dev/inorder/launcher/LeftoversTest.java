@@ -23,7 +23,7 @@ class LeftoversTest {
     var scratch = ScratchFolder.make("test", new PrintStream(said, true, UTF_8));
     Files.delete(scratch.path());
     scratch.close();
-    assertThat(said.toString(UTF_8)).contains(scratch.path() + " cannot be deleted");
+    assertThat(said.toString(UTF_8)).contains("failed to delete " + scratch.path());
   }
 
   @Test
@@ -31,6 +31,6 @@ class LeftoversTest {
     var in = Surroundings.closed(folder, folder.resolve("none"));
     assertThatThrownBy(() -> RunningService.start(Service.RELAY, in, _ -> {}))
         .isInstanceOf(UncheckedIOException.class)
-        .hasMessageContaining("cannot be started");
+        .hasMessageContaining("failed to start the ");
   }
 }

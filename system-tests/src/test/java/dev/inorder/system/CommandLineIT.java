@@ -60,7 +60,7 @@ class CommandLineIT {
     var run = run(meantForOthers, "demo");
     assertThat(run.output())
         .contains("gap, awaits 1", "gap, awaits 2", "(down)", "reserved confirmed released")
-        .endsWith("Every step of every flow took effect exactly once and in order.");
+        .endsWith("Every event of every flow was applied exactly once and in order.");
     assertThat(run.exitCode()).isZero();
   }
 
@@ -93,13 +93,13 @@ class CommandLineIT {
   void theExperimentComparesWhatItSeesWithTheFrozenResults() throws Exception {
     var results = folder.resolve("results.json");
     var run = run("experiment", "--check", "--output", results.toString(), "naive-consumer");
-    assertThat(run.output()).endsWith("Nothing differs from the frozen results.");
+    assertThat(run.output()).endsWith("The results match the golden file.");
     assertThat(run.exitCode()).isZero();
     assertThat(results).content().contains("A 2 confirmed 3");
 
     var unknown = run("experiment", "perpetual-motion");
     assertThat(unknown.exitCode()).isEqualTo(2);
-    assertThat(unknown.output()).contains("no scenario is called [perpetual-motion]");
+    assertThat(unknown.output()).contains("unknown scenario [perpetual-motion]");
   }
 
   @Test
@@ -179,11 +179,11 @@ class CommandLineIT {
       var producer = stack.client(Service.PRODUCER);
       var steps = Step.of("A", 3);
       var tail = start(Map.of("PRODUCER_URL", producer.url().toString()), "tail", "A");
-      StackTest.await().until(() -> output().contains("nothing of it is known yet"));
+      StackTest.await().until(() -> output().contains("no events yet"));
       producer.post(steps.get(0).advancePath(), steps.get(0).advance());
       StackTest.await().until(() -> output().matches("(?s).* committed +A +1\n.*"));
       stack.process(Service.PRODUCER).stop();
-      StackTest.await().until(() -> output().contains("the producer does not answer"));
+      StackTest.await().until(() -> output().contains("no response from the producer"));
       stack.start(Service.PRODUCER);
       stack.client(Service.PRODUCER).post(steps.get(1).advancePath(), steps.get(1).advance());
       StackTest.await().until(() -> output().matches("(?s).* committed +A +2\n.*"));
@@ -213,7 +213,7 @@ class CommandLineIT {
   @Test
   void wrongUseGetsOneClearLineAndExitCodeTwo() throws Exception {
     assertThat(run(Map.of("PRODUCER_PORT", "abc"), "flow").output())
-        .startsWith("inorder: PRODUCER_PORT gives the address http://127.0.0.1:abc");
+        .startsWith("inorder: PRODUCER_PORT gives the invalid address http://127.0.0.1:abc");
     for (var wrong : List.of(List.of("fly"), List.of("demo", "--fast"), List.of("up", "now"))) {
       var run = run(wrong.toArray(String[]::new));
       assertThat(run.exitCode()).as(wrong.toString()).isEqualTo(2);
@@ -240,7 +240,7 @@ class CommandLineIT {
     assertThat(pidFile).doesNotExist();
 
     var inOrder = run("check");
-    assertThat(inOrder.output()).endsWith("Everything is in order.");
+    assertThat(inOrder.output()).endsWith("No inconsistencies found.");
     assertThat(inOrder.exitCode()).isZero();
   }
 
@@ -263,8 +263,8 @@ class CommandLineIT {
     var up = run(ON_FREE_PORTS, "up", "producer");
     assertThat(up.exitCode()).isEqualTo(1);
     assertThat(up.output())
-        .contains("producer.pid cannot be written; the others are stopped")
-        .contains("producer.pid cannot be deleted");
+        .contains("failed to write " + folder.toRealPath().resolve("data/producer.pid") + "; stopping the other services")
+        .contains("failed to delete " + folder.toRealPath().resolve("data/producer.pid"));
     SqliteDatabase.open(
             folder.resolve("data/producer.db"),
             ProducerSchema.SQLITE,
@@ -285,15 +285,17 @@ class CommandLineIT {
     }
     var missing = run("check", "--producer-db", "p.db", "--consumer-db", "c.db");
     assertThat(missing.output())
-        .endsWith("c.db is not there; say where the database is with --consumer-db FILE");
+        .endsWith("c.db does not exist; specify the database with --consumer-db FILE");
     assertThat(missing.exitCode()).isEqualTo(2);
     assertThat(run("check", "--producer-db", ".").output()).contains(". is not a file");
 
     SqliteDatabase.open(consumer, ConsumerSchema.SQLITE, InstantSource.system(), _ -> {}).close();
     var wrong = run("check", "--producer-db", "p.db", "--consumer-db", "c.db");
     assertThat(wrong.output())
-        .contains("flow unlike outbox: A: the row says seq 1, reserved, amount 3")
-        .endsWith("1 fault.");
+        .contains("flow does not match outbox: A: the row says seq 1, reserved, amount 3")
+        .endsWith("1 inconsistency found.");
+    assertThat(run("check", "--json", "--producer-db", "p.db", "--consumer-db", "c.db").output())
+        .contains("\"kind\":\"flow unlike outbox\",\"where\":\"A\"");
     assertThat(wrong.exitCode()).isEqualTo(1);
   }
 

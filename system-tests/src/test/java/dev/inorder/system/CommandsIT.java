@@ -40,13 +40,13 @@ class CommandsIT {
   void advancesFindTheirPlaceAndTheirAmountAndSayHowFarTheyCame() {
     var first = run("advance", "A", "reserved", "--amount", "3", "--wait", "applied");
     assertThat(first.output())
-        .matches("committed: step 1 of A, reserved, as event [0-9a-f-]{36}; it is applied\n");
+        .matches("committed: seq 1 of A, reserved, event [0-9a-f-]{36}; it is applied\n");
     assertThat(first.exitCode()).isEqualTo(DONE);
 
     var second = run("advance", "A", "confirmed", "--event-id", "A2");
-    assertThat(second.output()).isEqualTo("committed: step 2 of A, confirmed, as event A2\n");
+    assertThat(second.output()).isEqualTo("committed: seq 2 of A, confirmed, event A2\n");
     var third = run("advance", "A", "released");
-    assertThat(third.output()).startsWith("committed: step 3 of A, released");
+    assertThat(third.output()).startsWith("committed: seq 3 of A, released");
   }
 
   @Test
@@ -55,7 +55,7 @@ class CommandsIT {
     run("advance", "B", "confirmed");
     var again = run("advance", "B", "reserved", "--event-id", "B1", "--wait", "applied");
     assertThat(again.output())
-        .isEqualTo("existing: step 1 of B, reserved, as event B1; it is applied\n");
+        .isEqualTo("existing: seq 1 of B, reserved, event B1; it is applied\n");
     assertThat(again.exitCode()).isEqualTo(DONE);
   }
 
@@ -77,14 +77,14 @@ class CommandsIT {
             "--timeout",
             "1");
     assertThat(run.output())
-        .startsWith("committed: step 1 of C")
-        .containsPattern("and not applied within 1 s\nThe \\w+ has the next move at step 1");
+        .startsWith("committed: seq 1 of C")
+        .containsPattern("but was not applied within 1 s\nWaiting on the \\w+ at seq 1");
     assertThat(run.exitCode()).isEqualTo(NOT_YET);
 
     StackTest.await()
         .untilAsserted(() ->
             assertThat(run("explain", "C").output())
-                .contains("The operator has the next move at step 1", "PUT /schemas/2 with"));
+                .contains("Waiting on the operator at seq 1", "PUT /schemas/2 with"));
     assertThat(run("inbox", "--state", "blocked").output())
         .containsPattern("C +1 +reserved +C1 +blocked +unsupported_schema");
     assertThat(run("projection", "--progress", "blocked").output())
@@ -96,7 +96,7 @@ class CommandsIT {
     run("advance", "D", "reserved", "--amount", "3", "--event-id", "D1", "--wait", "applied");
     var shown = run("flow", "D");
     assertThat(shown.output())
-        .contains("D is reserved", "The caller has the next move at step 2")
+        .contains("D is reserved", "Waiting on the caller at seq 2")
         .containsPattern("1 +reserved +D1 +yes +yes +yes\n");
     assertThat(run("flow", "D", "--json").json().path("ledgers").path("applied").asInt())
         .isEqualTo(1);
@@ -130,17 +130,17 @@ class CommandsIT {
     StackTest.await().until(() -> run("flow", "R").output().contains("quarantined"));
 
     var bare = run("retry", "R");
-    assertThat(bare.errors()).contains("the consumer refused R1: id_conflict", "--reason");
+    assertThat(bare.errors()).contains("the consumer rejected R1: id_conflict", "--reason");
     assertThat(bare.exitCode()).isEqualTo(WRONG_USE);
 
     assertThat(run("flow", "--show", "attention").output())
-        .containsPattern("flows: \\d+ quarantined, \\d+ blocked, \\d in a gap\n")
+        .containsPattern("flows: \\d+ quarantined, \\d+ blocked, \\d with a gap\n")
         .containsPattern("R +reserved +1 +0 +0 +operator +\\d+ s\n  The consumer refuses R1");
 
     var reasoned = run("retry", "R", "--reason", "I hope", "--actor", "anna");
     assertThat(reasoned.output())
-        .startsWith("R1 was sent again, and refused: id_conflict.")
-        .contains("The operator has the next move");
+        .startsWith("R1 was redelivered and rejected: id_conflict.")
+        .contains("Waiting on the operator");
     assertThat(reasoned.exitCode()).isEqualTo(REFUSED);
   }
 
@@ -149,7 +149,7 @@ class CommandsIT {
     run("advance", "S", "reserved", "--amount", "3", "--schema", "2", "--wait", "accepted");
     StackTest.await().until(() -> run("explain", "S").output().contains("PUT /schemas"));
     var run = run("retry", "S");
-    assertThat(run.output()).startsWith("Looked at S again: blocked.").contains("PUT /schemas");
+    assertThat(run.output()).startsWith("Retried flow S, but applied nothing: blocked.").contains("PUT /schemas");
     assertThat(run.exitCode()).isEqualTo(REFUSED);
   }
 
@@ -159,7 +159,7 @@ class CommandsIT {
     StackTest.await()
         .untilAsserted(() ->
             assertThat(run("retry", "V").output())
-                .startsWith("Looked at V again: gap.")
+                .startsWith("Retried flow V, but applied nothing: gap.")
                 .contains("behind step 1, which is not committed"));
     assertThat(run("retry", "V").exitCode()).isEqualTo(REFUSED);
   }
@@ -168,7 +168,7 @@ class CommandsIT {
   void aRetryOfAFlowThatWaitsForNothingIsDone() {
     run("advance", "T", "reserved", "--amount", "3", "--wait", "applied");
     var run = run("retry", "T");
-    assertThat(run.output()).isEqualTo("Nothing of T waits.\n");
+    assertThat(run.output()).isEqualTo("Flow T has no pending events.\n");
     assertThat(run.exitCode()).isEqualTo(DONE);
   }
 
@@ -192,7 +192,7 @@ class CommandsIT {
     assertThat(backup.json().path("faults").findValuesAsText("where")).isSubsetOf("R 1");
 
     var again = backup(folder.resolve("first"));
-    assertThat(again.errors()).contains("is there already, and is not written over");
+    assertThat(again.errors()).contains("already exists and will not be overwritten");
     assertThat(again.exitCode()).isEqualTo(WRONG_USE);
     assertThat(backup(stack.database(Service.PRODUCER)).errors()).contains("is not a folder");
   }
@@ -227,9 +227,9 @@ class CommandsIT {
           2 | an id must be 1 to 255       | flow ..
           2 | Missing required parameter   | explain
           2 | Unknown option               | flow E --wait
-          2 | is not a whole number        | advance E reserved --amount x
-          2 | means nothing here           | flow E x
-          2 | but there is flow            | flwo
+          2 | is not an integer            | advance E reserved --amount x
+          2 | unexpected argument 'x'      | flow E x
+          2 | did you mean 'flow'?         | flwo
           """)
   void whatIsRefusedGetsOneLineAndAnExitCode(int exitCode, String line, String command) {
     var run = run(command.split(" "));
@@ -250,8 +250,8 @@ class CommandsIT {
     var nobody = " --producer http://127.0.0.1:1 --consumer http://127.0.0.1:1";
     var run = execute(List.of((command + nobody).split(" ")));
     assertThat(run.errors())
-        .contains("does not answer at http://127.0.0.1:1")
-        .containsPattern("./inorder up (producer|consumer) this one alone");
+        .containsPattern("no response from the (producer|consumer) at http://127\\.0\\.0\\.1:1")
+        .containsPattern("only this one with ./inorder up (producer|consumer)");
     assertThat(run.exitCode()).isEqualTo(UNAVAILABLE);
   }
 
@@ -260,7 +260,7 @@ class CommandsIT {
   void theConsumerIsNotTakenForTheProducer(String command) {
     var consumer = stack.client(Service.CONSUMER).url();
     var run = execute(List.of((command + " --producer " + consumer).split(" ")));
-    assertThat(run.errors()).startsWith("inorder: " + consumer + " is not the producer");
+    assertThat(run.errors()).startsWith("inorder: " + consumer + " is not an Inorder producer");
     assertThat(run.exitCode()).isEqualTo(WRONG_USE);
   }
 
@@ -271,7 +271,7 @@ class CommandsIT {
     var run = execute(List.of("flow", "A", "--producer", address));
     assertThat(run.errors())
         .isEqualTo(
-            "inorder: --producer gives the address %s, which must be such as http://127.0.0.1:8081\n"
+            "inorder: --producer gives the invalid address %s; expected a URL such as http://127.0.0.1:8081\n"
                 .formatted(address));
     assertThat(run.exitCode()).isEqualTo(WRONG_USE);
   }

@@ -41,7 +41,7 @@ class InterventionCommandsIT extends StackTest {
                 .containsPattern("acknowledged +no")
                 .contains("voided")
                 .doesNotContain("waiting"));
-    assertThat(run("retry", "A")).contains("Nothing of A waits");
+    assertThat(run("retry", "A")).contains("Flow A has no pending events");
     assertThat(
             CommandRun.against(stack, "advance", "A", "reserved", "--event-id=A1", "--wait=applied")
                 .exitCode())
@@ -57,7 +57,7 @@ class InterventionCommandsIT extends StackTest {
     stack.kill(Service.PRODUCER);
     backup.restoreProducer(stack.database(Service.PRODUCER));
     stack.start(Service.PRODUCER);
-    assertThat(run("resume")).contains("0 steps", "goes on, in epoch");
+    assertThat(run("resume")).contains("Recommitted 0 events", "resumed in epoch");
   }
 
   private void stall() {

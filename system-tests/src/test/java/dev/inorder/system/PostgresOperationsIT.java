@@ -168,7 +168,7 @@ class PostgresOperationsIT extends StackTest {
                   "check",
                   "--producer-db=" + pooled.producer(),
                   "--consumer-db=" + pooled.consumer()))
-          .contains("Everything is in order");
+          .contains("No inconsistencies found");
       assertNoSessionState(pooler);
       stack.close();
     }

@@ -63,8 +63,8 @@ class RestoreIT extends StackTest {
     stack.start(Service.PRODUCER);
     await().until(() -> refusals.contains("restored"));
     assertThat(resume())
-        .containsPattern("[1-9][0-9]* steps that the consumer had are committed again")
-        .contains("The producer goes on, in epoch ");
+        .containsPattern("Recommitted [1-9][0-9]* events from the consumer's inbox")
+        .contains("The producer resumed in epoch ");
     finish();
   }
 

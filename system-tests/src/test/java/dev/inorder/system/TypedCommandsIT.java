@@ -53,13 +53,13 @@ class TypedCommandsIT {
       })
   void commandsAcceptWideIds(String id) {
     String[] advance = {"advance", id, "note.added", "--event-id", id, "--wait=applied"};
-    assertThat(run(advance).ok()).startsWith("committed: step 1 of " + id);
-    assertThat(run(advance).ok()).startsWith("existing: step 1 of " + id);
+    assertThat(run(advance).ok()).startsWith("committed: seq 1 of " + id);
+    assertThat(run(advance).ok()).startsWith("existing: seq 1 of " + id);
     assertThat(run("flow", id).ok())
         .startsWith(id + " is open, of type note")
         .contains("note.added");
     assertThat(run("flow", "--starts-with", id).ok()).contains(id);
-    assertThat(run("explain", id).ok()).contains("The caller");
+    assertThat(run("explain", id).ok()).contains("Waiting on the caller");
     assertThat(run("retry", id).ok()).contains(id);
     for (var list : List.of("outbox", "inbox", "projection")) {
       assertThat(run(list, id).ok()).contains(id.strip()).endsWith(":\n{}\n");
@@ -69,7 +69,7 @@ class TypedCommandsIT {
   @Test
   void argumentFileIsExpanded() throws IOException {
     assertThat(run("advance", "@" + write("arguments", "listed note.added")).ok())
-        .startsWith("committed: step 1 of listed");
+        .startsWith("committed: seq 1 of listed");
   }
 
   @Test
@@ -113,7 +113,7 @@ class TypedCommandsIT {
   void idThatNamesAFileIsNotExpandedBesideData() throws IOException {
     var id = "@" + write("ann", "other");
     assertThat(run("advance", id, "note.added", "--data={}").ok())
-        .startsWith("committed: step 1 of " + id);
+        .startsWith("committed: seq 1 of " + id);
   }
 
   @Test
@@ -141,7 +141,7 @@ class TypedCommandsIT {
     IntStream.rangeClosed(1, 44).forEach(seq -> run("advance", "long", "note.n" + seq).ok());
     run("advance", "long", "note.n45", "--wait=applied").ok();
     assertThat(run("flow", "long").ok())
-        .contains("note.n26", "note.n45", "Showing 20 of 45 steps")
+        .contains("note.n26", "note.n45", "Showing 20 of 45 events")
         .doesNotContain("note.n25");
     assertThat(run("flow", "long", "--after-seq=10").ok())
         .contains("note.n11", "note.n30")

@@ -34,11 +34,11 @@ class TypedResumeIT extends StackTest {
     stack.start(Service.PRODUCER);
 
     assertThat(run("resume"))
-        .contains("job: updated", "blob: created", (LARGE_EVENTS + 1) + " steps")
+        .contains("job: updated", "blob: created", (LARGE_EVENTS + 1) + " events")
         .doesNotContain("unrelated");
     assertThat(digests()).hasSize(LARGE_EVENTS + 2).isEqualTo(digests);
     assertThat(run("advance", "eu/订单 7", "job.slept", "--wait=applied", "--timeout=30"))
-        .contains("step 3");
+        .contains("seq 3");
     assertThat(faults(List.of())).isEmpty();
   }
 
@@ -59,7 +59,7 @@ class TypedResumeIT extends StackTest {
     backup.restoreProducer(stack.database(Service.PRODUCER));
     stack.start(Service.PRODUCER);
 
-    assertThat(run("resume")).contains("29 steps");
+    assertThat(run("resume")).contains("29 events");
     assertThat(producer().get("/metrics").body().asText())
         .containsPattern("_count\\{.*\"/flows/advance\".*} 3\\b");
   }

@@ -169,7 +169,7 @@ class UpgradeIT extends StackTest {
   private void resumeAndFinish(ReleasedData data) throws IOException {
     check(data, RELEASED_COUNTS);
     start(data.settings());
-    assertThat(resume()).contains("The producer goes on, in epoch ");
+    assertThat(resume()).contains("The producer resumed in epoch ");
     finishFlows(data);
   }
 

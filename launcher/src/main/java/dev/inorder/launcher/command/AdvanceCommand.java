@@ -22,13 +22,13 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder advance}. */
 @Command(
     name = "advance",
-    header = "Commit the next step of a flow.",
+    header = "Commit the next event of a flow.",
     description = {
-      "Commit the next step of a flow at the producer, and say what came of it.",
+      "Commit the next event of a flow at the producer and print the result.",
       "",
-      "If no answer comes to the step that was sent, or the producer cannot commit it now, it is"
-          + " sent again for 15 seconds. Whoever wants to go on after that gives the same --event-id"
-          + " again: a step that was committed is then found, and not committed twice."
+      "If the request gets no response or a transient error, it is retried for 15 seconds. To retry"
+            + " after that, pass the same --event-id: the request is idempotent, so the event is never"
+            + " committed twice."
     },
     footer = {
       "",
@@ -45,7 +45,7 @@ final class AdvanceCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
 
-  @Parameters(index = "0", paramLabel = "FLOW", description = "The id of the flow.")
+  @Parameters(index = "0", paramLabel = "FLOW", description = "The flow id.")
   private String flow = "";
 
   @Parameters(
@@ -59,46 +59,46 @@ final class AdvanceCommand implements Callable<Integer> {
       names = "--data",
       paramLabel = "JSON",
       description =
-          "The payload of a typed event: a JSON object, @FILE, or - for standard input; {} if not given.")
+          "The payload of a typed event: a JSON object, @FILE, or - for standard input. Default: {}.")
   private Optional<String> data = Optional.empty();
 
   @Option(
       names = "--amount",
       paramLabel = "N",
-      description = "Built-in flow only. Required for the first step; later steps reuse it.")
+      description = "Built-in flow only. Required for the first event; later events reuse it.")
   private Optional<Long> amount = Optional.empty();
 
   @Option(
       names = "--schema",
       paramLabel = "N",
       defaultValue = "1",
-      description = "The schema version of the payload; ${DEFAULT-VALUE} if not given.")
+      description = "The schema version of the payload. Default: ${DEFAULT-VALUE}.")
   private int schema;
 
   @Option(
       names = "--event-id",
       paramLabel = "ID",
-      description = "The id of the step's event. If not given, a new one that grows with time.")
+      description = "The event id. Default: a new time-ordered UUID.")
   private Optional<String> eventId = Optional.empty();
 
   @Option(
       names = "--expected-seq",
       paramLabel = "N",
-      description = "How many steps the flow must have now. If not given, as many as it has.")
+      description = "Commit only if the flow is at this seq. Default: its current seq.")
   private Optional<Long> expectedSeq = Optional.empty();
 
   @Option(
       names = "--wait",
-      paramLabel = "LEDGER",
+      paramLabel = "STAGE",
       completionCandidates = Candidates.Ledgers.class,
-      description = "Go on when the step is accepted, or applied.")
+      description = "Wait until the event is accepted or applied.")
   private Optional<String> wait = Optional.empty();
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "10",
-      description = "How long to wait for that, 0 to 30; ${DEFAULT-VALUE} if not given.")
+      description = "Timeout for --wait, 0 to 30. Default: ${DEFAULT-VALUE}.")
   private int timeout;
 
   /** The event of which it is not known whether it is committed. */
@@ -179,7 +179,7 @@ final class AdvanceCommand implements Callable<Integer> {
                 .orElseThrow(() ->
                     new CommandFailed(
                         ExitCode.WRONG_USE,
-                        "the first step of "
+                        "the first event of flow "
                             + flow
                             + " needs an --amount, or a kind like order.placed")));
     return body;
@@ -196,7 +196,7 @@ final class AdvanceCommand implements Callable<Integer> {
   private void sayWhatIsOpen() {
     open.ifPresent(id ->
         output.warn(
-            "the step may be committed: to go on, repeat this with --event-id "
+            "the event may have been committed; to retry safely, repeat the command with --event-id "
                 + Text.shellQuoted(id)));
   }
 
@@ -244,7 +244,7 @@ final class AdvanceCommand implements Callable<Integer> {
 
   private String line(JsonNode answer) {
     var event = answer.path("event");
-    return "%s: step %d of %s, %s, as event %s%s"
+    return "%s: seq %d of %s, %s, event %s%s"
         .formatted(
             answer.path("result").asText(),
             event.path("seq").asLong(),
@@ -258,11 +258,11 @@ final class AdvanceCommand implements Callable<Integer> {
     if (answer.has("voided") || answer.has("acknowledged")) {
       return answer.has("voided")
           ? "; an operator voided it"
-          : "; an operator let another event stand in its place";
+          : "; an operator acknowledged it and kept the consumer's conflicting event";
     }
     var reached = answer.path("reached").asText();
     return wanted.equals(reached) || reached.equals("applied")
         ? "; it is " + reached
-        : "; it is %s, and not %s within %d s".formatted(reached, wanted, timeout);
+        : "; it is %s, but was not %s within %d s".formatted(reached, wanted, timeout);
   }
 }

@@ -15,17 +15,17 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder backup}. */
 @Command(
     name = "backup",
-    header = "Copy both databases while the programs run.",
+    header = "Back up both databases while the services run.",
     description = {
-      "Copy both databases into a folder, while the programs run or not, and check the copies.",
-      "A copy that is there already is never written over."
+      "Copy both databases into a folder and check the copies. The services may be running.",
+      "An existing copy is never overwritten."
     },
     footer = {"", "Example: ./inorder backup backup/$(date +%%F)"})
 final class BackupCommand implements Callable<Integer> {
   @Mixin private Databases databases = new Databases();
   @Mixin private Output output = new Output();
 
-  @Parameters(paramLabel = "FOLDER", description = "Where the copies go; it is made if need be.")
+  @Parameters(paramLabel = "FOLDER", description = "The destination; created if missing.")
   private Path folder = Path.of("");
 
   @Override
@@ -57,10 +57,10 @@ final class BackupCommand implements Callable<Integer> {
     for (var file : backup.files()) {
       lines.add("%s: %,d KiB".formatted(file, size(file) / 1024));
     }
-    lines.add(databases + " are copied; the copies:");
+    lines.add("Copied " + databases + ". Check of the copies:");
     lines.addAll(report.lines());
     lines.add(
-        "To put one back, stop its program, then: ./inorder restore producer %s, or consumer"
+        "To restore a database, stop its service, then run: ./inorder restore producer %s (or consumer)"
             .formatted(Text.shellQuoted(folder.toString())));
     return lines;
   }

@@ -41,7 +41,7 @@ final class BulkRetry {
       description = "With --all: only flow ids with this prefix.")
   private String prefix = "";
 
-  @Option(names = "--dry-run", description = "With --all: list the events, and change nothing.")
+  @Option(names = "--dry-run", description = "With --all: list the events without retrying them.")
   private boolean isDryRun;
 
   boolean isAll() {
@@ -65,7 +65,7 @@ final class BulkRetry {
           items.add(item);
           output.print(
               List.of(
-                  "step %d of %s, event %s: %s"
+                  "seq %d of %s, event %s: %s"
                       .formatted(
                           item.path("seq").asLong(),
                           item.path("flow_id").asText(),
@@ -84,7 +84,7 @@ final class BulkRetry {
             List.of(
                 isDryRun
                     ? "Dry run: %d would be retried.".formatted(items.size())
-                    : "Retried %d. ./inorder flow --show attention lists what stalls again."
+                    : "Retried %d. ./inorder flow --show attention lists any flows that stall again."
                         .formatted(items.size())));
   }
 

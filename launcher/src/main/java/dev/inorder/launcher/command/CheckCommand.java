@@ -13,12 +13,12 @@ import picocli.CommandLine.Mixin;
 /** {@code ./inorder check}. */
 @Command(
     name = "check",
-    header = "Say whether both databases are in order.",
+    header = "Check both databases for consistency.",
     description = {
-      "Look into both databases, in use or not, and say whether everything is in order: what is"
-          + " accepted is in the inbox, what is applied was committed, and each flow's effects are"
-          + " its steps in order, once. Changes nothing in them.",
-      "Exit code 0 if all is in order, 1 if not, 2 if a database cannot be read."
+      "Verify that every accepted event is in the inbox, every applied event was committed, and each"
+            + " flow's events were applied once and in order. The check is read-only, and the services"
+            + " may be running.",
+      "Exit code 0 if the databases are consistent, 1 if not, 2 if a database cannot be read."
     },
     footer = {"", "Example: ./inorder check --producer-db data/producer.db"})
 final class CheckCommand implements Callable<Integer> {

@@ -10,9 +10,9 @@ import picocli.CommandLine.Spec;
 /** {@code ./inorder completion}. */
 @Command(
     name = "completion",
-    header = "Print what makes a shell complete these commands.",
+    header = "Print a shell completion script.",
     description =
-        "Print a script that makes bash or zsh complete these commands and their options.",
+        "Print a bash or zsh completion script for the commands and their options.",
     footer = {"", "Example: source <(./inorder completion bash)"})
 final class CompletionCommand implements Callable<Integer> {
   @Spec private CommandSpec command = CommandSpec.create();

@@ -24,7 +24,7 @@ final class DataOption {
     var bytes = bytes(option);
     if (bytes.length > MAX_BYTES) {
       throw invalid(
-          "is larger than %d KiB; an event has at most %d KiB in canonical form"
+          "is larger than %d KiB; the limit for an event is %d KiB in canonical form"
               .formatted(MAX_BYTES / 1024, Limits.TYPED_EVENT_BYTES / 1024));
     }
     if (Arrays.equals(Arrays.copyOf(bytes, BOM.length), BOM)) {

@@ -17,13 +17,13 @@ final class Databases {
   @Option(
       names = "--producer-db",
       paramLabel = "FILE|URL",
-      description = "The producer's database. Else $PRODUCER_DB, or data/producer.db.")
+      description = "The producer's database. Default: $PRODUCER_DB, then data/producer.db.")
   private Optional<String> producer = Optional.empty();
 
   @Option(
       names = "--consumer-db",
       paramLabel = "FILE|URL",
-      description = "The consumer's database. Else $CONSUMER_DB, or data/consumer.db.")
+      description = "The consumer's database. Default: $CONSUMER_DB, then data/consumer.db.")
   private Optional<String> consumer = Optional.empty();
 
   /** Each is resolved once, so that its warnings are printed once. */
@@ -58,7 +58,7 @@ final class Databases {
       case Server _ ->
           throw new CommandFailed(
               ExitCode.WRONG_USE,
-              storage + " is on a server, which has its own ways to copy it: docs/postgresql.md");
+              storage + " is a PostgreSQL database; use PostgreSQL's own backup tools (see docs/postgresql.md)");
     };
   }
 
@@ -79,8 +79,8 @@ final class Databases {
     if (storage instanceof LocalFile(var path) && !Files.isRegularFile(path)) {
       throw new CommandFailed(
           ExitCode.WRONG_USE,
-          "%s is %s; say where the database is with %s FILE"
-              .formatted(path, Files.exists(path) ? "not a file" : "not there", option));
+          "%s %s; specify the database with %s FILE"
+              .formatted(path, Files.exists(path) ? "is not a file" : "does not exist", option));
     }
     return storage;
   }

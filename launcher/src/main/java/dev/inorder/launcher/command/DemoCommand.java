@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 /** {@code ./inorder demo}. */
 @Command(
     name = "demo",
-    header = "Show the point in under a minute.",
+    header = "Demonstrate ordering and recovery in under a minute.",
     description = {
-      "Show the point in under a minute, on the real programs and a scratch folder: three steps,"
-          + " delivery out of order, and a consumer that is killed in the middle.",
-      "Exit code 0 only if every step took effect exactly once and in order."
+      "Run the real services in a temporary folder and show three cases: normal delivery,"
+            + " out-of-order delivery, and a consumer that is killed in the middle of a flow.",
+      "Exit code 0 only if every event was applied exactly once and in order."
     },
     footer = {"", "Example: ./inorder demo"})
 final class DemoCommand implements Callable<Integer> {

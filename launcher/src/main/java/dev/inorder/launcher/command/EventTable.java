@@ -17,7 +17,7 @@ final class EventTable {
     var table =
         new Table(
             Column.id("flow"),
-            Column.number("step"),
+            Column.number("seq"),
             Column.text("kind"),
             Column.id("event"),
             Column.word(heading),

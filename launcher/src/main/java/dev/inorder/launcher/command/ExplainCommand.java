@@ -12,16 +12,16 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder explain}. */
 @Command(
     name = "explain",
-    header = "Say whose move it is in a flow.",
+    header = "Explain what a flow is waiting for.",
     description =
-        "Say whose move it is in a flow, since when and why, what would move it, and what happens"
-            + " then.",
+        "Show who a flow is waiting on, for how long and why, the action that advances it, and what"
+            + " happens next.",
     footer = {"", "Example: ./inorder explain A"})
 final class ExplainCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
 
-  @Parameters(paramLabel = "FLOW", description = "The id of the flow.")
+  @Parameters(paramLabel = "FLOW", description = "The flow id.")
   private String flow = "";
 
   @Override
@@ -40,7 +40,7 @@ final class ExplainCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>();
     lines.add(move(explanation));
     lines.addAll(sentence("Why: ", explanation.path("why"), terminal));
-    lines.addAll(sentence("What moves it: ", explanation.path("moved_by"), terminal));
+    lines.addAll(sentence("Next action: ", explanation.path("moved_by"), terminal));
     lines.addAll(sentence("Then: ", explanation.path("then"), terminal));
     return lines;
   }
@@ -48,12 +48,12 @@ final class ExplainCommand implements Callable<Integer> {
   private static String move(JsonNode explanation) {
     var since = explanation.path("since").asText();
     var holder = explanation.path("holder").asText();
-    var whose = holder.equals("nobody") ? "Nobody has" : "The " + holder + " has";
-    return "%s the next move at step %d%s"
-        .formatted(
-            whose,
-            explanation.path("seq").asLong(),
-            since.isEmpty() ? "." : ", for " + Text.ago(since, Instant.now()) + ".");
+    long seq = explanation.path("seq").asLong();
+    var elapsed = Text.ago(since, Instant.now());
+    return holder.equals("nobody")
+        ? "Finished at seq %d%s.".formatted(seq, since.isEmpty() ? "" : ", " + elapsed + " ago")
+        : "Waiting on the %s at seq %d%s."
+            .formatted(holder, seq, since.isEmpty() ? "" : " for " + elapsed);
   }
 
   private static List<String> sentence(String head, JsonNode text, Terminal terminal) {

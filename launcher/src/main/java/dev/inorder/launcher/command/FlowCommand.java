@@ -13,11 +13,11 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder flow}. */
 @Command(
     name = "flow",
-    header = "Show a flow in all three ledgers, or those that need a look.",
+    header = "Show a flow's progress, or an overview of all flows.",
     description = {
-      "Show how far each step of a flow has come: committed at the producer, accepted and applied"
-          + " at the consumer; and whose move it is.",
-      "Without a flow, show what there is, and the flows that need a look first."
+      "Show whether each event of a flow is committed at the producer and accepted and applied at"
+            + " the consumer, and what the flow is waiting for.",
+      "Without FLOW, show totals and list the flows, starting with those that need attention."
     },
     footer = {"", "Example: ./inorder flow --show attention"})
 final class FlowCommand implements Callable<Integer> {
@@ -29,27 +29,27 @@ final class FlowCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
 
-  @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The id of a flow.")
+  @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The flow id.")
   private Optional<String> flow = Optional.empty();
 
   @Option(
       names = "--show",
-      paramLabel = "WHICH",
+      paramLabel = "FILTER",
       completionCandidates = Candidates.Shown.class,
       description =
-          "Only flows of one kind: attention, to_send, to_apply, gap, blocked or quarantined.")
+          "Only flows in this category: attention, to_send, to_apply, gap, blocked or quarantined.")
   private Optional<String> show = Optional.empty();
 
   @Option(
       names = "--starts-with",
       paramLabel = "TEXT",
-      description = "Only flows whose id begins so.")
+      description = "Only flow ids with this prefix.")
   private Optional<String> start = Optional.empty();
 
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "At most so many flows, 1 to 200; 50 if not given.")
+      description = "Maximum number of flows, 1 to 200. Default: 50.")
   private Optional<Integer> limit = Optional.empty();
 
   @Option(names = "--type", paramLabel = "TYPE", description = "Only flows of this type.")
@@ -59,9 +59,9 @@ final class FlowCommand implements Callable<Integer> {
       names = "--after-seq",
       paramLabel = "N",
       description =
-          "Show the flow's "
+          "Show the "
               + STEPS_SHOWN
-              + " steps after this one. If not given, the last ones, or those around the first that is not applied.")
+              + " events after this seq. Default: the latest, or those around the first unapplied event.")
   private Optional<Long> afterSeq = Optional.empty();
 
   @Override
@@ -94,7 +94,7 @@ final class FlowCommand implements Callable<Integer> {
     var steps = producer.list(Query.outboxOf(flow, after), STEPS_SHOWN);
     var table =
         new Table(
-            Column.number("step"),
+            Column.number("seq"),
             Column.text("kind"),
             Column.id("event"),
             Column.word("committed"),
@@ -106,7 +106,7 @@ final class FlowCommand implements Callable<Integer> {
     lines.addAll(table.lines(output.terminal()));
     if (steps.size() < committed) {
       lines.add(
-          "Showing %d of %,d steps; use --after-seq N for others."
+          "Showing %d of %,d events; use --after-seq N for others."
               .formatted(steps.size(), committed));
     }
     lines.addAll(ExplainCommand.lines(ExplainCommand.ask(producer, flow), output.terminal()));
@@ -121,7 +121,7 @@ final class FlowCommand implements Callable<Integer> {
     var detail =
         found.has("type")
             ? "of type " + found.path("type").asText()
-            : "with the amount " + found.path("amount").asLong();
+            : "with amount " + found.path("amount").asLong();
     return "%s is %s, %s".formatted(flow, found.path("state").asText(), detail);
   }
 

@@ -51,6 +51,6 @@ final class FlowEvents implements Happenings {
         return ExactJson.MAPPER.createObjectNode().put("word", shown).setAll(data);
       }
     }
-    throw new EOFException("the stream has ended");
+    throw new EOFException("the event stream was closed");
   }
 }

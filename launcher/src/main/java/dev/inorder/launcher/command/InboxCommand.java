@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
     name = "inbox",
     header = "Show accepted events, and whether they are applied.",
     description =
-        "Show the events that the consumer has accepted in the order of their arrival, or all that"
-            + " is known of one.",
+        "List the consumer's accepted events in arrival order, or show one in detail.",
     footer = {"", "Example: ./inorder inbox --state blocked"})
 final class InboxCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();

@@ -59,8 +59,9 @@ final class InboxReplay {
     if (refused > 0) {
       throw new CommandFailed(
           ExitCode.REFUSED,
-          ("the consumer has %d steps that do not fit what is committed here, such as %s (the first:"
-                  + " %s); fix that (docs/stalled-flows.md) and resume again, or go on all the same with --as-it-is")
+          ("the producer rejected %d of the consumer's events, such as %s (first error: %s); resolve"
+            + " them (see docs/stalled-flows.md) and run resume again, or use --as-it-is to resume"
+            + " without them")
               .formatted(refused, String.join(", ", refusedIds), firstCause));
     }
     return committed;

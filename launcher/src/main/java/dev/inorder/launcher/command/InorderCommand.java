@@ -27,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     version = "inorder 0.1.0",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
-    footer = {"", "Each command has a --help with an example; docs/command-line.md has more."})
+    footer = {"", "Use COMMAND --help for options and an example, or see docs/command-line.md."})
 public final class InorderCommand {
 
   private InorderCommand() {}
@@ -139,13 +139,13 @@ public final class InorderCommand {
         // Without its value, which is a secret after --token or --password.
         return "Unknown option: '%s'".formatted(word.split("=", 2)[0]);
       }
-      var similar = unmatched.getSuggestions().stream().findFirst().map(", but there is "::concat);
+      var similar = unmatched.getSuggestions().stream().findFirst().map(" (did you mean '%s'?)"::formatted);
       return wrong.getCommandLine().getSubcommands().isEmpty()
-          ? "'%s' means nothing here".formatted(word)
-          : "there is no command '%s'%s".formatted(word, similar.orElse(""));
+          ? "unexpected argument '%s'".formatted(word)
+          : "unknown command '%s'%s".formatted(word, similar.orElse(""));
     }
     return String.valueOf(wrong.getMessage())
-        .replaceFirst(" is not an? (int|long)$", " is not a whole number, or too large");
+        .replaceFirst(" is not an? (int|long)$", " is not an integer, or is too large");
   }
 
   private static ExitCode failed(CommandLine command, Exception failure) {

@@ -24,17 +24,17 @@ abstract class InterventionCommand implements Callable<Integer> {
       names = "--actor",
       paramLabel = "NAME",
       defaultValue = "${sys:user.name}",
-      description = "Who decides this, for the audit; ${DEFAULT-VALUE} if not given.")
+      description = "Operator name for the audit log. Default: ${DEFAULT-VALUE}.")
   private String actor = "";
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
       required = true,
-      description = "Why, for the audit.")
+      description = "Reason for the audit log.")
   private String reason = "";
 
-  @Option(names = "--dry-run", description = "Show what would happen, and change nothing.")
+  @Option(names = "--dry-run", description = "Show the result without changing anything.")
   private boolean isDryRun;
 
   abstract Server.Answer send(ObjectNode request);
@@ -49,7 +49,7 @@ abstract class InterventionCommand implements Callable<Integer> {
                 .put("dry_run", isDryRun))
             .body();
     var line =
-        "%s%s: step %d of %s, event %s"
+        "%s%s: seq %d of %s, event %s"
             .formatted(
                 isDryRun ? "dry run, would be " : "",
                 response.path("result").asText(),
@@ -72,7 +72,7 @@ abstract class InterventionCommand implements Callable<Integer> {
           "The consumer takes the transition if it is legal, and ignores the payload. This cannot be undone.",
       footer = {"", "Example: ./inorder void A2 --reason \"ticket 42\" --dry-run"})
   static final class VoidEvent extends InterventionCommand {
-    @Parameters(paramLabel = "EVENT", description = "The id of the event.")
+    @Parameters(paramLabel = "EVENT", description = "The event id.")
     private String event = "";
 
     @Override
@@ -97,14 +97,14 @@ abstract class InterventionCommand implements Callable<Integer> {
     @Option(names = "--flow", paramLabel = "FLOW", description = "Instead of EVENT: its flow.")
     private Optional<String> flow = Optional.empty();
 
-    @Option(names = "--seq", paramLabel = "N", description = "Instead of EVENT: its step, from 1.")
+    @Option(names = "--seq", paramLabel = "N", description = "Instead of EVENT: its seq, from 1.")
     private long seq;
 
     @Override
     Server.Answer send(ObjectNode request) {
       if (event.isPresent() == flow.isPresent() || flow.isPresent() != (seq > 0)) {
         throw new CommandFailed(
-            ExitCode.WRONG_USE, "give either EVENT, or --flow and a --seq from 1");
+            ExitCode.WRONG_USE, "specify either EVENT, or --flow and a --seq of at least 1");
       }
       return servers
           .consumer()
@@ -124,19 +124,19 @@ abstract class InterventionCommand implements Callable<Integer> {
           .orElseThrow(() ->
               new CommandFailed(
                   ExitCode.REFUSED,
-                  "the inbox has no step %d of %s".formatted(seq, flow.orElseThrow())));
+                  "the inbox has no event at seq %d of flow %s".formatted(seq, flow.orElseThrow())));
     }
   }
 
   /** {@code ./inorder acknowledge}. */
   @Command(
       name = "acknowledge",
-      header = "Let the applied rival of a quarantined event stand.",
+      header = "Resolve a conflict by keeping the consumer's applied event.",
       description =
           "The quarantined event stays unaccepted, and later events of its flow are delivered.",
       footer = {"", "Example: ./inorder acknowledge B1 --reason \"ticket 42\" --dry-run"})
   static final class Acknowledge extends InterventionCommand {
-    @Parameters(paramLabel = "EVENT", description = "The id of the event.")
+    @Parameters(paramLabel = "EVENT", description = "The event id.")
     private String event = "";
 
     @Override
@@ -152,14 +152,14 @@ abstract class InterventionCommand implements Callable<Integer> {
       description = "The original is verified against the flow's history digest.",
       footer = {"", "Example: ./inorder repair A1 --reason \"ticket 42\" --dry-run"})
   static final class Repair extends InterventionCommand {
-    @Parameters(paramLabel = "EVENT", description = "The id of the event.")
+    @Parameters(paramLabel = "EVENT", description = "The event id.")
     private String event = "";
 
     @Option(
         names = "--file",
         paramLabel = "FILE",
         description =
-            "The original event as JSON, or a response that holds it. If not given, the consumer's copy.")
+            "The original event as JSON, or a response that contains it. Default: the consumer's copy.")
     private Optional<Path> file = Optional.empty();
 
     @Override
@@ -179,7 +179,7 @@ abstract class InterventionCommand implements Callable<Integer> {
                   ExitCode.REFUSED,
                   "the consumer has no intact copy of "
                       + event
-                      + "; give the original with --file"));
+                      + "; pass the original with --file"));
     }
 
     private static JsonNode read(Path file) {
@@ -189,7 +189,7 @@ abstract class InterventionCommand implements Callable<Integer> {
         throw new CommandFailed(
             ExitCode.WRONG_USE,
             file
-                + " is not JSON of at most 16 MiB"
+                + " is not valid JSON, or is larger than 16 MiB"
                 + (e.getLocation() == null ? "" : "; see line " + e.getLocation().getLineNr()));
       } catch (IOException e) {
         throw new CommandFailed(ExitCode.WRONG_USE, "cannot read " + e.getMessage());

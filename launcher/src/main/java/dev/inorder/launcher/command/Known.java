@@ -45,11 +45,11 @@ enum Known {
   }
 
   private enum Group {
-    RUN("Run the programs"),
-    ASK("Ask programs that run"),
+    RUN("Run the services"),
+    ASK("Work with running services"),
     RESOLVE("Resolve a stalled flow"),
-    KEEP("Look after the databases"),
-    MEASURE("Try, measure, and more");
+    KEEP("Maintain the databases"),
+    MEASURE("Tests, benchmarks and tools");
 
     private final String heading;
 
@@ -72,7 +72,7 @@ enum Known {
     prepared
         .getCommandSpec()
         .addOption(
-            OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this.").build());
+            OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help.").build());
     return prepared;
   }
 
@@ -101,12 +101,12 @@ enum Known {
       case COMPLETION -> new CompletionCommand();
       case RELAY ->
           Elsewhere.command(
-              "Run the relay alone, or carry one event by hand.", "--once", "--event-id=ID");
+              "Run the relay alone, or deliver one event manually.", "--once", "--event-id=ID");
       case EXPERIMENT ->
-          Elsewhere.command("Run the scenarios of the study.", "--check", "--output=FILE");
+          Elsewhere.command("Run crash, ordering and race scenarios.", "--check", "--output=FILE");
       case BENCH ->
           Elsewhere.command(
-              "Measure the programs beside the limits of this machine.",
+              "Benchmark the services against this machine's limits.",
               "--quick",
               "--only=PATTERN",
               "--json=FILE",
@@ -116,12 +116,12 @@ enum Known {
               "--profile");
       case LOAD ->
           Elsewhere.command(
-              "Advance flows of a running producer, to size a machine.",
+              "Load-test a running producer for capacity planning.",
               "--producer=URL",
               "--clients=N",
               "--seconds=N");
       case MICROBENCH ->
-          Elsewhere.command("Measure how long reading and deciding one event takes; see -h.");
+          Elsewhere.command("Benchmark parsing and validating one event; see -h.");
     };
   }
 

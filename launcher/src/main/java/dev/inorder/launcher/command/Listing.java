@@ -13,14 +13,14 @@ import picocli.CommandLine.Parameters;
 final class Listing {
   private static final int MOST = 10_000;
 
-  @Parameters(arity = "0..1", paramLabel = "ID", description = "One of them, to see it whole.")
+  @Parameters(arity = "0..1", paramLabel = "ID", description = "Show this item in detail.")
   private Optional<String> id = Optional.empty();
 
   @Option(
       names = "--limit",
       paramLabel = "N",
       defaultValue = "50",
-      description = "At most so many, 1 to " + MOST + "; ${DEFAULT-VALUE} if not given.")
+      description = "Maximum number of items, 1 to " + MOST + ". Default: ${DEFAULT-VALUE}.")
   private int limit;
 
   int show(Server server, Query list, Output output, Function<Stream<JsonNode>, Table> table) {
@@ -35,7 +35,7 @@ final class Listing {
     } else {
       var pages = StreamSupport.stream(server.pages(list, limit).spliterator(), false);
       var rows = table.apply(pages.flatMap(page -> page.path("items").valueStream()));
-      output.print(rows.isEmpty() ? List.of("There is none.") : rows.lines(output.terminal()));
+      output.print(rows.isEmpty() ? List.of("No results.") : rows.lines(output.terminal()));
     }
     return ExitCode.DONE.code();
   }

@@ -15,12 +15,12 @@ import picocli.CommandLine.Option;
 /** {@code ./inorder migrate}. */
 @Command(
     name = "migrate",
-    header = "Bring a database from its file to PostgreSQL.",
+    header = "Migrate a SQLite database to PostgreSQL.",
     description = {
-      "Bring all that a database file has to a PostgreSQL database, while its program does not run."
-          + " Run it again if it was broken off: it goes on where it was. In the end the file gets"
-          + " another name, so that nobody serves it by mistake.",
-      "Exit code 1 if it did not get to the end."
+      "Copy all data from a SQLite file to a PostgreSQL database. Stop the service first. If the"
+            + " migration is interrupted, run it again to resume. On success the file is renamed, so"
+            + " that no service opens it by mistake.",
+      "Exit code 1 if the migration did not complete."
     },
     footer = {
       "",
@@ -33,7 +33,7 @@ final class MigrateCommand implements Callable<Integer> {
   private static final Map<Integer, Service> SERVICES =
       Map.of(0x494E4F50, Service.PRODUCER, 0x494E4F43, Service.CONSUMER);
 
-  @Option(names = "--from", required = true, paramLabel = "FILE", description = "The database.")
+  @Option(names = "--from", required = true, paramLabel = "FILE", description = "The SQLite file.")
   private Path from = Path.of("");
 
   @Option(
@@ -48,7 +48,7 @@ final class MigrateCommand implements Callable<Integer> {
     // The service prints the warnings.
     if (!(Storage.of(new Setting("--to", to, _ -> {})) instanceof Storage.Server server)) {
       throw new CommandFailed(
-          ExitCode.WRONG_USE, "--to must be a URL as jdbc:postgresql://... or postgres://...");
+          ExitCode.WRONG_USE, "--to must be a URL such as jdbc:postgresql://... or postgres://...");
     }
     var jar = service().jar(InorderCommand.home());
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -58,7 +58,7 @@ final class MigrateCommand implements Callable<Integer> {
     try {
       return program.inheritIO().start().waitFor();
     } catch (IOException e) {
-      throw new CommandFailed(ExitCode.BROKEN, jar + " cannot be run: " + e.getMessage());
+      throw new CommandFailed(ExitCode.BROKEN, "failed to run " + jar + ": " + e.getMessage());
     }
   }
 
@@ -67,7 +67,7 @@ final class MigrateCommand implements Callable<Integer> {
     return service(from)
         .or(() -> service(Path.of(from + ".moved")))
         .orElseThrow(
-            () -> new CommandFailed(ExitCode.WRONG_USE, from + " is not a database of Inorder's"));
+            () -> new CommandFailed(ExitCode.WRONG_USE, from + " is not an Inorder database"));
   }
 
   private static Optional<Service> service(Path file) {

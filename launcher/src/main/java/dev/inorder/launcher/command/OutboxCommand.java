@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "outbox",
     header = "Show committed events, and whether the consumer has accepted them.",
-    description = "Show committed events in the order of the commits, or all that is known of one.",
+    description = "List committed events in commit order, or show one in detail.",
     footer = {"", "Example: ./inorder outbox --accepted false"})
 final class OutboxCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
@@ -24,14 +24,14 @@ final class OutboxCommand implements Callable<Integer> {
       names = "--accepted",
       paramLabel = "BOOLEAN",
       completionCandidates = Candidates.Booleans.class,
-      description = "Only events that are accepted: true, or those that are not: false.")
+      description = "Only accepted (true) or unaccepted (false) events.")
   private Optional<String> accepted = Optional.empty();
 
   @Option(
       names = "--delivery",
       paramLabel = "STATE",
       completionCandidates = Candidates.Deliveries.class,
-      description = "Only events that were refused for good: quarantined.")
+      description = "Only events in this delivery state: quarantined (permanently rejected).")
   private Optional<String> delivery = Optional.empty();
 
   @Override

@@ -16,7 +16,7 @@ final class Output {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
-  @Option(names = JSON, description = "Print the program's own answer, for scripts.")
+  @Option(names = JSON, description = "Print the result as JSON, for scripts.")
   private boolean isJson;
 
   private final Terminal terminal = Terminal.ofOutput();

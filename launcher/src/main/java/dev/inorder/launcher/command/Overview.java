@@ -17,18 +17,18 @@ record Overview(JsonNode answer) {
     var relay = answer.path("relay");
     if (relay.has("silent_since")) {
       lines.add(
-          "No relay has asked for events for " + ago(relay.path("silent_since").asText()) + ".");
+          "No relay has polled for events for " + ago(relay.path("silent_since").asText()) + ".");
     }
     if (relay.has("failure")) {
-      lines.add("The consumer fails: " + relay.path("failure").asText() + ".");
+      lines.add("Delivery to the consumer is failing: " + relay.path("failure").asText() + ".");
     }
     if (answer.has("restored")) {
-      lines.add("The producer was restored, and commits nothing new: ./inorder resume.");
+      lines.add("The producer was restored and rejects new events until you run ./inorder resume.");
     }
     var table = table();
-    lines.addAll(table.isEmpty() ? List.of("There is no such flow.") : table.lines(terminal));
+    lines.addAll(table.isEmpty() ? List.of("No matching flows.") : table.lines(terminal));
     if (answer.path("more").asBoolean()) {
-      lines.add("There are more: see --limit, --show, --type and --starts-with.");
+      lines.add("More flows match; see --limit, --show, --type and --starts-with.");
     }
     return lines;
   }
@@ -40,12 +40,12 @@ record Overview(JsonNode answer) {
         .formatted(
             events.path("committed").asLong(),
             counted(events.path("to_send")),
-            oldest.isEmpty() ? "" : ", the oldest for " + ago(oldest));
+            oldest.isEmpty() ? "" : ", the oldest waiting for " + ago(oldest));
   }
 
   private String flows() {
     var flows = answer.path("flows");
-    return "flows: %s quarantined, %s blocked, %s in a gap"
+    return "flows: %s quarantined, %s blocked, %s with a gap"
         .formatted(
             counted(flows.path("quarantined")),
             counted(flows.path("blocked")),
@@ -66,7 +66,7 @@ record Overview(JsonNode answer) {
             Column.number("committed"),
             Column.number("accepted"),
             Column.number("applied"),
-            Column.word("next move"),
+            Column.word("waiting on"),
             Column.text("for"));
     for (var flow : answer.path("items")) {
       var ledgers = flow.path("ledgers");

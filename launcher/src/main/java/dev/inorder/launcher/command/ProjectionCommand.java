@@ -12,9 +12,9 @@ import picocli.CommandLine.Option;
 /** {@code ./inorder projection}. */
 @Command(
     name = "projection",
-    header = "Show flows as far as they are applied.",
+    header = "Show the applied state of flows at the consumer.",
     description =
-        "Show flows as far as the consumer has applied them, and what they wait for there.",
+        "List the consumer's projections and what each is waiting for, or show one in detail.",
     footer = {"", "Example: ./inorder projection --progress gap"})
 final class ProjectionCommand implements Callable<Integer> {
   private static final int DATA_COLUMNS = 40;
@@ -25,9 +25,9 @@ final class ProjectionCommand implements Callable<Integer> {
 
   @Option(
       names = "--progress",
-      paramLabel = "WORD",
+      paramLabel = "PROGRESS",
       completionCandidates = Candidates.Progresses.class,
-      description = "Only flows that are idle or ready, or stand at a gap, or are blocked.")
+      description = "Only flows with this progress: idle, ready, gap or blocked.")
   private Optional<String> progress = Optional.empty();
 
   @Option(
@@ -57,7 +57,7 @@ final class ProjectionCommand implements Callable<Integer> {
             Column.number("held"),
             Column.word("progress"),
             Column.text("for"),
-            Column.text("why"),
+            Column.text("reason"),
             Column.optional("data"));
     var now = Instant.now();
     projections.forEach(projection ->
@@ -86,6 +86,6 @@ final class ProjectionCommand implements Callable<Integer> {
     var waitingFor = projection.path("waiting_for").asText();
     return waitingFor.isEmpty()
         ? projection.path("blocked").path("reason").asText()
-        : "awaits step " + waitingFor;
+        : "waiting for seq " + waitingFor;
   }
 }

@@ -17,7 +17,7 @@ record Query(String path, String parameters) {
   static Query of(String path, String id) {
     if (EventId.parse(id).isEmpty()) {
       throw new CommandFailed(
-          ExitCode.WRONG_USE, "an id %s, and \"%s\" is not so".formatted(EventId.RULE, id));
+          ExitCode.WRONG_USE, "invalid id \"%s\": an id %s".formatted(id, EventId.RULE));
     }
     return new Query(path + encoded(id));
   }

@@ -44,7 +44,7 @@ final class Rehearsal {
       var whole = command.startsWith("-") ? command : command + producer;
       int exitCode = InorderCommand.execute(nowhere, nowhere, whole.split(" ", -1));
       if (exitCode != 0) {
-        throw new IllegalStateException(whole + " ended with " + exitCode);
+        throw new IllegalStateException(whole + " exited with code " + exitCode);
       }
     }
     server.stop(0);

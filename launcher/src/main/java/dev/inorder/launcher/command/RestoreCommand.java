@@ -13,21 +13,21 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder restore}. */
 @Command(
     name = "restore",
-    header = "Put a database back from a backup.",
+    header = "Restore a database from a backup.",
     description = {
-      "Put the copy of one database back in its place, while its program does not run. The files"
-          + " that are there are kept under another name.",
-      "Exit code 2 if the copy cannot be used, or the program runs; then nothing is changed."
+      "Replace one database with its backup copy. Stop the service first. The existing files are"
+            + " renamed and kept.",
+      "Exit code 2 if the copy is unusable or the service is running; nothing is changed then."
     },
     footer = {"", "Example: ./inorder restore producer backup/2026-12-18"})
 final class RestoreCommand implements Callable<Integer> {
   @Mixin private Databases databases = new Databases();
   @Mixin private Output output = new Output();
 
-  @Parameters(index = "0", paramLabel = "producer|consumer", description = "Whose database.")
+  @Parameters(index = "0", paramLabel = "producer|consumer", description = "The database to restore.")
   private Which which = Which.PRODUCER;
 
-  @Parameters(index = "1", paramLabel = "FOLDER", description = "Where the backup is.")
+  @Parameters(index = "1", paramLabel = "FOLDER", description = "The backup folder.")
   private Path folder = Path.of("");
 
   /** The databases that can be put back. */
@@ -52,14 +52,14 @@ final class RestoreCommand implements Callable<Integer> {
 
   private List<String> lines(Optional<Path> aside) {
     List<String> lines = new ArrayList<>();
-    lines.add("%s is the one of %s again.".formatted(place(), folder));
-    aside.ifPresent(before -> lines.add("What was there is %s now.".formatted(before)));
+    lines.add("Restored %s from %s.".formatted(place(), folder));
+    aside.ifPresent(before -> lines.add("The previous database was renamed to %s.".formatted(before)));
     lines.add(
         switch (which) {
           case PRODUCER ->
-              "Start the producer. It commits nothing new until you say so: ./inorder resume";
+              "Start the producer. It rejects new events until you run ./inorder resume";
           case CONSUMER ->
-              "Start the consumer. What it no longer has is sent to it again, by itself.";
+              "Start the consumer. Missing events are redelivered automatically.";
         });
     return lines;
   }

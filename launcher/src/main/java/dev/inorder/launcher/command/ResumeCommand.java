@@ -12,13 +12,12 @@ import picocli.CommandLine.Option;
 /** {@code ./inorder resume}. */
 @Command(
     name = "resume",
-    header = "Have a producer go on that was restored.",
+    header = "Resume a producer after a restore.",
     description = {
-      "A producer that was restored to an older state commits nothing new, since the consumer may"
-          + " have other steps under the same numbers. This commits again what the consumer has,"
-          + " with the flow types of those events, and then lets the producer go on.",
-      "Exit code 1 if the consumer has steps that cannot be committed again; then the producer"
-          + " does not go on."
+      "A restored producer rejects new events, because the consumer may already have other events at"
+            + " the same seqs. This command recommits the consumer's events at the producer, with their"
+            + " flow types, and then resumes it.",
+      "Exit code 1 if some events cannot be recommitted; the producer is not resumed then."
     },
     footer = {"", "Example: ./inorder resume --reason \"the disk died\""})
 final class ResumeCommand implements Callable<Integer> {
@@ -28,29 +27,29 @@ final class ResumeCommand implements Callable<Integer> {
   @Option(
       names = "--as-it-is",
       description =
-          "Go on without asking the consumer. Where it has more steps of a flow, the next one is"
-              + " refused there, and the flow set aside.")
+          "Resume without recovering events from the consumer. If the consumer is ahead in a flow, it"
+            + " rejects that flow's next event, and the flow is quarantined.")
   private boolean isAsItIs;
 
   @Option(
       names = "--actor",
       paramLabel = "NAME",
       defaultValue = "${sys:user.name}",
-      description = "Who does it, to be kept; ${DEFAULT-VALUE} if not given.")
+      description = "Operator name for the audit log. Default: ${DEFAULT-VALUE}.")
   private String actor = "";
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
       defaultValue = "restored from a backup",
-      description = "Why, to be kept; \"${DEFAULT-VALUE}\" if not given.")
+      description = "Reason for the audit log. Default: \"${DEFAULT-VALUE}\".")
   private String reason = "";
 
   @Override
   public Integer call() {
     var epoch = servers.producer().get(new Query("/epoch"));
     if (!epoch.has("restored")) {
-      output.print(epoch, () -> List.of("The producer was not restored, and goes on anyway."));
+      output.print(epoch, () -> List.of("Nothing to resume: the producer was not restored."));
       return ExitCode.DONE.code();
     }
     var replay = new InboxReplay(servers, output);
@@ -64,9 +63,9 @@ final class ResumeCommand implements Callable<Integer> {
   private List<String> lines(long recovered, JsonNode next) {
     List<String> lines = new ArrayList<>();
     if (!isAsItIs) {
-      lines.add("%d steps that the consumer had are committed again.".formatted(recovered));
+      lines.add("Recommitted %d events from the consumer's inbox.".formatted(recovered));
     }
-    lines.add("The producer goes on, in epoch %d.".formatted(next.path("epoch").asLong()));
+    lines.add("The producer resumed in epoch %d.".formatted(next.path("epoch").asLong()));
     return lines;
   }
 }

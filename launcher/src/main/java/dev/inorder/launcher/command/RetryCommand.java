@@ -17,11 +17,11 @@ import picocli.CommandLine.Parameters;
     name = "retry",
     header = "Retry a stalled flow, or all that match a filter.",
     description = {
-      "Find out what a flow waits for, and do the one thing that can move it now: have its next"
-          + " event sent again, or have the consumer look at it again. Nothing is stepped over.",
+      "Redeliver the flow's next event, or make the consumer try to apply it again, depending on"
+            + " where the flow is stalled. No event is skipped.",
       "",
-      "Exit code 0 if the flow moved or waits for nothing, 1 if it stands as before, 4 if there is"
-          + " no answer yet."
+      "Exit code 0 if the flow advanced or has nothing pending, 1 if it is still stalled, 4 if the"
+            + " result is not known yet."
     },
     footer = {"", "Example: ./inorder retry A --reason \"the consumer is repaired\""})
 final class RetryCommand implements Callable<Integer> {
@@ -31,20 +31,20 @@ final class RetryCommand implements Callable<Integer> {
   @Mixin private Output output = new Output();
   @Mixin private BulkRetry bulk = new BulkRetry();
 
-  @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The id of the flow.")
+  @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The flow id.")
   private String flow = "";
 
   @Option(
       names = "--actor",
       paramLabel = "NAME",
       defaultValue = "${sys:user.name}",
-      description = "Who does it, to be kept; ${DEFAULT-VALUE} if not given.")
+      description = "Operator name for the audit log. Default: ${DEFAULT-VALUE}.")
   private String actor = "";
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "Why, to be kept. Needed where the consumer refused an event for good.")
+      description = "Reason for the audit log. Required for a quarantined event and with --all.")
   private Optional<String> reason = Optional.empty();
 
   @Override
@@ -52,7 +52,7 @@ final class RetryCommand implements Callable<Integer> {
     if (flow.isEmpty() ? !bulk.isAll() || reason.isEmpty() : bulk.hasOptions()) {
       throw new CommandFailed(
           ExitCode.WRONG_USE,
-          "give either FLOW, or --all with --reason and any filters; see ./inorder retry --help");
+          "specify either FLOW, or --all with --reason and any filters; see ./inorder retry --help");
     }
     if (bulk.isAll()) {
       bulk.run(servers, signature(), output);
@@ -74,8 +74,8 @@ final class RetryCommand implements Callable<Integer> {
     }
     var explanation = explain();
     return explanation.path("holder").asText().equals(Holder.OPERATOR.word())
-        ? tell(explanation, "Nothing of " + flow + " can be tried again.", ExitCode.REFUSED)
-        : tell(explanation, "Nothing of " + flow + " waits.", ExitCode.DONE);
+        ? tell(explanation, "Flow " + flow + " has no event that can be retried.", ExitCode.REFUSED)
+        : tell(explanation, "Flow " + flow + " has no pending events.", ExitCode.DONE);
   }
 
   private int sendNext(JsonNode found, long seq) {
@@ -83,7 +83,7 @@ final class RetryCommand implements Callable<Integer> {
     if (refused.isPresent() && reason.isEmpty()) {
       throw new CommandFailed(
           ExitCode.WRONG_USE,
-          "the consumer refused %s: %s; find out why, and say with --reason what has changed"
+          "the consumer rejected %s: %s; fix the cause, then describe the fix with --reason"
               .formatted(refused.get(), found.path("delivery").path("reason").asText()));
     }
 
@@ -93,7 +93,7 @@ final class RetryCommand implements Callable<Integer> {
   private int send(Optional<String> event) {
     return event
         .map(this::send)
-        .orElseGet(() -> tell(explain(), flow + " has gone on meanwhile.", ExitCode.DONE));
+        .orElseGet(() -> tell(explain(), "Flow " + flow + " has already advanced.", ExitCode.DONE));
   }
 
   private Optional<String> firstEvent(Query query) {
@@ -106,12 +106,12 @@ final class RetryCommand implements Callable<Integer> {
     var query = Query.of("/outbox/", event).below("/redeliver");
     var entry = servers.producer().post(query, signature()).body();
     if (entry.path("accepted").asBoolean()) {
-      return tell(entry, event + " was sent again, and is accepted.", ExitCode.DONE);
+      return tell(entry, event + " was redelivered and accepted.", ExitCode.DONE);
     }
     var refusal = entry.path("delivery").path("reason").asText();
     return refusal.isEmpty()
-        ? tell(entry, event + " is to be sent again, and is not accepted yet.", ExitCode.NOT_YET)
-        : tell(entry, event + " was sent again, and refused: " + refusal + ".", ExitCode.REFUSED);
+        ? tell(entry, event + " is queued for redelivery and not accepted yet.", ExitCode.NOT_YET)
+        : tell(entry, event + " was redelivered and rejected: " + refusal + ".", ExitCode.REFUSED);
   }
 
   /** Who does it and why, to be kept. */
@@ -128,11 +128,11 @@ final class RetryCommand implements Callable<Integer> {
     long applied = run.path("applied").asLong();
     var stopped = run.path("stopped").asText();
     if (applied > 0) {
-      return tell(run, "Applied %d more steps of %s.".formatted(applied, flow), ExitCode.DONE);
+      return tell(run, "Applied %d more events of %s.".formatted(applied, flow), ExitCode.DONE);
     }
     return stopped.equals("idle")
         ? sendLast(lastSeq)
-        : tell(run, "Looked at " + flow + " again: " + stopped + ".", ExitCode.REFUSED);
+        : tell(run, "Retried flow " + flow + ", but applied nothing: " + stopped + ".", ExitCode.REFUSED);
   }
 
   /**

@@ -72,7 +72,7 @@ final class Server {
     if (answer.status() < 500 && !answer.body().has("items")) {
       throw new CommandFailed(
           ExitCode.WRONG_USE,
-          "%s is not the %s of Inorder; say where that is with --%s URL"
+          "%s is not an Inorder %s; set the address with --%s URL"
               .formatted(url, service.word(), service.word()));
     }
   }
@@ -136,7 +136,7 @@ final class Server {
   private CommandFailed unauthorized() {
     return new CommandFailed(
         ExitCode.REFUSED,
-        "the %s wants a token that it knows; put one into the variable %s"
+        "the %s requires a valid token; set the environment variable %s"
             .formatted(service.word(), Credentials.TOKEN));
   }
 
@@ -199,7 +199,7 @@ final class Server {
     if (code(answer).isEmpty()) {
       throw new CommandFailed(
           ExitCode.UNAVAILABLE,
-          "%s answers %d, which is not the %s of Inorder; say where that is with --%s URL"
+          "%s returned HTTP %d and does not look like an Inorder %s; set the address with --%s URL"
               .formatted(url, answer.status(), service.word(), service.word()));
     }
     var body = answer.body();
@@ -223,9 +223,9 @@ final class Server {
   CommandFailed silent(IOException cause) {
     var line =
         cause instanceof SocketTimeoutException
-            ? "the %1$s is there at %2$s, and does not answer in time; see its log"
-            : "the %1$s does not answer at %2$s (%3$s); ./inorder up starts all three programs,"
-                + " ./inorder up %1$s this one alone; or say where it is with --%1$s URL";
+            ? "connected to the %1$s at %2$s, but the request timed out; see its log"
+            : "no response from the %1$s at %2$s (%3$s); start all services with ./inorder up,"
+            + " or only this one with ./inorder up %1$s, or set the address with --%1$s URL";
     var failure =
         new CommandFailed(
             ExitCode.UNAVAILABLE, line.formatted(service.word(), url, cause.getMessage()));

@@ -13,13 +13,13 @@ final class Servers {
   @Option(
       names = "--producer",
       paramLabel = "URL",
-      description = "Where the producer is. Else $PRODUCER_URL, or $PRODUCER_PORT here, or 8081.")
+      description = "The producer's URL. Default: $PRODUCER_URL, then 127.0.0.1 on $PRODUCER_PORT or 8081.")
   private Optional<String> producer = Optional.empty();
 
   @Option(
       names = "--consumer",
       paramLabel = "URL",
-      description = "Where the consumer is. Else $CONSUMER_URL, or $CONSUMER_PORT here, or 8082.")
+      description = "The consumer's URL. Default: $CONSUMER_URL, then 127.0.0.1 on $CONSUMER_PORT or 8082.")
   private Optional<String> consumer = Optional.empty();
 
   Server producer() {
@@ -44,7 +44,7 @@ final class Servers {
             .orElseThrow(() ->
                 new CommandFailed(
                     ExitCode.WRONG_USE,
-                    "%s gives the address %s, which must be such as http://127.0.0.1:8081"
+                    "%s gives the invalid address %s; expected a URL such as http://127.0.0.1:8081"
                         .formatted(address.name(), Redaction.of(address.raw()))));
     // Requests use only the host and port, and messages must not show credentials.
     return new Server(

@@ -14,11 +14,11 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder tail}. */
 @Command(
     name = "tail",
-    header = "Follow what happens, until Ctrl-C.",
+    header = "Follow the timeline until Ctrl-C.",
     description = {
-      "Print what happens, a line each, until Ctrl-C: in all flows, beginning with the last"
-          + " happenings, or in one flow, beginning with how it stands.",
-      "If the producer goes away, this waits until it is back."
+      "Print one line per timeline entry until Ctrl-C. Without FLOW, follow all flows, starting with"
+            + " the most recent entries. With FLOW, start with that flow's current status.",
+      "Reconnects automatically if the producer becomes unavailable."
     },
     footer = {"", "Example: ./inorder tail A"})
 final class TailCommand implements Callable<Integer> {
@@ -27,7 +27,7 @@ final class TailCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
 
-  @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The id of a flow.")
+  @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The flow id.")
   private Optional<String> flow = Optional.empty();
 
   @Override
@@ -86,7 +86,7 @@ final class TailCommand implements Callable<Integer> {
     var ledgers = flow.path("ledgers");
     var progress = flow.path("processing").path("progress").asText();
     if (ledgers.path("committed").asLong() == 0 && progress.equals("idle")) {
-      return "nothing of it is known yet";
+      return "no events yet";
     }
     return "%d committed, %d accepted, %d applied; delivery %s, processing %s"
         .formatted(

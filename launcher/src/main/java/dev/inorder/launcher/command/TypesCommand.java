@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "validate [PATH...]  check files or folders; needs no running service",
       "register [PATH...]  validate, then register at the producer and the consumer",
       "",
-      "Exit code 2 if a file is faulty, 1 if a service refuses an incompatible change."
+      "Exit code 2 if a file is invalid, 1 if a service rejects an incompatible change."
     },
     footer = {"", "Example: ./inorder types register flows/order.yaml"})
 final class TypesCommand implements Callable<Integer> {
@@ -44,13 +44,13 @@ final class TypesCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "ACTION",
       completionCandidates = Candidates.TypeActions.class,
-      description = "list, show, validate or register; list if not given.")
+      description = "list, show, validate or register. Default: list.")
   private Action action = Action.LIST;
 
   @Parameters(
       index = "1..*",
       paramLabel = "TYPE|PATH",
-      description = "A type, or files and folders; the folder flows if not given.")
+      description = "A type, or files and folders. Default: the flows folder.")
   private List<String> arguments = new ArrayList<>();
 
   @Override

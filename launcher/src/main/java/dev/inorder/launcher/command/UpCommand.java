@@ -12,23 +12,23 @@ import picocli.CommandLine.Parameters;
 /** {@code ./inorder up}. */
 @Command(
     name = "up",
-    header = "Run the programs until Ctrl-C.",
+    header = "Run the services until Ctrl-C.",
     description = {
-      "Run producer, consumer and relay on loopback until Ctrl-C, with their data under ./data; or"
-          + " only those that are named, so that each has a terminal of its own.",
-      "Both services register the flow types in ./flows, or else in the checkout's flows folder.",
-      "If one of them ends by itself, the others are stopped.",
-      "Ports are 8081, 8082 and 8083; every setting of docs/configuration.md may be given as an"
-          + " environment variable."
+      "Run the producer, consumer and relay on loopback until Ctrl-C, with their data in ./data."
+            + " Name services to run only those, for example one per terminal.",
+      "The producer and consumer register the flow types in ./flows, or else in the checkout's flows folder.",
+      "If one service exits, the others are stopped.",
+      "The default ports are 8081, 8082 and 8083. Settings are environment variables; see"
+            + " docs/configuration.md."
     },
     footer = {"", "Example: CONSUMER_APPLY=manual ./inorder up"})
 final class UpCommand implements Callable<Integer> {
   @Parameters(
-      paramLabel = "PROGRAM",
+      paramLabel = "SERVICE",
       completionCandidates = Candidates.Programs.class,
       split = ",",
       defaultValue = "producer,consumer,relay",
-      description = "producer, consumer or relay; all three unless named.")
+      description = "producer, consumer or relay. Default: all three.")
   private SortedSet<Service> services = new TreeSet<>();
 
   @Override

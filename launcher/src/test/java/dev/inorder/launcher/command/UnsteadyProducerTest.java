@@ -68,7 +68,7 @@ class UnsteadyProducerTest {
     answers.add(NOT_NOW); // A failed check for a stall does not change the result.
 
     assertThat(run("advance", "A", "reserved", "--amount", "3")).isZero();
-    assertThat(output.toString()).startsWith("committed: step 1 of A");
+    assertThat(output.toString()).startsWith("committed: seq 1 of A");
     assertThat(asked).hasSize(5);
     assertThat(asked.get(3)).startsWith("POST /flows/A/advance").isEqualTo(asked.get(2));
   }
@@ -80,7 +80,7 @@ class UnsteadyProducerTest {
     answers.add(new Said(200, "{}"));
 
     assertThat(run("retry", "A")).isZero();
-    assertThat(output.toString()).startsWith("A has gone on meanwhile.");
+    assertThat(output.toString()).startsWith("Flow A has already advanced.");
   }
 
   @Test
@@ -100,7 +100,7 @@ class UnsteadyProducerTest {
     answers.add(new Said(200, explanation));
 
     assertThat(run("retry", "A")).isEqualTo(ExitCode.REFUSED.code());
-    assertThat(output.toString()).startsWith("Nothing of A can be tried again.");
+    assertThat(output.toString()).startsWith("Flow A has no event that can be retried.");
   }
 
   @Test
@@ -108,7 +108,7 @@ class UnsteadyProducerTest {
     answers.add(new Said(502, "<html>Bad gateway</html>"));
 
     assertThat(run("retry", "A")).isEqualTo(ExitCode.UNAVAILABLE.code());
-    assertThat(output.toString()).contains("answers 502, which is not the producer of Inorder");
+    assertThat(output.toString()).contains("returned HTTP 502 and does not look like an Inorder producer");
   }
 
   @Test
@@ -122,14 +122,14 @@ class UnsteadyProducerTest {
     answers.add(NOT_NOW);
 
     run("advance", "A", "reserved", "--amount=3", "--wait=applied");
-    assertThat(output.toString()).contains("committed: step 1 of A", "Not now: busy");
+    assertThat(output.toString()).contains("committed: seq 1 of A", "Not now: busy");
   }
 
   @Test
   void wrongTokenIsReportedAsSuch() {
     answers.add(new Said(401, "{\"code\":\"unauthorized\"}"));
     assertThat(run("flow")).isEqualTo(ExitCode.REFUSED.code());
-    assertThat(output.toString()).contains("INORDER_TOKEN").doesNotContain("is not the producer");
+    assertThat(output.toString()).contains("INORDER_TOKEN").doesNotContain("an Inorder producer");
   }
 
   @Test

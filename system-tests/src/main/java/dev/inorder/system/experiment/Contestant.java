@@ -47,7 +47,7 @@ public final class Contestant implements AutoCloseable {
   /** Waits until it is connected. */
   public void awaitReady() {
     if (!READY.equals(line())) {
-      throw new IllegalStateException("a client ended before it was ready");
+      throw new IllegalStateException("a client process exited before it was ready");
     }
   }
 
@@ -57,7 +57,7 @@ public final class Contestant implements AutoCloseable {
       to.newLine();
       to.flush();
     } catch (IOException e) {
-      throw new UncheckedIOException("a client is gone", e);
+      throw new UncheckedIOException("lost the connection to a client process", e);
     }
   }
 
@@ -75,7 +75,7 @@ public final class Contestant implements AutoCloseable {
     try {
       return String.valueOf(from.readLine());
     } catch (IOException e) {
-      throw new UncheckedIOException("a client is gone", e);
+      throw new UncheckedIOException("lost the connection to a client process", e);
     }
   }
 

@@ -30,7 +30,7 @@ public record Delivery(List<String> tries, Disk disk) implements Finding {
     prepare(trial);
     trial.stack().start(Service.RELAY);
     trial.awaitAccepted(1);
-    Trial.await("set aside", () -> trial.producerTables().count("quarantine") == 1);
+    Trial.await("quarantined", () -> trial.producerTables().count("quarantine") == 1);
     var quarantined = trial.producerTables().rows("SELECT event_id, reason FROM quarantine");
     return new Delivery(quarantined, trial.disk());
   }

@@ -40,7 +40,7 @@ public record DualWrite(int code, int claimed, Disk disk) implements Finding {
 
   @Override
   public String line() {
-    return "exit %d, flows %d, outbox %d: the step is lost"
+    return "exit %d, flows %d, outbox %d: the event is lost"
         .formatted(code, disk.flow().size(), disk.outbox().size());
   }
 

@@ -46,7 +46,7 @@ public final class Experiment implements AutoCloseable {
    * @throws IllegalStateException if one of them comes to a halt
    */
   public void run(List<String> names) {
-    out.printf("%-28s  %s%n", "scenario", "seen");
+    out.printf("%-28s  %s%n", "scenario", "result");
     var progress = new Progress(names.size());
     for (var scenario : Scenario.all()) {
       if (names.contains(scenario.name())) {
@@ -66,7 +66,7 @@ public final class Experiment implements AutoCloseable {
           var expected = frozen.path(result.getKey());
           if (!expected.equals(result.getValue())) {
             differences.add(
-                "%s: frozen is %s, seen is %s"
+                "%s: expected %s, got %s"
                     .formatted(result.getKey(), expected, result.getValue()));
           }
         });
@@ -91,10 +91,10 @@ public final class Experiment implements AutoCloseable {
         return scenario.run().apply(trial);
       } catch (RuntimeException e) {
         trial.log().forEach(out::println);
-        throw new IllegalStateException(scenario.name() + " came to a halt: " + e.getMessage(), e);
+        throw new IllegalStateException(scenario.name() + " failed: " + e.getMessage(), e);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("no scratch folder can be made", e);
+      throw new UncheckedIOException("failed to create a temporary folder", e);
     }
   }
 
@@ -107,7 +107,7 @@ public final class Experiment implements AutoCloseable {
     try (var in = Experiment.class.getResourceAsStream(FROZEN)) {
       return MAPPER.readTree(in);
     } catch (IOException e) {
-      throw new UncheckedIOException("the frozen results cannot be read", e);
+      throw new UncheckedIOException("failed to read the golden file", e);
     }
   }
 }

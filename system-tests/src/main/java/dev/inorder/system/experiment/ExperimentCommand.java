@@ -15,21 +15,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "inorder experiment",
     description = {
-      "Run the scenarios of the study that Inorder began with, on the real programs and scratch",
-      "folders, and print what was seen.",
-      "Exit code 0 if all ran and, with --check, nothing differs from the frozen results."
+      "Run crash, ordering and race scenarios against the real services in temporary folders,",
+      "and print the results.",
+      "Exit code 0 if every scenario ran and, with --check, the results match the golden file."
     },
     mixinStandardHelpOptions = true)
 public final class ExperimentCommand implements Callable<Integer> {
   private static final int FAILED = 1;
 
-  @Option(names = "--check", description = "Compare with the frozen results of the repository.")
+  @Option(names = "--check", description = "Compare the results with the golden file, results.json.")
   private boolean isChecked;
 
-  @Option(names = "--output", paramLabel = "FILE", description = "Write what was seen as JSON.")
+  @Option(names = "--output", paramLabel = "FILE", description = "Write the results as JSON.")
   private Optional<Path> output = Optional.empty();
 
-  @Parameters(paramLabel = "SCENARIO", arity = "0..*", description = "Only these; else all.")
+  @Parameters(paramLabel = "SCENARIO", arity = "0..*", description = "Scenarios to run. Default: all.")
   private List<String> chosen = new ArrayList<>();
 
   /** The system property {@code inorder.home} names the folder of the build. */
@@ -47,7 +47,7 @@ public final class ExperimentCommand implements Callable<Integer> {
     var unknown = chosen.stream().filter(name -> !Experiment.names().contains(name)).toList();
     if (!unknown.isEmpty()) {
       System.err.printf(
-          "inorder: no scenario is called %s; there are %s%n", unknown, Experiment.names());
+          "inorder: unknown scenario %s; the scenarios are %s%n", unknown, Experiment.names());
       return CommandLine.ExitCode.USAGE;
     }
     var home = Path.of(System.getProperty("inorder.home", ".")).toAbsolutePath();
@@ -64,7 +64,7 @@ public final class ExperimentCommand implements Callable<Integer> {
 
   private static int check(List<String> differences) {
     if (differences.isEmpty()) {
-      System.out.println("Nothing differs from the frozen results.");
+      System.out.println("The results match the golden file.");
       return 0;
     }
     differences.forEach(difference -> System.out.println("DIFFERS " + difference));

@@ -22,9 +22,9 @@ public record OutsideRule(String text) {
       var agent = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return Map.of("JAVA_TOOL_OPTIONS", "\"-javaagent:%s=script:%s\"".formatted(agent, script));
     } catch (IOException e) {
-      throw new UncheckedIOException("the rule cannot be written", e);
+      throw new UncheckedIOException("failed to write the Byteman rule", e);
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the agent is not in a file", e);
+      throw new IllegalStateException("cannot locate the Byteman agent's jar", e);
     }
   }
 }

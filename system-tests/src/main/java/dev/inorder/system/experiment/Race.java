@@ -70,7 +70,7 @@ public record Race(List<String> answers, Disk disk) implements Finding {
     trial.awaitEffects(3 * FLOWS);
     var results = relays.stream().map(Race::results).filter(words -> !words.isEmpty()).toList();
     if (results.size() < 2) {
-      throw new IllegalStateException("one relay carried everything, so there was no race");
+      throw new IllegalStateException("one relay delivered every event, so there was no race");
     }
     var others = results.stream().flatMap(List::stream).distinct().filter(Race::isOther).toList();
     return new Race(others, trial.disk());
