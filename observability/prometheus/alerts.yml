@@ -8,13 +8,13 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} does not answer: read the end of its log, and start it."
+          summary: "{{ $labels.job }} is down. Check its log and start it."
           runbook: docs/operations.md#inorderdown
       - alert: InorderRestartsAgainAndAgain
         expr: changes(process_start_time_seconds[15m]) >= 3
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} ended {{ $value }} times in 15 minutes: its exit code says why."
+          summary: "{{ $labels.job }} restarted {{ $value }} times in 15 minutes. Check its exit code."
           runbook: docs/operations.md#inorderrestartsagainandagain
 
   - name: inorder-delivery
@@ -24,22 +24,22 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: >-
-            No relay has asked for events for {{ $value | humanizeDuration }}, and nothing is
-            delivered: start one, or see why it does not reach the producer.
+            No relay has polled the producer for {{ $value | humanizeDuration }}, so nothing is
+            delivered. Start a relay, or check its connection to the producer.
           runbook: docs/operations.md#inorderrelaysilent
       - alert: InorderRelayFailing
         expr: max by (side) (inorder_relay_failing) == 1
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "The relay gets nothing through to the {{ $labels.side }}: /health/ready of the relay says why."
+          summary: "Relay requests to the {{ $labels.side }} are failing. Check the relay's /health/ready."
           runbook: docs/operations.md#inorderrelayfailing
       - alert: InorderRestored
         expr: inorder_restored == 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The producer was restored to an older state and commits nothing new: ./inorder resume has it go on."
+          summary: "The producer was restored to an older state and rejects new events. Run ./inorder resume."
           runbook: docs/operations.md#inorderrestored
       - alert: InorderEventsNotSent
         # What a refused event holds back has an alert of its own, unless more and more waits.
@@ -54,14 +54,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            The oldest event to send waits for {{ $value | humanizeDuration }}: see whether the relay
-            works and whether the consumer keeps up.
+            The oldest unaccepted event has waited {{ $value | humanizeDuration }}. Check that the
+            relay is running and the consumer is keeping up.
           runbook: docs/operations.md#inordereventsnotsent
       - alert: InorderFlowsDiverged
         expr: inorder_flows_diverged > 0
         labels: {severity: critical}
         annotations:
-          summary: "Of {{ $value }} flows the consumer has applied other steps than are committed: ./inorder check names them."
+          summary: >-
+            Flows whose applied events differ from the committed ones: {{ $value }}.
+            Run ./inorder check to list them.
           runbook: docs/operations.md#inorderflowsdiverged
       - alert: InorderFlowsQuarantined
         expr: sum by (reason) (inorder_flows_quarantined) > 0
@@ -69,16 +71,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            Flows that are set aside, since the consumer refuses an event of each: {{ $value }}
-            ({{ $labels.reason }}). Compare both sides, then have it sent again.
+            Flows quarantined because the consumer rejected an event: {{ $value }}
+            ({{ $labels.reason }}). Compare the outbox and the inbox, fix the cause, then retry.
           runbook: docs/operations.md#inorderflowsquarantined
       - alert: InorderEventsLost
         expr: increase(inorder_events_lost_total[15m]) > 0
         labels: {severity: critical}
         annotations:
           summary: >-
-            The consumer has lost events that it had accepted. They are sent again by themselves:
-            find out which database it serves.
+            The consumer lost accepted events. They are resent automatically. Check which database
+            the consumer is using.
           runbook: docs/operations.md#inordereventslost
 
   - name: inorder-applying
@@ -88,8 +90,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            A flow has waited for a missing step for {{ $value | humanizeDuration }}: ask the producer
-            where that step is.
+            A flow has been missing an event for {{ $value | humanizeDuration }}. Run
+            ./inorder explain on the flow to find the cause.
           runbook: docs/operations.md#inordergap
       - alert: InorderFlowsBlocked
         expr: sum by (reason) (inorder_flows_blocked) > 0
@@ -97,8 +99,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            Flows that are blocked by a step that cannot be applied: {{ $value }}
-            ({{ $labels.reason }}). Turn its schema on, or update the consumer.
+            Flows blocked by an event that cannot be applied: {{ $value }}
+            ({{ $labels.reason }}). Enable its schema, or update the consumer.
           runbook: docs/operations.md#inorderflowsblocked
       - alert: InorderEventsNotApplied
         # What waits behind a gap or a block has an alert of its own, unless more and more waits.
@@ -113,8 +115,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            The oldest event to apply waits for {{ $value | humanizeDuration }}, and not for want of a
-            step: is applying manual, or does the consumer's log say that it fails?
+            The oldest unapplied event has waited {{ $value | humanizeDuration }}, and no gap or block
+            explains it. Check for CONSUMER_APPLY=manual and for errors in the consumer's log.
           runbook: docs/operations.md#inordereventsnotapplied
 
   - name: inorder-storage
@@ -127,22 +129,22 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ $labels.job }} refuses callers for lack of room: see whether its disk is slow, it is
-            given more than it can write, or its backlog is full.
+            {{ $labels.job }} is over capacity and rejecting requests. Check for a slow disk,
+            excessive write load or a full backlog.
           runbook: docs/operations.md#inordercallersrefused
       - alert: InorderDiskNearlyFull
         expr: inorder_database_disk_free_bytes < 1e9
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} has {{ $value | humanize1024 }}B of disk left: make room before it refuses every write."
+          summary: "{{ $labels.job }} has {{ $value | humanize1024 }}B of disk left. Free some space before writes fail."
           runbook: docs/operations.md#inorderdisknearlyfull
       - alert: InorderDiskFillsUp
         expr: predict_linear(inorder_database_disk_free_bytes[1h], 24 * 3600) < 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.job }} is full within a day if this goes on: plan for room now."
+          summary: "The disk of {{ $labels.job }} will be full within a day at this rate. Add capacity."
           runbook: docs/operations.md#inorderdiskfillsup
       - alert: InorderCommitsSlow
         expr: >-
@@ -151,7 +153,9 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A commit of {{ $labels.job }} takes {{ $value | humanizeDuration }}: see what else uses its disk."
+          summary: >-
+            Mean commit latency of {{ $labels.job }} is {{ $value | humanizeDuration }}. Check what
+            else uses its disk.
           runbook: docs/operations.md#inordercommitsslow
       - alert: InorderLogGrows
         expr: inorder_database_wal_bytes > 256e6 and deriv(inorder_database_wal_bytes[5m]) > 0
@@ -159,6 +163,6 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            The write-ahead log of {{ $labels.job }} has grown to {{ $value | humanize1024 }}B: end
-            whatever reads its database for so long.
+            The write-ahead log of {{ $labels.job }} has grown to {{ $value | humanize1024 }}B. End
+            the long-running read that prevents checkpoints.
           runbook: docs/operations.md#inorderloggrows
