@@ -4,7 +4,7 @@ import module java.net.http;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 
-/** Takes a flow to its end: java Advance.java FLOW AMOUNT. Safe to run again, whatever happened. */
+/** Completes a flow: java Advance.java FLOW AMOUNT. Safe to rerun. */
 class Advance {
   static final String PRODUCER =
       System.getenv().getOrDefault("PRODUCER_URL", "http://127.0.0.1:8081");
@@ -15,20 +15,20 @@ class Advance {
     var flow = arguments[0];
     for (int seq = seq(flow); seq < STEPS.size(); seq = seq(flow)) {
       var step = STEPS.get(seq);
-      var wish =
+      var body =
           """
           {"event_id":"%s-%s","expected_seq":%d,"kind":"%s","payload":{"amount":%s}}
           """
               .formatted(flow, step, seq, step, arguments[1]);
-      var answer = ask(request(flow + "/advance").POST(BodyPublishers.ofString(wish)));
+      var answer = ask(request(flow + "/advance").POST(BodyPublishers.ofString(body)));
       if (answer.statusCode() < 400) {
         IO.println(step + " is committed");
       } else if (answer.statusCode() != 412) {
-        // Conflict, invalid_transition: no repeating will help.
+        // Not retryable.
         System.err.println(answer.body());
         System.exit(1);
       }
-      // Stale (412): somebody else has moved the flow, so look again.
+      // Stale (412): reread the flow.
     }
     var ledgers = ask(request(flow + "?wait=applied:" + STEPS.size())).body();
     IO.println(
@@ -37,13 +37,13 @@ class Advance {
             .collect(Collectors.joining(", ")));
   }
 
-  /** The number of steps that the flow has: its ETag. */
+  /** The flow's seq is its ETag. */
   static int seq(String flow) throws Exception {
     var tag = ask(request(flow)).headers().firstValue("ETag");
     return Integer.parseInt(tag.orElse("0").replace("\"", ""));
   }
 
-  /** Asks until there is an answer. With the same event_id nothing is ever done twice. */
+  /** Retries transient failures; the event_id makes that safe. */
   static HttpResponse<String> ask(HttpRequest.Builder request) throws Exception {
     for (long pause = 100; pause < 20_000; pause *= 2) {
       try {
@@ -54,11 +54,11 @@ class Advance {
         }
         pause = Math.max(pause, 1000 * answer.headers().firstValueAsLong("Retry-After").orElse(0));
       } catch (IOException e) {
-        // No answer: nobody knows whether it was done.
+        // Outcome unknown: retry.
       }
       Thread.sleep(pause);
     }
-    throw new IOException("no answer; run this again later");
+    throw new IOException("no response; run this again later");
   }
 
   static HttpRequest.Builder request(String path) {

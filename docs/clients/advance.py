@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Takes a flow to its end: advance.py FLOW AMOUNT. Safe to run again, whatever happened before."""
+"""Completes a flow: advance.py FLOW AMOUNT. Safe to rerun."""
 
 import json
 import os
@@ -14,7 +14,7 @@ STEPS = ["reserved", "confirmed", "released"]
 
 
 def ask(path, body=None):
-    """Asks until there is an answer. With the same event_id nothing is ever done twice."""
+    """Retries transient failures; the event_id makes that safe."""
     data = json.dumps(body).encode() if body else None
     request = Request(PRODUCER + path, data, {"Content-Type": "application/json"})
     for pause in [0.1, 0.2, 0.5, 1, 2, 5, 10, 10]:
@@ -26,9 +26,9 @@ def ask(path, body=None):
                 return e.code, json.load(e)
             pause = max(pause, int(e.headers.get("Retry-After", 0)))
         except (OSError, HTTPException):
-            pass  # No answer: nobody knows whether it was done.
+            pass  # Outcome unknown: retry.
         time.sleep(pause)
-    sys.exit("no answer; run this again later")
+    sys.exit("no response; run this again later")
 
 
 flow, amount = sys.argv[1], int(sys.argv[2])
@@ -38,12 +38,12 @@ while True:
     if seq == len(STEPS):
         break
     step = STEPS[seq]
-    wish = {"event_id": f"{flow}-{step}", "expected_seq": seq, "kind": step, "payload": {"amount": amount}}
-    status, answer = ask(f"/flows/{flow}/advance", wish)
+    body = {"event_id": f"{flow}-{step}", "expected_seq": seq, "kind": step, "payload": {"amount": amount}}
+    status, answer = ask(f"/flows/{flow}/advance", body)
     if status == 412:
-        continue  # stale: somebody else has moved the flow, so look again
+        continue  # stale: reread the flow
     if status >= 400:
-        sys.exit(json.dumps(answer))  # conflict, invalid_transition: no repeating will help
+        sys.exit(json.dumps(answer))  # not retryable
     print(step, "is committed")
 
 _, now = ask(f"/flows/{flow}?wait=applied:{len(STEPS)}")

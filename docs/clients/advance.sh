@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Takes a flow to its end: advance.sh FLOW AMOUNT. Safe to run again, whatever happened before.
+# Completes a flow: advance.sh FLOW AMOUNT. Safe to rerun.
 set -euo pipefail
 
 producer=${PRODUCER_URL:-http://127.0.0.1:8081}
@@ -8,8 +8,7 @@ steps=(reserved confirmed released)
 answer=$(mktemp)
 trap 'rm "$answer"' EXIT
 
-# Prints the status and the flow's seq. Curl repeats where there was no answer, or 408, 429 or 5xx:
-# with the same event_id nothing is ever done twice.
+# Prints the status and the flow's seq. Curl retries transient failures; the event_id makes that safe.
 ask() {
   curl --silent --show-error --max-time 40 --retry 8 --retry-all-errors \
     --output "$answer" --write-out '%{http_code} %header{etag}' "$producer/flows/$flow$1" "${@:2}"
@@ -21,8 +20,8 @@ while read -r _ seq <<<"$(ask '')" && seq=${seq//\"/} && ((${seq:=0} < 3)); do
     \"event_id\": \"$flow-$step\", \"expected_seq\": $seq, \"kind\": \"$step\", \"payload\": {\"amount\": $amount}}")"
   case $status in
     20?) echo "$step is committed" ;;
-    412) ;; # stale: somebody else has moved the flow, so look again
-    *) cat "$answer" >&2; exit 1 ;; # conflict, invalid_transition: no repeating will help
+    412) ;; # stale: reread the flow
+    *) cat "$answer" >&2; exit 1 ;; # not retryable
   esac
 done
 
