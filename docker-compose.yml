@@ -1,11 +1,14 @@
-# docker compose up: the three programs, each in a container of its own, on ports of loopback only.
-# It needs Docker 25 and Compose 2.20.2 or newer. Prometheus and Grafana come with
-# docker compose --profile observability up, and two more of each program, which share databases of
-# PostgreSQL's, with docker compose --profile postgres up.
+# Runs the producer, consumer and relay, with ports published on loopback only.
+# Requires Docker 25 and Compose 2.20.2 or newer.
 #
-# The databases lie on named volumes, never on bind mounts: Docker Desktop passes those through a
-# network file system, on which SQLite's locks and its write-ahead log do not hold. The programs
-# refuse to serve a database there.
+#   docker compose up --wait                           the three services, on SQLite
+#   docker compose --profile observability up --wait   adds Prometheus and Grafana
+#   docker compose --profile postgres up --wait        adds two replicas of each, on PostgreSQL
+#
+# Put local changes, such as tokens, in docker-compose.override.yml (see docs/security.md).
+#
+# Keep the databases on named volumes. Docker Desktop serves bind mounts through a network file
+# system, where SQLite's locks and write-ahead log are unsafe, so the services refuse to use them.
 name: inorder
 
 x-container: &container
@@ -18,12 +21,12 @@ x-container: &container
 
 x-program: &program
   <<: *container
-  # A program finishes what it has taken, at most 10 seconds long, before it ends.
+  # A service takes up to 10 seconds to finish requests in flight.
   stop_grace_period: 20s
   read_only: true
   tmpfs: /tmp:size=16m,mode=1777,noexec,nosuid,nodev
 
-# As a label from here: an argument of the build would have each revision built anew.
+# The revision is a label because a build argument would invalidate the cache on every commit.
 x-build: &build
   context: .
   labels: {org.opencontainers.image.revision: "${REVISION:-unknown}"}
@@ -37,9 +40,8 @@ x-settings: &settings
   OTEL_TRACES_SAMPLER:
   OTEL_TRACES_SAMPLER_ARG:
 
-# Without tokens a program serves its own machine alone, which in a container is nobody. Here the
-# network does what tokens would: on it are only the containers of this file, and the ports are
-# published on the host's loopback.
+# Lets the services bind to all addresses without tokens. This is safe because only these containers
+# are on the network, and ports are published on the host's loopback only.
 x-guarded: &guarded elsewhere
 
 # The services register the flow types in this folder when they start. After changing it, run
@@ -111,8 +113,8 @@ services:
       <<: *health
       test: [CMD, bash, /opt/inorder/ready, "8083"]
 
-  # One address for however many relays there are. A port of the host belongs to one container, and out
-  # of a range of ports the engine gives another one at each start.
+  # One stable port for any number of relays. A host port maps to a single container, and a port
+  # range would assign a different port at each start.
   relay-port:
     <<: *container
     image: alpine/socat:1.8.0.3
@@ -122,8 +124,8 @@ services:
     entrypoint: [socat, "tcp-listen:8083,fork,reuseaddr", "tcp:relay-worker:8083"]
     ports: ["127.0.0.1:${RELAY_PORT:-8083}:8083"]
 
-  # Two of each program, beside the three above and apart from them, on ports of their own. Compose
-  # has one name for both of a kind, and the engine gives each connection to one of them.
+  # Two replicas of each service, independent of the three above and on separate ports. Replicas
+  # share a DNS name, so each connection goes to one of them.
   producers:
     extends: producer-service
     profiles: [postgres]
@@ -153,7 +155,7 @@ services:
     environment:
       RELAY_PRODUCER_URL: http://producers:8081
       RELAY_CONSUMER_URL: http://consumers:8082
-      # Each producer needs a topic of its own.
+      # Each producer needs its own topic.
       RELAY_TOPIC: ${RELAYS_TOPIC:-inorder-postgres}
     depends_on: !override
       producers: {condition: service_healthy}
@@ -177,7 +179,7 @@ services:
     entrypoint: [socat, "tcp-listen:8083,fork,reuseaddr", "tcp:relays:8083"]
     ports: !override ["127.0.0.1:${RELAYS_PORT:-8183}:8083"]
 
-  # Each service has a server to itself, as it has a file above.
+  # The producer and the consumer each have their own PostgreSQL server.
   producer-postgres: &postgres
     restart: unless-stopped
     logging: {driver: local}
@@ -185,7 +187,7 @@ services:
     image: postgres:17
     shm_size: 128m
     environment:
-      # On the network are only the containers of this file, and no port is published.
+      # No password: only these containers are on the network, and no port is published.
       POSTGRES_HOST_AUTH_METHOD: trust
     volumes: ["producer-postgres:/var/lib/postgresql/data"]
     healthcheck:
@@ -221,7 +223,7 @@ services:
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_AUTH_BASIC_ENABLED: "false"
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/inorder.json
-      # It asks nobody outside, and fetches nothing.
+      # No telemetry, update checks or plugin downloads.
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
