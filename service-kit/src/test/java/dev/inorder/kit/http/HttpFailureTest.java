@@ -26,14 +26,14 @@ class HttpFailureTest {
   void aStorageThatIsNotAvailableMayBeAskedAgain() throws IOException {
     var answer = failing(new StorageUnavailable("the disk is full"));
     answer.isProblem(503, "storage_unavailable");
-    assertThat(answer.body()).contains("nothing of it is on disk");
+    assertThat(answer.body()).contains("nothing was written");
   }
 
   @Test
   void aCommitThatIsNotKnownIsAnsweredAsNotKnown() throws IOException {
     var answer = failing(new CommitUnknown(new IllegalStateException("input/output error")));
     answer.isProblem(503, "commit_unknown");
-    assertThat(answer.body()).contains("ask again with the same event_id");
+    assertThat(answer.body()).contains("retry with the same event_id");
   }
 
   @Test

@@ -57,6 +57,16 @@ class HttpRoutingTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "/Thing/a%2Fb/, did you mean /things/a%2Fb?",
+    "/nothing/at/all, GET / lists the routes of this service"
+  })
+  void unknownPathGetsAHint(String path, String hint) throws IOException {
+    var problem = ask("GET", path).isProblem(404, "not_found").json();
+    assertThat(problem.path("detail").asText()).isEqualTo("no route matches this path; " + hint);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"PUT", "DELETE", "PATCH", "OPTIONS", "TRACE", "QUERY", "BREW", "get"})
   void anotherMethodIsNotAllowedAndTheAllowedOnesAreNamed(String method) throws IOException {
     var answer = ask(method, "/things/a").isProblem(405, "method_not_allowed");
@@ -207,7 +217,7 @@ class HttpRoutingTest {
   void anAddressThatIsNotOursIsNotSaidToBeInUse() {
     assertThatThrownBy(() -> HttpServer.start("192.0.2.1", 0, List.of(), things.events::add))
         .isInstanceOf(HttpServer.CannotListen.class)
-        .hasMessageStartingWith("192.0.2.1:0 cannot be listened on: ");
+        .hasMessageStartingWith("cannot listen on 192.0.2.1:0: ");
   }
 
   @ParameterizedTest

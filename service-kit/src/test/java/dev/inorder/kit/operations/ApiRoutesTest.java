@@ -2,6 +2,7 @@ package dev.inorder.kit.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.kit.http.HttpServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,6 +11,31 @@ import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.Test;
 
 class ApiRoutesTest {
+
+  @Test
+  void indexListsDocumentedRoutesOnePerLine() throws Exception {
+    var openApi =
+        """
+        {"info": {"title": "Inorder: consumer"}, "paths": {
+          "/": {"get": {"summary": "Index"}},
+          "/docs/{file}": {"get": {"summary": "Static file"}},
+          "/inbox": {"parameters": [], "post": {"summary": "Deliver"}, "get": {"summary": "List"}}}}
+        """;
+    assertThat(RouteIndex.of(new ObjectMapper().readTree(openApi)))
+        .isEqualToNormalizingNewlines(
+            """
+            {
+              "service" : "Inorder: consumer",
+              "docs" : "/docs",
+              "openapi" : "/openapi.json",
+              "console" : "served by the relay at /console/",
+              "routes" : {
+                "POST /inbox" : "Deliver",
+                "GET /inbox" : "List"
+              }
+            }
+            """);
+  }
 
   @Test
   void aBrowserThatHasThePageIsNotSentItAgain() throws Exception {

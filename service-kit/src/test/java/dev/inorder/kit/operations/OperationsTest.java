@@ -44,12 +44,12 @@ class OperationsTest {
 
   @Test
   void whoIsNotReadySaysWhyAndStillLives() throws Exception {
-    notReady.set(Optional.of("the database cannot be written"));
+    notReady.set(Optional.of("the database is not writable"));
     var answer = get("/health/ready");
     assertThat(answer.statusCode()).isEqualTo(503);
     assertThat(answer.headers().firstValue("Retry-After")).contains("1");
     assertThat(answer.body())
-        .isEqualTo("{\"status\":\"not_ready\",\"reason\":\"the database cannot be written\"}");
+        .isEqualTo("{\"status\":\"not_ready\",\"reason\":\"the database is not writable\"}");
     assertThat(get("/health/live").statusCode()).isEqualTo(200);
   }
 

@@ -50,7 +50,7 @@ class EntranceSettingsTest {
     var file = Files.writeString(folder.resolve("tokens"), "read:" + SECRET + "\n").toString();
     assertThat(read(Map.of("X_TOKENS_FILE", file)).tokens()).isPresent();
     assertThatThrownBy(() -> read(Map.of("X_TOKENS_FILE", file, "X_TOKENS", "read:" + SECRET)))
-        .hasMessage("X_TOKENS and X_TOKENS_FILE are both set; only one of them can count");
+        .hasMessage("X_TOKENS and X_TOKENS_FILE are both set; set only one of them");
   }
 
   @Test
@@ -74,7 +74,7 @@ class EntranceSettingsTest {
     assertThat(read(Map.of("X_RATE_LIMIT", "20")).limit()).hasValue(20);
     for (var wrong : List.of("0", "-1", "1.5", "1000001")) {
       assertThatThrownBy(() -> read(Map.of("X_RATE_LIMIT", wrong)))
-          .hasMessage("X_RATE_LIMIT is \"%s\"; it must be a whole number from 1 to 1000000", wrong);
+          .hasMessage("X_RATE_LIMIT is \"%s\"; it must be an integer from 1 to 1000000", wrong);
     }
   }
 

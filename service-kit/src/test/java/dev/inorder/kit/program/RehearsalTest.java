@@ -53,7 +53,7 @@ class RehearsalTest {
         .singleElement()
         .extracting(ILoggingEvent::getFormattedMessage)
         .asString()
-        .contains("nothing could be rehearsed", "a slip");
+        .contains("warm-up failed", "a slip");
   }
 
   @Test
@@ -81,7 +81,7 @@ class RehearsalTest {
     Rehearsal.require("it is reserved", "reserved");
     assertThatThrownBy(() -> Rehearsal.require("it is reserved", "released"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("released is not in the answer it is reserved");
+        .hasMessage("released is missing from the response it is reserved");
   }
 
   @Test
@@ -92,7 +92,7 @@ class RehearsalTest {
     }
     assertThatThrownBy(() -> Rehearsal.get(port, "/flow"))
         .isInstanceOf(UncheckedIOException.class)
-        .hasMessage("/flow did not answer");
+        .hasMessage("/flow did not respond");
   }
 
   @Test
@@ -106,7 +106,7 @@ class RehearsalTest {
       for (var path : List.of("/refused", "/nowhere")) {
         assertThatThrownBy(() -> Rehearsal.post(server.port(), path, "{}"))
             .isInstanceOf(IllegalStateException.class)
-            .hasMessageStartingWith(path + " answered HTTP/1.1 4");
+            .hasMessageStartingWith(path + " returned HTTP/1.1 4");
       }
     }
   }

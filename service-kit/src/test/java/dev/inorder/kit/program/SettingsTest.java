@@ -53,7 +53,7 @@ class SettingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"65536", "-1", "80a", "8 0", "+80", "0x50", "99999999999", "٨"})
   void anotherPortIsRefused(String port) {
-    assertRefused(port, "a whole number from 0 to 65535", () -> with(port).port("NAME", 1));
+    assertRefused(port, "an integer from 0 to 65535", () -> with(port).port("NAME", 1));
   }
 
   @Test
@@ -62,7 +62,7 @@ class SettingsTest {
     assertThat(with("9").integer("NAME", 5, 1, 9)).isEqualTo(9);
     for (var value : new String[] {"0", "10", "abc", "1.0"}) {
       assertRefused(
-          value, "a whole number from 1 to 9", () -> with(value).integer("NAME", 5, 1, 9));
+          value, "an integer from 1 to 9", () -> with(value).integer("NAME", 5, 1, 9));
     }
   }
 
@@ -77,7 +77,7 @@ class SettingsTest {
   void aFileThatSqliteWouldTakeForSomethingElseIsRefused(String file) {
     assertRefused(
         file,
-        "the path of a file, without ? and control characters",
+        "a file path without ? or control characters",
         () -> with(file).file("NAME", "x"));
   }
 
@@ -111,7 +111,7 @@ class SettingsTest {
       })
   void anotherUrlIsRefused(String url) {
     assertRefused(
-        url, "an http or https URL of a host alone", () -> with(url).url("NAME", "http://x"));
+        url, "an http or https URL without credentials, path or query", () -> with(url).url("NAME", "http://x"));
   }
 
   @Test
@@ -130,7 +130,7 @@ class SettingsTest {
     for (var numbers : new String[] {"3", "1,3", "1,", ",1", "1;2", "one"}) {
       assertRefused(
           numbers,
-          "numbers out of [1, 2] separated by commas",
+          "a comma-separated list of numbers from [1, 2]",
           () -> with(numbers).numbers("NAME", Set.of(1), Set.of(1, 2)));
     }
   }

@@ -139,14 +139,14 @@ class PostgresDatabaseTest {
     assertThatThrownBy(
             () -> PostgresDatabase.openToFill(place, FIRST, "a third", InstantSource.system()))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageEndingWith("it is in use already, and is not written over");
+        .hasMessageEndingWith("it is already in use and will not be overwritten");
   }
 
   @Test
   void aServerThatIsNotThereIsSaidInALineWithoutThePassword() {
     assertThatThrownBy(() -> open("jdbc:postgresql://127.0.0.1:1/a?user=b&password=secret", FIRST))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageStartingWith("jdbc:postgresql://127.0.0.1:1/a cannot be served")
+        .hasMessageStartingWith("jdbc:postgresql://127.0.0.1:1/a cannot be used")
         .hasMessageNotContaining("secret");
   }
 
@@ -158,7 +158,7 @@ class PostgresDatabaseTest {
         .hasMessageNotContaining("\n");
     assertThatThrownBy(() -> open("jdbc:postgresql://nowhere.invalid/a", FIRST))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageEndingWith("the host nowhere.invalid is not known; correct the URL");
+        .hasMessageEndingWith("the host nowhere.invalid cannot be resolved; correct the URL");
   }
 
   @Test

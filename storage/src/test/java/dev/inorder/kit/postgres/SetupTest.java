@@ -89,7 +89,7 @@ class SetupTest {
   @ParameterizedTest
   @CsvSource({
     "DROP TABLE note, note is missing; restore",
-    "DELETE FROM identity, identity is empty; restore"
+    "DELETE FROM identity, identity table is empty; restore"
   })
   void damagedInstallationGetsOneLine(String damage, String expected) {
     var url = SERVER.place();

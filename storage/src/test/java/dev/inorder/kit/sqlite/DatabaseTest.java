@@ -156,7 +156,7 @@ class DatabaseTest {
       assertThatThrownBy(() ->
               database.read(
                   view -> view.list("INSERT INTO note VALUES ('a', 1) RETURNING 1", _ -> 1)))
-          .hasMessageContaining("failed to read");
+          .hasMessageContaining("storage failure during a read");
       assertThat(names(database)).isEmpty();
     }
   }
@@ -186,7 +186,7 @@ class DatabaseTest {
     for (var path : List.of(folder, Path.of("/"))) {
       assertThatThrownBy(() -> open(path))
           .isInstanceOf(DatabaseUnusable.class)
-          .hasMessage(path + " is a folder; a file is needed");
+          .hasMessage(path + " is a directory; expected a file");
     }
   }
 
@@ -195,7 +195,7 @@ class DatabaseTest {
     Files.writeString(folder.resolve("taken"), "a file, not a folder");
     assertThatThrownBy(() -> open(folder.resolve("taken/note.db")))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageStartingWith("the folder of ");
+        .hasMessageStartingWith("the directory of ");
   }
 
   @Test
@@ -224,7 +224,7 @@ class DatabaseTest {
     Files.delete(file());
     assertThatThrownBy(() -> open(FIRST))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageContaining("is missing, but it was served here before");
+        .hasMessageContaining("is missing, but a database was in use at this path");
     assertThat(file()).doesNotExist();
   }
 
@@ -235,7 +235,7 @@ class DatabaseTest {
     SqliteDatabase.open(other, FIRST, InstantSource.system(), events::add).close();
     Files.move(other, file(), java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     assertThatThrownBy(() -> open(FIRST))
-        .hasMessageContaining("is not the database that was served");
+        .hasMessageContaining("is not the database last used at this path");
   }
 
   @Test
@@ -250,7 +250,7 @@ class DatabaseTest {
     open(FIRST).close();
     assertThatThrownBy(() -> open(new Schema(78, DatabaseTest.class, List.of("001-note.sql"))))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageContaining("application_id is 77, and must be 78");
+        .hasMessageContaining("application_id is 77, expected 78");
   }
 
   @Test
@@ -297,7 +297,7 @@ class DatabaseTest {
   void aWriteInsideAWriteIsRefused() {
     try (var database = open(FIRST)) {
       assertThatThrownBy(() -> database.write(_ -> insert(database, "a", 1)))
-          .hasMessageContaining("a write inside a write");
+          .hasMessageContaining("nested writes are not supported");
     }
   }
 

@@ -105,7 +105,7 @@ class LostFilesTest {
             () -> FrozenFile.open(killed, 77), () -> open(killed), () -> open(killed))) {
       assertThatThrownBy(opening)
           .isInstanceOf(DatabaseUnusable.class)
-          .hasMessageContaining("note.db-wal is damaged or not whole: committed steps are lost");
+          .hasMessageContaining("note.db-wal is damaged or incomplete: committed events are lost");
     }
   }
 
@@ -124,7 +124,7 @@ class LostFilesTest {
     var moved = killedWithItsLogMoved();
     Loss.flip(beside(moved, "-wal"), 100);
     assertThatThrownBy(() -> open(moved))
-        .hasMessageContaining("all of it is in the database, so remove it and ");
+        .hasMessageContaining("it was fully checkpointed into the database, so remove it and ");
     Files.delete(beside(moved, "-wal"));
     Files.delete(beside(moved, "-shm"));
     try (var database = open(moved)) {
@@ -172,7 +172,7 @@ class LostFilesTest {
       IntStream.range(0, LATER).forEach(i -> insert(database, "a" + i));
       Loss.CUT.happenTo(beside(file(), "-wal"));
       assertThatThrownBy(() -> insert(database, "b")).isInstanceOf(StorageUnavailable.class);
-      assertThat(database.fault()).get().asString().contains("was cut while it was served");
+      assertThat(database.fault()).get().asString().contains("was truncated while in use");
     }
   }
 

@@ -66,7 +66,7 @@ class RestoreTest {
     Files.writeString(aside, "something else");
     assertThatThrownBy(() -> Restore.putBack(copy, file, 77, aside))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageContaining("note.db cannot be put back");
+        .hasMessageContaining("note.db cannot be restored");
     assertThat(names(file)).containsExactly("a", "b");
     assertThat(aside).hasContent("something else");
   }
@@ -90,7 +90,7 @@ class RestoreTest {
     var other = folder.resolve("other.db");
     open(other).close();
     assertThatThrownBy(() -> Restore.putBack(other, file, 77, aside))
-        .hasMessageContaining("other.db is a copy of another database");
+        .hasMessageContaining("other.db is a backup of another database");
     Files.write(copy, new byte[100]);
     assertThatThrownBy(() -> Restore.putBack(copy, file, 77, aside))
         .isInstanceOf(DatabaseUnusable.class);

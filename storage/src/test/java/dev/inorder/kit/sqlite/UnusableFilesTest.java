@@ -33,7 +33,7 @@ class UnusableFilesTest {
   void aFolderInPlaceOfTheLogsIndexIsNamed() throws IOException {
     open().close();
     Files.createDirectory(folder.resolve("note.db-shm"));
-    assertRefused("the log of", "note.db cannot be read");
+    assertRefused("the write-ahead log of", "note.db cannot be read");
   }
 
   @Test
