@@ -24,5 +24,9 @@ public interface Projections {
   List<Effect> effectsBySeq(FlowId flow, long afterSeq, int limit);
 
   /** Which flows a list shows; nothing where all are. */
-  record Filter(Optional<Progress> progress, Optional<String> state, Optional<String> type) {}
+  record Filter(
+      Optional<FlowId> flow,
+      Optional<Progress> progress,
+      Optional<String> state,
+      Optional<String> type) {}
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** What every store of projections and effects must show. */
 public abstract class ProjectionsContract extends StoreContract {
   private static final Projections.Filter ALL =
-      new Projections.Filter(Optional.empty(), Optional.empty(), Optional.empty());
+      new Projections.Filter(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   private static final Optional<Instant> NEVER = Optional.empty();
 
   @Test
@@ -130,13 +130,32 @@ public abstract class ProjectionsContract extends StoreContract {
   }
 
   @Test
+  void flowFilterListsOnlyThatFlow() {
+    givenOneOfEach();
+    for (var flow : listed(ALL, "", MANY)) {
+      assertThat(listed(flow(flow, Optional.empty()), "", MANY)).containsExactly(flow);
+    }
+    assertThat(listed(flow("new", Optional.empty()), "", MANY)).isEmpty();
+  }
+
+  @Test
+  void flowFilterCombinesWithOtherFiltersAndTheCursor() {
+    givenOneOfEach();
+    assertThat(listed(flow("gap", Optional.of(Progress.GAP)), "", MANY)).containsExactly("gap");
+    assertThat(listed(flow("gap", Optional.of(Progress.IDLE)), "", MANY)).isEmpty();
+    assertThat(listed(flow("gap", Optional.empty()), "done", MANY)).containsExactly("gap");
+    assertThat(listed(flow("gap", Optional.empty()), "gap", MANY)).isEmpty();
+    assertThat(listed(flow("gap", Optional.empty()), "ready", MANY)).isEmpty();
+  }
+
+  @Test
   void theListShowsWhatIsOfBothAProgressAndAState() {
     givenOneOfEach();
     var newGaps =
-        new Projections.Filter(Optional.of(Progress.GAP), Optional.of("new"), Optional.empty());
+        new Projections.Filter(Optional.empty(), Optional.of(Progress.GAP), Optional.of("new"), Optional.empty());
     assertThat(listed(newGaps, "", MANY)).containsExactly("new-gap");
     var idleNew =
-        new Projections.Filter(Optional.of(Progress.IDLE), Optional.of("new"), Optional.empty());
+        new Projections.Filter(Optional.empty(), Optional.of(Progress.IDLE), Optional.of("new"), Optional.empty());
     assertThat(listed(idleNew, "", MANY)).isEmpty();
   }
 
@@ -196,7 +215,7 @@ public abstract class ProjectionsContract extends StoreContract {
 
   private List<String> listed(Progress progress) {
     return listed(
-        new Projections.Filter(Optional.of(progress), Optional.empty(), Optional.empty()),
+        new Projections.Filter(Optional.empty(), Optional.of(progress), Optional.empty(), Optional.empty()),
         "",
         MANY);
   }
@@ -207,8 +226,13 @@ public abstract class ProjectionsContract extends StoreContract {
         .toList();
   }
 
+  private static Projections.Filter flow(String id, Optional<Progress> progress) {
+    return new Projections.Filter(
+        Optional.of(new FlowId(id)), progress, Optional.empty(), Optional.empty());
+  }
+
   private static Projections.Filter state(String state) {
-    return new Projections.Filter(Optional.empty(), Optional.of(state), Optional.empty());
+    return new Projections.Filter(Optional.empty(), Optional.empty(), Optional.of(state), Optional.empty());
   }
 
   private static Projection confirmed(String flow) {

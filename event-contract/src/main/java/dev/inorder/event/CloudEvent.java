@@ -76,7 +76,7 @@ public final class CloudEvent {
         new EventReader.Parts(
             event.eventId("id"),
             fields
-                .spelled("source", "must be /flows/ and a flow_id", CloudEvent::flow)
+                .spelled("source", "must be /flows/ followed by a flow_id", CloudEvent::flow)
                 .filter(flow -> event.checkId("source", flow.value())),
             withNumber(fields, "sequence").seq("sequence"),
             fields.kind("type"),

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The SHA-256 of an event's canonical form, written {@code sha256:<64 hex digits>}. */
 public record Digest(String value) {
-  static final String RULE = "must be sha256: and 64 hexadecimal digits in lower case";
+  static final String RULE = "must be sha256: followed by 64 lower-case hexadecimal digits";
 
   private static final String PREFIX = "sha256:";
   private static final int LENGTH = PREFIX.length() + 64;

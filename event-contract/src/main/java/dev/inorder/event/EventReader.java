@@ -75,7 +75,7 @@ public final class EventReader {
     return switch (read(body.getBytes(UTF_8))) {
       case Reading.Read(var event) -> event;
       case Reading.NotAnEvent(var faults) ->
-          throw new IllegalStateException("a stored body is not an event: " + faults);
+          throw new IllegalStateException("a stored body is not a valid event: " + faults);
     };
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * told of every fault at once. A field that is missing or wrong reads as empty and is a fault.
  */
 public final class Fields {
-  private static final String TOO_MUCH = "holds more than any request may";
+  private static final String TOO_MUCH = "is too large or too deeply nested";
 
   private final Map<String, Json> members;
   private final List<Fault> faults = new ArrayList<>();
@@ -129,7 +129,7 @@ public final class Fields {
               && size <= most) {
             return Optional.of(elements);
           }
-          return refused(name, "must be an array of " + least + " to " + most);
+          return refused(name, "must be an array of " + least + " to " + most + " elements");
         });
   }
 

@@ -133,7 +133,7 @@ public final class FlowShape {
       return new Meaning.Amount(amount);
     }
     var detail =
-        "must be schema %d's: exactly %s, an integer from 1 to %d"
+        "must match schema %d: exactly one member, %s, an integer from 1 to %d"
             .formatted(schema, member, LARGEST_AMOUNT);
     return new Meaning.NotTheSchemas(new Fault("/payload", detail));
   }

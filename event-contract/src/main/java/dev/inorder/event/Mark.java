@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public record Mark(long epoch, long position, EventId event) implements Comparable<Mark> {
   /** How it may be spelled, in words for the sender. */
   public static final String RULE =
-      "must be an epoch, a position and an event_id, with dots between";
+      "must have the form epoch.position.event_id";
 
   private static final Pattern TEXT =
       Pattern.compile("([1-9]\\d{0,11})\\.([1-9]\\d{0,17})\\.(.+)", Pattern.DOTALL);

@@ -12,7 +12,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** What relay and consumer both know, and by which one proves to the other what it delivers. */
 public final class SealingSecret {
   /** How one is written. */
-  public static final String RULE = "whsec_ and 24 to 64 bytes in Base64";
+  public static final String RULE = "whsec_ followed by 24 to 64 bytes in Base64";
 
   private static final String PREFIX = "whsec_";
   private static final String ALGORITHM = "HmacSHA256";

@@ -22,7 +22,7 @@ public record Signature(String actor, String reason) {
   private static Optional<String> text(Fields fields, String name, int most) {
     return fields.spelled(
         name,
-        "must be a text of 1 to " + most + " characters, none of them NUL",
+        "must be a string of 1 to " + most + " characters, none of them NUL",
         text ->
             Optional.of(text)
                 .filter(given -> !given.isBlank() && given.indexOf(0) < 0)

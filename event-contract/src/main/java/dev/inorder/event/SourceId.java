@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 public record SourceId(String value) {
   /** How it may be spelled, in words for the sender. */
   public static final String RULE =
-      "must be a UUID in lower case, as GET /epoch of a producer says it";
+      "must be a lower-case UUID, as returned by the producer's GET /epoch";
 
   private static final Pattern TEXT = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 

@@ -95,15 +95,15 @@ public final class StrictJson {
   private static Reading read(String text) {
     try (var parser = FACTORY.createParser(text)) {
       if (parser.nextToken() == null) {
-        return new Reading.NotJson(new Fault("", "is empty; a JSON object is needed"));
+        return new Reading.NotJson(new Fault("", "is empty; expected a JSON object"));
       }
       var value = new StrictJson(text, parser).value(0);
       if (parser.nextToken() != null) {
-        return new Reading.NotJson(new Fault("", "has something behind the end of the JSON value"));
+        return new Reading.NotJson(new Fault("", "has trailing content after the JSON value"));
       }
       return new Reading.Read(value);
     } catch (StreamConstraintsException _) {
-      return new Reading.NotJson(new Fault("", "is nested more than " + DEEPEST_READ + " deep"));
+      return new Reading.NotJson(new Fault("", "is nested more than " + DEEPEST_READ + " levels deep"));
     } catch (JsonProcessingException e) {
       return new Reading.NotJson(new Fault("", notJson(e)));
     } catch (IOException e) {
@@ -213,6 +213,6 @@ public final class StrictJson {
 
   static String notJson(JsonProcessingException e) {
     var at = e.getLocation();
-    return "is not JSON from line " + at.getLineNr() + ", column " + at.getColumnNr() + " on";
+    return "is not valid JSON at line " + at.getLineNr() + ", column " + at.getColumnNr();
   }
 }

@@ -27,7 +27,7 @@ public record TraceParent(String value) {
    * @throws IllegalArgumentException if it is not spelled as version 00 is
    */
   public TraceParent {
-    Identifier.require(VERSION_00.matcher(value).matches(), NAME, "must be of version 00");
+    Identifier.require(VERSION_00.matcher(value).matches(), NAME, "must use version 00");
   }
 
   /** What a header says. The standard has a malformed one ignored, so that is nothing. */

@@ -33,6 +33,6 @@ class EventReaderTest {
     assertThat(Texts.read(" \n"))
         .isEqualTo(
             new EventReader.Reading.NotAnEvent(
-                List.of(new Fault("", "is empty; a JSON object is needed"))));
+                List.of(new Fault("", "is empty; expected a JSON object"))));
   }
 }

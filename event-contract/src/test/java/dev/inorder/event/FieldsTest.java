@@ -133,7 +133,7 @@ class FieldsTest {
     var fields = fields(objectOf(60, objectOf(60)), "m0", "m1", "m2");
 
     assertThat(fields.value("m0")).isEmpty();
-    assertThat(fields.faults()).containsExactly(new Fault("", "holds more than any request may"));
+    assertThat(fields.faults()).containsExactly(new Fault("", "is too large or too deeply nested"));
   }
 
   @Test
@@ -142,7 +142,7 @@ class FieldsTest {
 
     assertThat(fields.payload("a")).isEmpty();
     assertThat(fields.flag("b")).contains(true);
-    assertThat(fields.faults()).containsExactly(new Fault("/a", "holds more than any request may"));
+    assertThat(fields.faults()).containsExactly(new Fault("/a", "is too large or too deeply nested"));
   }
 
   @Test
@@ -165,7 +165,7 @@ class FieldsTest {
     for (var other : List.of("[]", "[1]", "[1,2,3,4]", "\"12\"", "{\"1\":1,\"2\":2}", "null")) {
       var fields = fields("{\"a\":" + other + "}", "a");
       assertThat(fields.elements("a", 2, 3)).isEmpty();
-      assertThat(fields.faults()).containsExactly(new Fault("/a", "must be an array of 2 to 3"));
+      assertThat(fields.faults()).containsExactly(new Fault("/a", "must be an array of 2 to 3 elements"));
     }
   }
 

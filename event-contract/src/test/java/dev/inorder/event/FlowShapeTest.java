@@ -165,7 +165,7 @@ class FlowShapeTest {
         .isEqualTo(
             new Fault(
                 "/payload",
-                "must be schema %d's: exactly %s, an integer from 1 to 1000000"
+                "must match schema %d: exactly one member, %s, an integer from 1 to 1000000"
                     .formatted(schema, schema == 1 ? "amount" : "units")));
   }
 }

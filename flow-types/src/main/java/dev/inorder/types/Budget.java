@@ -29,7 +29,7 @@ final class Budget {
     var budget = CURRENT.get();
     budget.left -= steps;
     if (budget.left < 0) {
-      throw new Exceeded("the schema needs more than the limit of " + STEPS + " steps");
+      throw new Exceeded("the schema exceeds the limit of " + STEPS + " evaluation steps");
     }
   }
 }

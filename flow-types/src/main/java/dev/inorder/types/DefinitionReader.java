@@ -201,7 +201,7 @@ final class DefinitionReader {
     var projection = root.get("projection");
     if (projection.isPresent() && !projection.text().equals("merge")) {
       throw projection.invalid(
-          "projection is \"%s\"; it must be merge, or be left out".formatted(projection.text()));
+          "projection is \"%s\"; it must be merge or omitted".formatted(projection.text()));
     }
     rules.put("projection", projection.isPresent() ? "merge" : "none");
     return projection.isPresent();

@@ -28,7 +28,7 @@ final class LinearPattern implements RegularExpression {
   LinearPattern(String regex) {
     if (regex.length() > CHARACTERS || expandedSize(regex) > EXPANDED_SIZE) {
       throw new IllegalArgumentException(
-          "a pattern may have at most %d characters, and %d with its repetitions written out"
+          "a pattern may have at most %d characters, and %d with its repetitions expanded"
               .formatted(CHARACTERS, EXPANDED_SIZE));
     }
     this.pattern =
@@ -52,7 +52,7 @@ final class LinearPattern implements RegularExpression {
     long last = 0;
     for (var token = TOKEN.matcher(regex); size <= EXPANDED_SIZE && token.find(); ) {
       if (token.group(2) != null) {
-        throw new IllegalArgumentException("JSON Schema patterns have no inline flags like (?i)");
+        throw new IllegalArgumentException("JSON Schema patterns do not support inline flags like (?i)");
       }
       if (token.group(1) != null) {
         long added = last * Math.max(0, Long.parseLong(token.group(1)) - 1);

@@ -67,7 +67,7 @@ public record Registration(Result result, String detail) {
       return of(
           Result.SUBSET,
           next,
-          "is a subset of the stored definition, which is kept; that also has: "
+          "is a subset of the stored definition, which is kept; the stored one also has: "
               + list(lost.stream().map(Map.Entry::getKey)));
     }
     var narrowed =

@@ -41,7 +41,7 @@ final class SchemaCompiler {
       boolean hasNull = at.node().isNull() || at.node().valueStream().anyMatch(JsonNode::isNull);
       throw at.invalid(
           "invalid schema at %s: %s".formatted(at.pointer(), errors.getFirst().getMessage())
-              + (hasNull ? "; the type \"null\" needs its quotes" : ""));
+              + (hasNull ? "; the type \"null\" must be quoted" : ""));
     }
     return budget.call(new SchemaCompiler(source)::build);
   }
@@ -69,7 +69,7 @@ final class SchemaCompiler {
             () -> {
               if (!source.node().path("$schema").asText(DRAFT.getId()).startsWith(DRAFT.getId())) {
                 throw new IllegalArgumentException(
-                    "$schema must be " + DRAFT.getId() + ", or be left out");
+                    "$schema must be " + DRAFT.getId() + " or omitted");
               }
               return registry.getSchema(source.node());
             });

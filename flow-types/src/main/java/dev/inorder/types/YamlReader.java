@@ -135,7 +135,7 @@ final class YamlReader {
     var object = NODES.objectNode();
     for (var event = next(); event.getEventId() != Event.ID.MappingEnd; event = next()) {
       if (!(event instanceof ScalarEvent key)) {
-        throw invalid("a key must be text");
+        throw invalid("a key must be a string");
       }
       if (object.has(key.getValue())) {
         throw invalid("the key \"%s\" is given twice".formatted(key.getValue()));
@@ -143,9 +143,9 @@ final class YamlReader {
       var member = at.appendProperty(key.getValue());
       if (member.length() > PATH_CHARACTERS) {
         throw invalid(
-            "the keys that lead to a value may have at most "
+            "the keys on the path to a value may have at most "
                 + PATH_CHARACTERS
-                + " characters together");
+                + " characters in total");
       }
       lines.put(member.toString(), line);
       object.set(key.getValue(), value(next(), member, depth + 1));

@@ -54,7 +54,7 @@ removed: gone | removed: open | 6 | "gone" is unreachable
 opened: open | pushed: open | 8 | not used by any transition
 type: door | type: a.b | 1 | 1 to 64 characters
 closed: shut | door.closed: shut | 5 | without its type
-          type: string | type: [string, null] | 11 | needs its quotes
+          type: string | type: [string, null] | 11 | must be quoted
           type: string | enum: [01234] | 11 | leading zero
           1: | v1: | 9 | not a schema version
 type: string | type: strng | 11 | invalid schema

@@ -64,7 +64,7 @@ class PayloadSchemaTest {
   void exponentialSchemaStopsAtTheStepLimit() {
     var twice = "{ items: { allOf: [{ $ref: '#/properties/v' }, { $ref: '#/properties/v' }] } }";
     assertThat(faults(twice, "[".repeat(31) + "]".repeat(31)).getFirst().detail())
-        .contains("2000000 steps");
+        .contains("2000000 evaluation steps");
   }
 
   @Test

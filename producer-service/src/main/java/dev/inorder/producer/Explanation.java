@@ -31,8 +31,8 @@ public record Explanation(
     Optional<Remedy> remedy) {
 
   private static final String OTHER_EVENT =
-      " It has another event of this id or step, which may have taken effect.";
-  private static final String THEN_APPLIED = "The consumer applies it, and the steps behind it.";
+      " It has a different event with this event_id or seq, which may already be applied.";
+  private static final String THEN_APPLIED = "The consumer applies this event and the later ones.";
 
   private Explanation(
       Holder holder, long seq, Optional<Instant> since, String why, String movedBy, String then) {
@@ -42,12 +42,12 @@ public record Explanation(
   private static Explanation stalled(long seq, Optional<Instant> since, String why, Remedy remedy) {
     var then =
         switch (remedy.action()) {
-          case VOID -> "The step is applied, or skipped if you void it. Later steps follow.";
+          case VOID -> "The event is applied, or skipped if you void it. Later events follow.";
           case EVICT ->
-              "The consumer's event is kept as evidence, and the producer's takes its place.";
+              "The consumer's event is kept as evidence, and the producer's event replaces it.";
           case ACKNOWLEDGE -> "Later events are delivered. This one stays unaccepted.";
           case REPAIR -> "The event can be delivered again.";
-          case RETRY -> "It is sent again. If it is refused again, the flow stays where it is.";
+          case RETRY -> "The event is redelivered. If it is rejected again, the flow stays quarantined.";
         };
     return new Explanation(
         Holder.OPERATOR, seq, since, why, remedy.advice(), then, Optional.of(remedy));
@@ -78,7 +78,7 @@ public record Explanation(
       return stalled(
           seq,
           next.committedAt(),
-          "The body of step %d (%s) is damaged in the outbox.".formatted(seq, next.eventId()),
+          "The body of seq %d (%s) is damaged in the outbox.".formatted(seq, next.eventId()),
           Remedy.ofDamaged(report, next.eventId()));
     }
     if (seq > report.accepted()) {
@@ -97,10 +97,10 @@ public record Explanation(
         Holder.OPERATOR,
         diverged.seq(),
         Optional.of(diverged.since()),
-        "Diverged at seq %d: the consumer has applied other steps than are committed here."
+        "Diverged at seq %d: the events that the consumer applied differ from those that the producer committed."
             .formatted(diverged.seq()),
-        "./inorder check names the first one that differs. Find out which side is right.",
-        "Nothing by itself: what took effect stays.");
+        "Run ./inorder check to find the first event that differs, then decide whether the producer or the consumer is right.",
+        "Nothing happens automatically: applied events are not rolled back.");
   }
 
   private static Explanation foreign(FlowReport report) {
@@ -113,20 +113,20 @@ public record Explanation(
         Holder.OPERATOR,
         report.stall().map(Stall::seq).orElse(report.ahead() + 1),
         report.stall().map(Stall::since),
-        "The consumer has applied step %d of this flow, and the producer has committed %d in all."
+        "The consumer has applied this flow up to seq %d, but the producer is at seq %d."
             .formatted(report.ahead(), report.flow().seq()),
-        "Find out which of the two was restored from a backup, or who else sends steps of this flow.",
-        "Nothing by itself. A step that is committed now may meet another in its place, or let"
-            + " others take effect.");
+        "Find out whether the producer or the consumer was restored from a backup, or who else sends events for this flow.",
+        "Nothing happens automatically. An event committed now may conflict with one at the same seq,"
+            + " or cause other events to be applied.");
   }
 
   private static String foreign(Stall stall) {
     return switch (stall) {
       case Stall.Gap(long seq, _, _) ->
-          "The consumer has steps behind step %d, which is not committed. They did not come from this producer."
+          "The consumer has events after seq %d, which is not committed. They did not come from this producer."
               .formatted(seq);
       case Stall.Blocked(long seq, _, var event, var reason) ->
-          "The consumer has step %d (%s), which did not come from this producer, and cannot apply it: %s."
+          "The consumer has seq %d (%s), which did not come from this producer, and cannot apply it: %s."
               .formatted(seq, event, reason);
     };
   }
@@ -144,8 +144,8 @@ public record Explanation(
           Holder.NOBODY,
           seq - 1,
           situation.report().appliedAt(),
-          "The flow is " + state + " and finished: all its steps are applied" + except + ".",
-          "Nothing: no step leads on from here.",
+          "The flow is " + state + " and finished: all its events are applied" + except + ".",
+          "Nothing: the flow is in a final state.",
           "Nothing.");
     }
     if (restored.isPresent()) {
@@ -153,22 +153,22 @@ public record Explanation(
           Holder.OPERATOR,
           seq,
           restored.map(Epoch.Restored::since),
-          "The producer was restored to an older state, and commits nothing new.",
-          "./inorder resume brings back what the consumer has, and lets the producer go on.",
-          "Steps are committed again.");
+          "The producer was restored to an older state and rejects new events.",
+          "Run ./inorder resume to recover the missing events from the consumer and resume writes.",
+          "New events can be committed again.");
     }
     return new Explanation(
         Holder.CALLER,
         seq,
         situation.report().appliedAt(),
-        "All that is committed is applied%s; step %d is not committed yet.".formatted(except, seq),
+        "All committed events are applied%s; seq %d is not committed yet.".formatted(except, seq),
         "An advance with expected_seq %d and %s."
             .formatted(
                 seq - 1,
                 kinds.isEmpty()
                     ? "any event of its type"
-                    : kinds.stream().map(Kind::value).collect(joining(" or ", "the kind ", ""))),
-        "It is committed, and a relay delivers it.");
+                    : kinds.stream().map(Kind::value).collect(joining(" or ", "kind ", ""))),
+        "The event is committed, and a relay delivers it.");
   }
 
   private static Explanation refused(FlowReport report, Quarantined refused, long seq) {
@@ -176,7 +176,7 @@ public record Explanation(
     return stalled(
         seq,
         Optional.of(refused.since()),
-        "The consumer refuses %s: %s.%s Nothing of this flow is sent on."
+        "The consumer rejected %s: %s.%s The flow is quarantined, so none of its events are delivered."
             .formatted(refused.eventId(), refused.reason(), isInvalid ? "" : OTHER_EVENT),
         Remedy.ofRefused(report, refused));
   }
@@ -186,36 +186,36 @@ public record Explanation(
         Holder.OPERATOR,
         seq,
         next.committedAt(),
-        "Step %d (%s) is committed and held: the consumer has not announced the capability typed_events."
+        "Seq %d (%s) is committed but held: the consumer has not announced the typed_events capability."
             .formatted(seq, next.eventId()),
-        "Run a relay that reaches the consumer. If one does, upgrade the consumer to a version"
-            + " with flow types.",
+        "Run a relay that can reach the consumer. If one is running, upgrade the consumer to a version"
+            + " that supports flow types.",
         "The held events are delivered automatically.");
   }
 
   private static Explanation toDeliver(NextStep next, long seq, Delivery delivery) {
-    var why = new StringBuilder("Step %d (%s) is committed".formatted(seq, next.eventId()));
-    why.append(" and not accepted yet.");
+    var why = new StringBuilder("Seq %d (%s) is committed".formatted(seq, next.eventId()));
+    why.append(" but not accepted yet.");
     if (delivery.attempts() > 1) {
-      why.append(" Its delivery was begun %d times.".formatted(delivery.attempts()));
+      why.append(" Delivery has been attempted %d times.".formatted(delivery.attempts()));
     }
     if (delivery.onTheRoad()) {
-      why.append(" It is on its way, on a road that keeps it.");
+      why.append(" It is in flight on a durable transport.");
     }
     delivery
         .failure()
-        .ifPresent(failure -> why.append(" The consumer fails: ").append(failure).append('.'));
+        .ifPresent(failure -> why.append(" Delivery to the consumer is failing: ").append(failure).append('.'));
     delivery
         .silentSince()
         .ifPresent(since ->
-            why.append(" No relay has asked for events since ")
+            why.append(" No relay has polled for events since ")
                 .append(since.truncatedTo(ChronoUnit.SECONDS))
                 .append('.'));
     var movedBy =
         delivery.silentSince().isPresent()
-            ? "Start a relay, or find out why it does not reach the producer."
-            : (delivery.failure().isPresent() ? "Have the consumer work again. " : "")
-                + "A relay delivers it by itself, and tries again for as long as it takes.";
+            ? "Start a relay, or find out why it cannot reach the producer."
+            : (delivery.failure().isPresent() ? "Fix the consumer. " : "")
+                + "A relay delivers it automatically and retries until it succeeds.";
     return new Explanation(
         Holder.RELAY, seq, next.committedAt(), why.toString(), movedBy, THEN_APPLIED);
   }
@@ -224,7 +224,7 @@ public record Explanation(
     return stalled(
         blocked.seq(),
         Optional.of(blocked.since()),
-        "The consumer has step %d (%s) and cannot apply it: %s."
+        "The consumer has accepted seq %d (%s) but cannot apply it: %s."
             .formatted(blocked.seq(), blocked.eventId(), blocked.reason()),
         Remedy.ofBlocked(blocked, step, type));
   }
@@ -234,10 +234,10 @@ public record Explanation(
         Holder.CONSUMER,
         seq,
         next.acceptedAt(),
-        "Step %d (%s) is accepted, and not applied as far as is known."
+        "Seq %d (%s) is accepted but not yet reported as applied."
             .formatted(seq, next.eventId()),
-        "The consumer applies it by itself, or, with CONSUMER_APPLY=manual, when it is asked to."
-            + " If it has lost the step, have the last event of the flow sent again.",
-        "The steps behind it follow.");
+        "The consumer applies it automatically, or on request with CONSUMER_APPLY=manual."
+            + " If the consumer has lost the event, redeliver the flow's last event.",
+        "Later events follow.");
   }
 }

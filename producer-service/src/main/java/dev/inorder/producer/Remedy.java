@@ -29,7 +29,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
       return on(
           Action.ACKNOWLEDGE,
           event,
-          "The consumer has applied this step. If that was this event, repair it; if it was another");
+          "The consumer has applied this seq. If it applied this event, repair it; if it applied a different one, acknowledge the conflict");
     }
     return on(
         Action.REPAIR,
@@ -46,7 +46,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
       return on(
           Action.ACKNOWLEDGE,
           refused.eventId(),
-          "The consumer has applied its own event at this step. To let that stand");
+          "The consumer has applied a different event at this seq. To keep that event");
     }
     if (refused.reason().equals(ReceiveWord.INVALID_EVENT.word())) {
       return new Remedy(
@@ -55,7 +55,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
           "Upgrade or fix the consumer, then retry: ./inorder retry %s --reason TEXT"
               .formatted(quoted(report.flow().id().value())));
     }
-    var advice = "If the producer's event is the right one, remove the consumer's";
+    var advice = "If the producer's event is the right one, evict the consumer's";
     return refused.reason().equals(ReceiveWord.ID_CONFLICT.word())
         ? on(Action.EVICT, refused.eventId(), advice)
         : new Remedy(
@@ -71,25 +71,25 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
           on(
               Action.EVICT,
               blocked.eventId(),
-              "Find out who sent it. To skip the step, void it; to free the step for this producer");
+              "Find out who sent it. To skip the event, void it; to free its seq for this producer");
       case Stall.Gap _ ->
           new Remedy(
               Action.EVICT,
               Optional.empty(),
-              "Find out whether the producer was restored from a backup, or who else sends steps of this flow."
-                  + " To remove them, ./inorder evict each.");
+              "Find out whether the producer was restored from a backup, or who else sends events for this flow."
+                  + " To remove those events, run ./inorder evict on each.");
     };
   }
 
   static Remedy ofBlocked(Stall.Blocked blocked, Situation.NextStep step, Optional<String> type) {
     if (blocked.reason().equals(Damage.DAMAGED.word())) {
-      return on(Action.EVICT, blocked.eventId(), "Have the producer's copy replace it");
+      return on(Action.EVICT, blocked.eventId(), "Replace it with the producer's copy");
     }
     var fix =
         Word.parse(BlockReason.class, blocked.reason())
             .map(reason -> type.map(Remedy::register).orElseGet(() -> fix(reason, step)))
-            .orElse("A producer that is as new as the consumer knows more.");
-    return on(Action.VOID, blocked.eventId(), fix + " To skip the step instead");
+            .orElse("This producer does not know that reason; upgrade it to the consumer's version for advice.");
+    return on(Action.VOID, blocked.eventId(), fix + " To skip the event instead");
   }
 
   /** The producer validated the event, so the consumer's definition is missing or differs. */
@@ -101,11 +101,11 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
   private static String fix(BlockReason reason, Situation.NextStep step) {
     return switch (reason) {
       case UNSUPPORTED_SCHEMA ->
-          "Turn its schema on at the consumer: PUT /schemas/%d with {\"supported\":true}."
+          "Enable its schema at the consumer: PUT /schemas/%d with {\"supported\":true}."
               .formatted(step.schema().orElseThrow());
-      case INVALID_PAYLOAD, UNKNOWN_KIND -> "A newer consumer that understands the step.";
+      case INVALID_PAYLOAD, UNKNOWN_KIND -> "Upgrade the consumer to a version that understands the event.";
       case INVALID_TRANSITION ->
-          "An earlier step at the consumer is not this producer's, and left another state or amount.";
+          "An earlier event at the consumer did not come from this producer and left a different state or amount.";
     };
   }
 

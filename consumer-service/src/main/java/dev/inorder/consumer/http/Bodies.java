@@ -29,7 +29,7 @@ final class Bodies {
   /** The refusal of what is not an event. */
   static Problem notAnEvent(List<Fault> faults) {
     var word = ReceiveWord.INVALID_EVENT.word();
-    return new Problem(400, word, "This is not an event", detail(faults)).at(errors(faults));
+    return new Problem(400, word, "Invalid event", detail(faults)).at(errors(faults));
   }
 
   private static Refused invalidRequest(List<Fault> faults) {

@@ -23,7 +23,7 @@ import dev.inorder.types.http.EventBodies;
 /** The consumer's answers as JSON (protocol.md, Consumer). */
 final class ConsumerJson {
   private static final String DATA_ERROR =
-      "the merged data exceeded %d bytes or is damaged, and is no longer kept; GET /inbox?flow_id= has every event"
+      "the merged data exceeded %d bytes or is damaged, and is no longer kept; GET /inbox?flow_id= lists every event"
           .formatted(MergedData.BYTES);
 
   private ConsumerJson() {}

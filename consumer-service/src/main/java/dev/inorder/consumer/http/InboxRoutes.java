@@ -116,7 +116,7 @@ public final class InboxRoutes {
             .map(text ->
                 Mark.parse(text)
                     .filter(_ -> source.isPresent())
-                    .orElseThrow(() -> Request.invalid(MARK, Mark.RULE + ", beside a source")));
+                    .orElseThrow(() -> Request.invalid(MARK, Mark.RULE + " and requires the source parameter")));
     return new Provenance(source, mark, voided);
   }
 
@@ -164,7 +164,8 @@ public final class InboxRoutes {
         .orElseThrow(() ->
             new Refused(
                 ProblemCode.NOT_FOUND.problem(
-                    "no such event is in the inbox; if it is archived, GET /inbox?flow_id= has it")));
+                    "event %s is not in the inbox; if it is archived, GET /inbox?flow_id= lists it"
+                        .formatted(event))));
   }
 
   private Answer list(Request request) {

@@ -49,7 +49,7 @@ public record InterventionRoutes(InboxInterventions inbox, Consumer<FlowId> chan
     if (outcome instanceof Intervention.Done done && !intervention.isDryRun()) {
       changed.accept(done.event().flowId());
     }
-    return Interventions.answer(intervention, outcome);
+    return Interventions.answer(event, intervention, outcome);
   }
 
   private Answer listEvicted(Request request) {

@@ -19,7 +19,7 @@ import java.util.Set;
 /** What is applied, to look at: flows and effects. */
 public final class ProjectionRoutes {
   private static final Set<String> LIST_PARAMETERS =
-      Set.of("progress", "state", "type", Paging.LIMIT, Paging.CURSOR);
+      Set.of("flow_id", "progress", "state", "type", Paging.LIMIT, Paging.CURSOR);
   private static final Set<String> EFFECT_PARAMETERS =
       Set.of("flow_id", Paging.AFTER_SEQ, Paging.LIMIT, Paging.CURSOR);
 
@@ -39,17 +39,19 @@ public final class ProjectionRoutes {
   }
 
   private Answer show(Request request) {
+    var id = Queries.flow(request.path("flow_id"));
     return projections
-        .find(Queries.flow(request.path("flow_id")))
+        .find(id)
         .map(flow -> Answer.json(200, ConsumerJson.progress(flow)))
-        .orElseThrow(
-            () -> new Refused(ProblemCode.NOT_FOUND.problem("nothing of this flow was accepted")));
+        .orElseThrow(() ->
+            new Refused(ProblemCode.NOT_FOUND.problem("flow " + id + " has no accepted events")));
   }
 
   private Answer list(Request request) {
     var query = request.query();
     var filter =
         new Projections.Filter(
+            Queries.flow(query),
             Queries.word(query, "progress", Progress.class),
             TypeFilters.state(request, types),
             TypeFilters.type(request));

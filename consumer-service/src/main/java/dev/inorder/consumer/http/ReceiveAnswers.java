@@ -28,14 +28,22 @@ final class ReceiveAnswers {
     return switch (outcome) {
       case Duplicate _, Accepted _ -> Answer.json(status(outcome), result(outcome));
       case InvalidEvent(var faults) -> Bodies.notAnEvent(faults).answer();
-      case IdConflict _ ->
-          problem(outcome, "The event_id is another event's", "its body here is another").answer();
-      case SequenceConflict(_, var holder) ->
-          problem(outcome, "The step is another event's", "its place is held by " + holder)
-              .answer();
-      case InboxFull _ ->
-          problem(outcome, "The inbox is full", "of its flow only the next step is taken now")
-              .answer();
+      case IdConflict(var event) -> {
+        var detail = "event " + event.eventId() + " was already received with a different body";
+        yield problem(outcome, "Event ID conflict", detail).answer();
+      }
+      case SequenceConflict(var event, var holder) -> {
+        var detail =
+            "seq %d of flow %s is already taken by event %s"
+                .formatted(event.seq(), event.flowId(), holder);
+        yield problem(outcome, "Sequence conflict", detail).answer();
+      }
+      case InboxFull(var event) -> {
+        var detail =
+            "event %s was not accepted; until the backlog shrinks, only the next event of its flow is accepted"
+                .formatted(event);
+        yield problem(outcome, "The inbox is full", detail).answer();
+      }
     };
   }
 

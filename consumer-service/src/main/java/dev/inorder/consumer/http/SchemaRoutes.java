@@ -75,7 +75,9 @@ public final class SchemaRoutes {
     var known = FlowShape.RESERVATION.schemas();
     if (!known.contains(schema)) {
       throw new Refused(
-          ProblemCode.NOT_FOUND.problem("this consumer can decode the schemas " + known));
+          ProblemCode.NOT_FOUND.problem(
+              "schema %d is unknown; this consumer can decode schemas %s"
+                  .formatted(schema, known)));
     }
     return schema;
   }

@@ -46,7 +46,8 @@ public record Sealing(Optional<Supplier<List<SealingSecret>>> secrets, InstantSo
             .isPresent();
     if (!holds) {
       var detail =
-          "a delivery needs a webhook-signature by a secret that is known here, made just now";
+          "webhook-signature must be made with a secret in CONSUMER_SECRETS, and webhook-timestamp must be within %d minutes of the consumer's clock"
+              .formatted(Seal.WINDOW.toMinutes());
       throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail));
     }
   }

@@ -41,7 +41,7 @@ public final class SourceRoutes {
   /** The refusal of events whose source is none of ours. */
   public static Refused unknown(String why) {
     var detail = why + "; nothing was written";
-    return new Refused(new Problem(403, "unknown_source", "The source is not known here", detail));
+    return new Refused(new Problem(403, "unknown_source", "Unknown source", detail));
   }
 
   /** The source that a text names. */

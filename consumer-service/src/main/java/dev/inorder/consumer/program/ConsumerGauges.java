@@ -21,26 +21,26 @@ final class ConsumerGauges {
   void show(Overview overview) {
     var gauges =
         new Gauges<>(registry, overview::totals)
-            .show("inorder.events.accepted", "Events that were ever accepted", Totals::accepted)
-            .show("inorder.events.applied", "Events that are applied", Totals::applied)
-            .show("inorder.inbox.backlog", "Events that are not applied", Totals::toApply)
+            .show("inorder.events.accepted", "Total events accepted", Totals::accepted)
+            .show("inorder.events.applied", "Total events applied", Totals::applied)
+            .show("inorder.inbox.backlog", "Accepted events not yet applied", Totals::toApply)
             .show(
                 "inorder.inbox.kept.seconds",
-                "Age of the oldest event that is not archived",
+                "Age of the oldest event not yet archived",
                 totals -> Gauges.secondsSince(clock, totals.oldest()))
             .show(
                 "inorder.inbox.oldest.seconds",
-                "Age of the oldest event that is not applied",
+                "Age of the oldest event not yet applied",
                 totals -> Gauges.secondsSince(clock, totals.oldestToApply()))
-            .show("inorder.flows.gap", "Flows that wait for a missing step", Totals::gapFlows)
+            .show("inorder.flows.gap", "Flows waiting for a missing event", Totals::gapFlows)
             .show(
                 "inorder.gap.oldest.seconds",
-                "How long a flow has waited for a missing step",
+                "Age of the oldest gap",
                 totals -> Gauges.secondsSince(clock, totals.oldestGap()));
     for (var reason : BlockReasons.ALL) {
       gauges.show(
           "inorder.flows.blocked",
-          "Flows whose next step cannot be applied",
+          "Flows whose next event cannot be applied",
           Tags.of("reason", reason.word()),
           totals -> totals.blocked().getOrDefault(reason, 0L));
     }

@@ -54,11 +54,11 @@ public record ConsumerSettings(
             limit(settings, "CONSUMER_INBOX_LIMIT", InboxLimits.DEFAULT.inbox()),
             limit(settings, "CONSUMER_FLOW_LIMIT", InboxLimits.DEFAULT.flow())),
         settings.list(
-            "CONSUMER_SOURCES", "sources as GET /epoch of a producer says them", SourceId::parse),
+            "CONSUMER_SOURCES", "source IDs as returned by a producer's GET /epoch", SourceId::parse),
         settings.days("CONSUMER_KEEP_DAYS"),
         settings.secrets(
             "CONSUMER_SECRETS",
-            SealingSecret.RULE + ", or several separated by commas or lines",
+            SealingSecret.RULE + ", or several separated by commas or newlines",
             SealingSecret::parseAll,
             List.of()),
         FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"));

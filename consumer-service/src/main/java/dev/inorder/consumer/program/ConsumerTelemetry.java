@@ -71,8 +71,8 @@ final class ConsumerTelemetry {
       case ApplyEvent.TurnFailed(var flow, var cause) ->
           LogMembers.of(log.atError(), flow.value())
               .setCause(cause)
-              .log("applying the flow {} failed; it comes again", flow);
-      case ApplyEvent.LoopFailed(var cause) -> log.error("applying failed; it goes on", cause);
+              .log("failed to apply flow {}; will retry", flow);
+      case ApplyEvent.LoopFailed(var cause) -> log.error("the apply loop failed; will retry", cause);
     }
   }
 
@@ -81,7 +81,7 @@ final class ConsumerTelemetry {
       var payload = log.isTraceEnabled() ? ": " + event.body() : "";
       about(log.atDebug(), event, traces)
           .log(
-              "accepted {}, step {} of {}{}",
+              "accepted {}, seq {} of flow {}{}",
               event.eventId(),
               event.seq(),
               event.flowId(),
@@ -92,7 +92,7 @@ final class ConsumerTelemetry {
   private void refused(Event event, ReceiveOutcome why, Map<EventId, TraceParent> traces) {
     about(log.atWarn(), event, traces)
         .log(
-            "refused {}, step {} of {}: {}",
+            "rejected {}, seq {} of flow {}: {}",
             event.eventId(),
             event.seq(),
             event.flowId(),
@@ -104,7 +104,7 @@ final class ConsumerTelemetry {
       for (var event : events) {
         about(log.atDebug(), event.flowId(), event.eventId(), event.trace())
             .addKeyValue("seq", event.seq())
-            .log("applied {}, step {} of {}", event.eventId(), event.seq(), event.flowId());
+            .log("applied {}, seq {} of flow {}", event.eventId(), event.seq(), event.flowId());
       }
     }
   }
@@ -124,11 +124,11 @@ final class ConsumerTelemetry {
       case StepOutcome.Gap(long seq) ->
           LogMembers.of(log.atWarn(), flow.value())
               .addKeyValue("seq", seq)
-              .log("the flow {} has a gap: later steps are here, and step {} is not", flow, seq);
+              .log("flow {} has a gap: seq {} is missing, but later events have arrived", flow, seq);
       case StepOutcome.Blocked(var event, long seq, var reason) ->
           about(log.atWarn(), flow, event, trace)
               .addKeyValue("seq", seq)
-              .log("the flow {} is blocked at {}: {}", flow, event, reason.word());
+              .log("flow {} is blocked at event {}: {}", flow, event, reason.word());
     }
   }
 

@@ -159,7 +159,9 @@ final class Lanes implements FlowTypes, AutoCloseable {
           return findLane(source);
         })
         .orElseThrow(
-            () -> SourceRoutes.unknown(source + " has to be added first: PUT /sources/" + source));
+            () ->
+                SourceRoutes.unknown(
+                    "source %s is not registered; add it with PUT /sources/%<s".formatted(source)));
   }
 
   /** As long as nobody has named the first source it may be any. */

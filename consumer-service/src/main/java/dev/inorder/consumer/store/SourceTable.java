@@ -46,12 +46,12 @@ final class SourceTable {
     from.source()
         .filter(source -> !find(view).orElse(source).equals(source))
         .ifPresent(source -> {
-          throw new UnknownSource("this inbox is not that of " + source);
+          throw new UnknownSource("this inbox does not belong to source " + source);
         });
     from.mark()
         .filter(mark -> latest(view).filter(latest -> latest.epoch() > mark.epoch()).isPresent())
         .ifPresent(mark -> {
-          throw new UnknownSource("its epoch %d is over".formatted(mark.epoch()));
+          throw new UnknownSource("the source's epoch %d has been superseded".formatted(mark.epoch()));
         });
   }
 

@@ -104,16 +104,16 @@ public final class SqlInboxInterventions implements InboxInterventions {
       return new Done(
           "evicted",
           entry,
-          "The event is moved to /evicted. If the producer has an event for this step, it delivers it.");
+          "The event is moved to /evicted. If the producer has an event at this seq, that event is delivered.");
     }
     return entry.isDamaged()
         ? new Done(
             "evicted",
             entry,
-            "The damaged body is kept in /evicted. The producer's replaces it if that is the applied event; nothing is applied again.")
+            "The damaged body is kept in /evicted. The producer's copy replaces it if that is the applied event; nothing is applied again.")
         : new NotApplicable(
             "already_applied",
-            "%s has taken effect; if it conflicts with the producer's event, acknowledge that one at the producer"
+            "%s is already applied; if it conflicts with the producer's event, acknowledge that event at the producer"
                 .formatted(entry.eventId()));
   }
 

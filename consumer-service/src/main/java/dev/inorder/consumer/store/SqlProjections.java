@@ -1,6 +1,5 @@
 package dev.inorder.consumer.store;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.consumer.Effect;
 import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.FlowProgress.Next;
@@ -80,6 +79,10 @@ public final class SqlProjections implements Projections {
 
   /** The next flows that may be wanted, out of the smallest set that holds them all. */
   private static List<FlowId> flows(Snapshot view, Filter filter, Optional<FlowId> after) {
+    if (filter.flow().isPresent()) {
+      var flow = filter.flow().get();
+      return after.isEmpty() || flow.compareTo(after.get()) > 0 ? List.of(flow) : List.of();
+    }
     return filter
         .progress()
         .map(progress ->

@@ -4,6 +4,7 @@ import static dev.inorder.consumer.Samples.event;
 import static dev.inorder.consumer.Samples.step;
 import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static dev.inorder.consumer.Samples.steps;
+import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.HandClock;
@@ -11,6 +12,7 @@ import dev.inorder.consumer.program.ApplyMode;
 import dev.inorder.event.Event;
 import dev.inorder.event.Payload;
 import dev.inorder.event.Scalar;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +123,32 @@ class ReadingTest {
   }
 
   @Test
+  void projectionFilteredByFlowIdIsAPageWithThatFlow() {
+    consumer.given(step("A", 1), step("AB", 1), step("B", 2));
+    consumer.post("/projection/A/apply");
+    var page = "{\"items\":[%s],\"next_cursor\":null}";
+    for (var flow : List.of("A", "AB", "B")) {
+      assertThat(consumer.get("/projection?limit=1&flow_id=" + flow))
+          .isEqualTo(Reply.json(200, page.formatted(consumer.get("/projection/" + flow).body())));
+    }
+    var empty = Reply.json(200, page.formatted(""));
+    assertThat(consumer.get("/projection?flow_id=nobody")).isEqualTo(empty);
+    assertThat(consumer.get("/projection?flow_id=A&state=new")).isEqualTo(empty);
+  }
+
+  @Test
+  void errorDetailsNameTheEventAndTheFlow() {
+    consumer.given(step("A", 1));
+    assertThat(detail(consumer.request("/projection/B"))).isEqualTo("flow B has no accepted events");
+    assertThat(detail(consumer.request("/inbox/B1"))).startsWith("event B1 is not in the inbox;");
+    var body = step("A", 1).body();
+    assertThat(detail(consumer.json("/inbox").POST(ofString(body.replace("A1", "late")))))
+        .isEqualTo("seq 1 of flow A is already taken by event A1");
+    assertThat(detail(consumer.json("/inbox").POST(ofString(body.replace("reserved", "other")))))
+        .isEqualTo("event A1 was already received with a different body");
+  }
+
+  @Test
   void aPageHas50ItemsUnlessItIsToldOtherwise() {
     consumer.givenTogether(IntStream.range(0, 501).mapToObj(i -> step("f" + i, 1)).toList());
     consumer.post("/apply");
@@ -160,6 +188,10 @@ class ReadingTest {
     assertThat(head.body()).isEmpty();
     assertThat(head.headers().firstValue("Content-Type"))
         .isEqualTo(get.headers().firstValue("Content-Type"));
+  }
+
+  private String detail(HttpRequest.Builder request) {
+    return Reply.parse(consumer.send(request.build()).body()).path("detail").asText();
   }
 
   private List<String> pages(String list, int limit, String pointer) {

@@ -71,7 +71,9 @@ class RefusedReadingTest {
     "/projection, progress=done, progress",
     "/projection, progress=, progress",
     "/projection, progress=IDLE, progress",
-    "/projection, flow_id=A, flow_id",
+    "/projection, flow_id=, flow_id",
+    "/projection, flow_id=A%00, flow_id",
+    "/projection, after_seq=1, after_seq",
     "/inbox, state=new, state",
     "/inbox, state=APPLIED, state",
     "/inbox, flow_id=, flow_id",
@@ -125,7 +127,7 @@ class RefusedReadingTest {
 
   @Test
   void whatIsNotServedIsNotFound() {
-    for (var path : new String[] {"/", "/inbox/", "/inbox/A1/", "/inboxes", "/projection/A/x"}) {
+    for (var path : new String[] {"/x", "/inbox/", "/inbox/A1/", "/inboxes", "/projection/A/x"}) {
       assertThat(consumer.get(path)).as(path).isEqualTo(Reply.problem(404, "not_found"));
     }
   }

@@ -65,6 +65,21 @@ class SourcesTest {
   }
 
   @Test
+  void projectionFilteredByFlowIdReadsTheGivenSource() {
+    receive(ONE, step("A", 1));
+    assertThat(consumer.get("/projection" + OTHER + "&flow_id=A"))
+        .isEqualTo(Reply.problem(403, "unknown_source"));
+    add(OTHER);
+    receive(OTHER, step("B", 1));
+    assertThat(consumer.get("/projection" + OTHER + "&flow_id=B").items("items", "flow_id"))
+        .containsExactly("B");
+    assertThat(consumer.get("/projection" + OTHER + "&flow_id=A").body().path("items"))
+        .hasToString("[]");
+    assertThat(consumer.get("/projection?flow_id=A").items("items", "flow_id"))
+        .containsExactly("A");
+  }
+
+  @Test
   void whoeverNamesNoSourceIsOfTheFirstOneBeforeThatIsKnownToo() {
     consumer.given(step("A", 1));
     assertThat(consumer.get("/progress" + ONE).status()).isEqualTo(200);

@@ -70,7 +70,7 @@ class ConsumerMigrationTest {
     List<String> told = new ArrayList<>();
     MIGRATION.run(file, server, told::add);
     MIGRATION.run(file, server, told::add);
-    assertThat(told).endsWith(file + " was brought before");
+    assertThat(told).endsWith(file + " was already migrated");
 
     try (var database = open(server);
         var other = open(server.beside(OTHER_SOURCE))) {

@@ -71,18 +71,18 @@ class ConsumerSettingsTest {
       delimiter = '|',
       value = {
         "CONSUMER_HOST|a b|a host name or an address",
-        "CONSUMER_PORT|65536|a whole number from 0 to 65535",
-        "CONSUMER_PORT|http|a whole number from 0 to 65535",
-        "CONSUMER_DB|a?mode=ro|the path of a file",
-        "CONSUMER_DB|:memory:|the path of a file",
+        "CONSUMER_PORT|65536|an integer from 0 to 65535",
+        "CONSUMER_PORT|http|an integer from 0 to 65535",
+        "CONSUMER_DB|a?mode=ro|a file path",
+        "CONSUMER_DB|:memory:|a file path",
         "CONSUMER_APPLY|never|one of auto, manual",
-        "CONSUMER_SCHEMAS|3|numbers out of [1, 2]",
-        "CONSUMER_SCHEMAS|1,|numbers out of [1, 2]",
-        "CONSUMER_SCHEMAS|1;2|numbers out of [1, 2]",
-        "CONSUMER_SOURCES|orders|sources as GET /epoch of a producer says them, separated by commas",
-        "CONSUMER_INBOX_LIMIT|0|a whole number from 1 to 999999999",
-        "CONSUMER_FLOW_LIMIT|many|a whole number from 1 to 999999999",
-        "CONSUMER_KEEP_DAYS|0|a whole number from 1 to 36500"
+        "CONSUMER_SCHEMAS|3|a comma-separated list of numbers from [1, 2]",
+        "CONSUMER_SCHEMAS|1,|a comma-separated list of numbers from [1, 2]",
+        "CONSUMER_SCHEMAS|1;2|a comma-separated list of numbers from [1, 2]",
+        "CONSUMER_SOURCES|orders|source IDs as returned by a producer's GET /epoch, separated by commas",
+        "CONSUMER_INBOX_LIMIT|0|an integer from 1 to 999999999",
+        "CONSUMER_FLOW_LIMIT|many|an integer from 1 to 999999999",
+        "CONSUMER_KEEP_DAYS|0|an integer from 1 to 36500"
       })
   void aValueWithoutAMeaningIsNamedWithWhatIsAllowed(String name, String value, String rule) {
     assertThatThrownBy(() -> ConsumerSettings.from(new Settings(Map.of(name, value))))

@@ -61,7 +61,7 @@ public record FlowTypeRoutes(FlowTypes types) {
       case UPDATED, UNCHANGED, SUBSET -> Answer.json(200, body);
       case INCOMPATIBLE ->
           new Problem(
-                  409, "incompatible_flow_type", "The change is not an addition", outcome.detail())
+                  409, "incompatible_flow_type", "Incompatible flow type change", outcome.detail())
               .answer();
       case TOO_MANY -> Problem.ofWhole(outcome.detail()).answer();
     };

@@ -26,10 +26,10 @@ public final class Interventions {
         .orElseThrow(() -> Request.invalid("event_id", EventId.RULE));
   }
 
-  public static Answer answer(Intervention request, Intervention.Outcome outcome) {
+  public static Answer answer(EventId id, Intervention request, Intervention.Outcome outcome) {
     return switch (outcome) {
       case Intervention.NotFound _ ->
-          ProblemCode.NOT_FOUND.problem("there is no such event, or it is archived").answer();
+          ProblemCode.NOT_FOUND.problem("event " + id + " does not exist or is archived").answer();
       case Intervention.NotApplicable(var code, var detail) ->
           new Problem(409, code, "The action does not apply to this event", detail).answer();
       case Intervention.Done(var result, var event, var detail) ->

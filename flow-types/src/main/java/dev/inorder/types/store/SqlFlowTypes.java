@@ -95,7 +95,7 @@ public final class SqlFlowTypes implements FlowTypes {
     var type = given.withoutSchemas(omitted);
     var outcome = table.decide(view, type);
     var note =
-        "; the schemas of %s are left to the producer, since such events were applied without one"
+        "; only the producer enforces the schemas of %s, because such events were already applied without a schema"
             .formatted(omitted);
     return new Plan(type, new Registration(outcome.result(), outcome.detail() + note));
   }

@@ -118,7 +118,7 @@ final class Turns {
         flow,
         (_, state) ->
             switch (state) {
-              case null -> throw new IllegalStateException("a free flow was passed over: " + flow);
+              case null -> throw new IllegalStateException("a claimable flow was skipped: " + flow);
               case LEASED, LEASED_WITH_MORE -> State.LEASED_WITH_MORE;
               case READY, WAITING -> state;
             });

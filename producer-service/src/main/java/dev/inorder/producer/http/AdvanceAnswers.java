@@ -9,6 +9,7 @@ import dev.inorder.event.Kind;
 import dev.inorder.event.Ledger;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Problem;
+import dev.inorder.producer.Advance;
 import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.AdvanceOutcome.BacklogFull;
 import dev.inorder.producer.AdvanceOutcome.Committed;
@@ -41,10 +42,10 @@ final class AdvanceAnswers {
    *
    * @param reached how far its step has come, where that was waited for
    */
-  static Answer single(AdvanceOutcome outcome, Optional<Reached> reached) {
+  static Answer single(Advance request, AdvanceOutcome outcome, Optional<Reached> reached) {
     return switch (outcome) {
-      case Stale stale -> SeqTag.on(problem(stale).answer(), stale.currentSeq());
-      case Refusal refusal -> problem(refusal).answer();
+      case Stale stale -> SeqTag.on(problem(request, stale).answer(), stale.currentSeq());
+      case Refusal refusal -> problem(request, refusal).answer();
       case Existing(var event, var flow) ->
           SeqTag.on(done(200, body(outcome, event, flow), reached), flow.seq());
       case Committed(var event, var flow, _) ->
@@ -54,9 +55,9 @@ final class AdvanceAnswers {
   }
 
   /** One of many: what it would be answered by itself, and the status of that. */
-  static ObjectNode oneOfMany(AdvanceOutcome outcome) {
+  static ObjectNode oneOfMany(Advance request, AdvanceOutcome outcome) {
     return switch (outcome) {
-      case Refusal refusal -> problem(refusal).document();
+      case Refusal refusal -> problem(request, refusal).document();
       case Existing(var event, var flow) -> body(outcome, event, flow).put("status", 200);
       case Committed(var event, var flow, _) -> body(outcome, event, flow).put("status", 201);
     };
@@ -78,11 +79,15 @@ final class AdvanceAnswers {
     return Answer.json(isEnough ? status : 202, body);
   }
 
-  private static Problem problem(Refusal refusal) {
+  private static Problem problem(Advance request, Refusal refusal) {
     var word = refusal.word().word();
     return switch (refusal) {
-      case Conflict _ ->
-          new Problem(409, word, "The event_id is another event's", "nothing was written");
+      case Conflict conflict -> {
+        var detail =
+            "event %s was already committed with a different flow, seq or body; nothing was written"
+                .formatted(conflict.eventId());
+        yield new Problem(409, word, "Event ID conflict", detail);
+      }
       case AdvanceOutcome.Damaged(var event) ->
           new Problem(
               409,
@@ -92,18 +97,20 @@ final class AdvanceAnswers {
                   .formatted(event));
       case Restored _ -> {
         var detail =
-            "this producer was restored to an older state; nothing is committed until it goes on:"
+            "the producer was restored to an older state and rejects new events until you run"
                 + " ./inorder resume";
         yield new Problem(503, word, "The producer was restored", detail);
       }
       case BacklogFull _ -> {
-        var detail = "too many events wait to be accepted; nothing was written";
+        var detail = "too many events are waiting to be accepted (PRODUCER_BACKLOG_LIMIT); nothing was written";
         yield new Problem(429, word, "The backlog is full", detail);
       }
       case Stale(long current) -> {
         var members = ProducerJson.object().put("current_seq", current);
-        var detail = "the flow has seq " + current + "; nothing was written";
-        yield new Problem(412, word, "The flow is elsewhere", detail, members);
+        var detail =
+            "expected_seq is %d, but flow %s is at seq %d; nothing was written"
+                .formatted(request.event().seq() - 1, request.event().flowId(), current);
+        yield new Problem(412, word, "Stale expected_seq", detail, members);
       }
       case AdvanceOutcome.Invalid(var faults) -> Bodies.invalid(faults);
       case InvalidTransition illegal -> {
@@ -112,7 +119,7 @@ final class AdvanceAnswers {
           illegal.legal().stream().map(Kind::value).forEach(members.putArray("legal")::add);
         }
         yield new Problem(
-            422, word, "The step is not legal", why(illegal) + "; nothing was written", members);
+            422, word, "Invalid transition", why(illegal) + "; nothing was written", members);
       }
     };
   }
@@ -122,7 +129,7 @@ final class AdvanceAnswers {
     var type = illegal.kind().type();
     var from = flow.standing().state();
     if (!flow.type().equals(type)) {
-      return "flow %s is of %s and cannot take %s; give each type its own ids, like %s:42"
+      return "flow %s has %s and cannot take %s; give each type its own ids, like %s:42"
           .formatted(
               flow.id(),
               flow.type().map("type "::concat).orElse("the built-in type"),
@@ -130,12 +137,13 @@ final class AdvanceAnswers {
               type.orElse("order"));
     }
     if (illegal.legal().isEmpty()) {
-      return "no step leads on from " + from;
+      return "flow %s is in the final state %s".formatted(flow.id(), from);
     }
     var legal = illegal.legal().stream().map(Kind::value).collect(joining(", "));
     return type.isPresent()
         ? "%s is not legal in state %s; the legal events are %s"
             .formatted(illegal.kind(), from, legal)
-        : "only %s leads on from %s, and the amount stays".formatted(legal, from);
+        : "in state %s the only legal event is %s, and the amount must not change"
+            .formatted(from, legal);
   }
 }

@@ -91,7 +91,7 @@ final class AdvanceReader {
         && !kind.contains(".")
         && Kind.parse(kind).filter(FlowType.BUILT_IN.shape()::knows).isEmpty()) {
       var hint =
-          " (a kind without a dot is of the built-in flow; for your own, put its type first, like order.placed)";
+          " (a kind without a dot belongs to the built-in flow type; for your own type, put its name first, like order.placed)";
       faults.set(0, new Fault(faults.getFirst().pointer(), faults.getFirst().detail() + hint));
     }
     return faults;

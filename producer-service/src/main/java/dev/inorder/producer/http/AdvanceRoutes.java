@@ -57,13 +57,16 @@ public final class AdvanceRoutes {
     var awaited = WaitQuery.ledger(request.query());
     var longest = WaitQuery.longest(request);
     var beside = BesideBody.of(request, clock);
+    var flow = FlowRoutes.flowId(request);
     var advance =
-        reader.read(FlowRoutes.flowId(request), beside, request.json(Limits.TYPED_BODY_BYTES));
+        ExampleBody.forSingle(beside, clock)
+            .read(request, Limits.TYPED_BODY_BYTES, body -> reader.read(flow, beside, body));
     var outcome = advancing.advance(List.of(advance)).getFirst();
     var event = outcome.onDisk();
     return awaited.isPresent() && event.isPresent()
-        ? AdvanceAnswers.single(outcome, Optional.of(await(event.get(), awaited.get(), longest)))
-        : AdvanceAnswers.single(outcome, Optional.empty());
+        ? AdvanceAnswers.single(
+            advance, outcome, Optional.of(await(event.get(), awaited.get(), longest)))
+        : AdvanceAnswers.single(advance, outcome, Optional.empty());
   }
 
   /** How far a committed step has come, once that is as far as is waited for or time is over. */
@@ -85,7 +88,12 @@ public final class AdvanceRoutes {
   /** The parsed text can be collected once this returns. */
   private List<Reading> readBatch(Request request) {
     var beside = BesideBody.ofMany(request);
-    var fields = Fields.of(Bodies.parse(request.json(Limits.BATCH_BYTES)), Set.of("advances"));
+    return ExampleBody.forBatch(clock)
+        .read(request, Limits.BATCH_BYTES, body -> readBatch(body, beside));
+  }
+
+  private List<Reading> readBatch(byte[] body, BesideBody beside) {
+    var fields = Fields.of(Bodies.parse(body), Set.of("advances"));
     var elements = fields.elements("advances", 1, Limits.BATCH_EVENTS);
     Bodies.requireNone(fields.faults());
     return EventBodies.readBatch(
@@ -105,7 +113,7 @@ public final class AdvanceRoutes {
     return switch (request.query().get(RECOVERED)) {
       case null -> advancing::advance;
       case "true" -> advancing::commit;
-      default -> throw Request.invalid(RECOVERED, "must be true, or not be there");
+      default -> throw Request.invalid(RECOVERED, "must be true or omitted");
     };
   }
 
@@ -122,7 +130,7 @@ public final class AdvanceRoutes {
     return readings.stream()
         .map(reading ->
             switch (reading) {
-              case Reading.Read _ -> AdvanceAnswers.oneOfMany(outcomes.next());
+              case Reading.Read(var advance) -> AdvanceAnswers.oneOfMany(advance, outcomes.next());
               case Reading.NotAnAdvance(var faults) -> AdvanceAnswers.oneOfMany(faults);
             });
   }

@@ -44,7 +44,7 @@ record BesideBody(
       }
       var value = said.map(Said::value);
       if (body.has(name) && read.apply(name).filter(own -> !own.equals(value.get())).isPresent()) {
-        body.fault(name, "does not agree with " + said.get().where());
+        body.fault(name, "does not match " + said.get().where());
       }
       return value;
     }
@@ -74,7 +74,7 @@ record BesideBody(
   static BesideBody ofMany(Request request) {
     for (var header : List.of(KEY, MATCH, NONE_MATCH)) {
       if (request.header(header).isPresent()) {
-        throw Request.invalid(header, "is for a single advance; each of many says it in its body");
+        throw Request.invalid(header, "is only valid for a single advance; in a batch, put the value in each advance");
       }
     }
     return new BesideBody(Optional.empty(), Optional.empty(), trace(request));
@@ -100,7 +100,7 @@ record BesideBody(
 
   private static Said<EventId> given(String word, InstantSource clock) {
     if (!word.equals("new")) {
-      throw Request.invalid(EVENT_ID, "must be new; an id of your own belongs into the body");
+      throw Request.invalid(EVENT_ID, "must be \"new\"; to choose your own id, put it in the body");
     }
     return new Said<>("?event_id=new", EventId.timeOrdered(clock.instant()));
   }
@@ -117,13 +117,13 @@ record BesideBody(
   private static Said<Long> match(String value) {
     return SeqTag.parse(value)
         .map(seq -> new Said<>(MATCH, seq))
-        .orElseThrow(() -> Request.invalid(MATCH, "must be one seq in quotes, as \"2\""));
+        .orElseThrow(() -> Request.invalid(MATCH, "must be one seq in quotes, like \"2\""));
   }
 
   /** Only where there is no flow yet. */
   private static Said<Long> noneMatch(String value) {
     if (!value.equals("*")) {
-      throw Request.invalid(NONE_MATCH, "must be *, for a flow without a step");
+      throw Request.invalid(NONE_MATCH, "must be *, which requires a flow with no events");
     }
     return new Said<>(NONE_MATCH, 0L);
   }

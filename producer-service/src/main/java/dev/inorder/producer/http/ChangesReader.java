@@ -27,7 +27,7 @@ final class ChangesReader {
   private static final int MOST = 500;
   private static final String POSITION = "[A-Za-z0-9._:-]{0,200}";
   private static final String POSITION_RULE =
-      "must be a position: at most 200 of A-Z a-z 0-9 . _ : -";
+      "must be a position: at most 200 characters of A-Z a-z 0-9 . _ : -";
   private static final String REASON = "[a-z][a-z_]{0,63}";
 
   private final List<Fault> faults = new ArrayList<>();
@@ -140,7 +140,7 @@ final class ChangesReader {
 
   private static void stall(Fields fields, Map<FlowId, Stall> into) {
     var flow = fields.flowId("flow_id");
-    var progress = fields.spelled("progress", "must be a word", Optional::of);
+    var progress = fields.spelled("progress", "must be a progress code", Optional::of);
     // A newer consumer may stand still in ways that are not known here.
     var stall =
         progress
@@ -178,12 +178,12 @@ final class ChangesReader {
   }
 
   private static Optional<Instant> since(Fields fields) {
-    return fields.spelled("since", "must be an instant", ChangesReader::instant);
+    return fields.spelled("since", "must be an ISO 8601 timestamp", ChangesReader::instant);
   }
 
   private static Optional<String> reason(Fields fields) {
     return fields.spelled(
-        "reason", "must be a word", text -> Optional.of(text).filter(word -> word.matches(REASON)));
+        "reason", "must be a reason code", text -> Optional.of(text).filter(word -> word.matches(REASON)));
   }
 
   private static Optional<String> position(Fields fields, String name) {

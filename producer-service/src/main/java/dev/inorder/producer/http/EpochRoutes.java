@@ -55,7 +55,7 @@ public final class EpochRoutes {
   }
 
   private static Refused notRestored() {
-    var detail = "it goes on in its present epoch; nothing was written";
+    var detail = "there is nothing to resume, so the current epoch continues; nothing was written";
     return new Refused(new Problem(409, "not_restored", "The producer was not restored", detail));
   }
 }

@@ -53,7 +53,7 @@ public final class FlowRoutes {
     var target = WaitQuery.target(request.query());
     return target.isPresent()
         ? await(flow, target.get(), WaitQuery.longest(request))
-        : flows.find(flow).map(report -> answer(200, report)).orElseThrow(FlowRoutes::notFound);
+        : flows.find(flow).map(report -> answer(200, report)).orElseThrow(() -> notFound(flow));
   }
 
   private Answer await(FlowId flow, WaitQuery.Target target, Duration longest)
@@ -71,7 +71,7 @@ public final class FlowRoutes {
 
   private Answer explain(Request request) {
     var flow = flowId(request);
-    var situation = flows.situation(flow).orElseThrow(FlowRoutes::notFound);
+    var situation = flows.situation(flow).orElseThrow(() -> notFound(flow));
     var delivery = dispatch.delivery(flow);
     var explanation = Explanation.of(situation, delivery, recovery.epoch().restored());
     var body = ProducerJson.object().put("flow_id", flow.value());
@@ -100,8 +100,9 @@ public final class FlowRoutes {
     return FlowId.parse(text).orElseThrow(() -> Request.invalid("flow_id", FlowId.RULE));
   }
 
-  private static Refused notFound() {
+  private static Refused notFound(FlowId flow) {
     return new Refused(
-        ProblemCode.NOT_FOUND.problem("neither side is known to have a step of this flow"));
+        ProblemCode.NOT_FOUND.problem(
+            "flow " + flow + " has no committed events, and the consumer has reported none"));
   }
 }

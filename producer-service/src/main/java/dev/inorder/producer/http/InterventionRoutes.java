@@ -34,7 +34,7 @@ public record InterventionRoutes(OutboxInterventions outbox) {
   private Answer acknowledge(Request request) {
     var event = Interventions.eventId(request);
     var intervention = intervention(fields(request, Limits.BODY_BYTES));
-    return Interventions.answer(intervention, outbox.acknowledge(event, intervention));
+    return Interventions.answer(event, intervention, outbox.acknowledge(event, intervention));
   }
 
   private Answer repair(Request request) {
@@ -44,7 +44,7 @@ public record InterventionRoutes(OutboxInterventions outbox) {
     var intervention = intervention(fields);
     return switch (EventReader.read(given.orElseThrow())) {
       case EventReader.Reading.Read(var event) when event.eventId().equals(id) ->
-          Interventions.answer(intervention, outbox.repair(event, intervention));
+          Interventions.answer(id, intervention, outbox.repair(event, intervention));
       case EventReader.Reading.Read _ ->
           throw Request.invalid("event_id", "must be the same in the path and in the event");
       case EventReader.Reading.NotAnEvent(var faults) ->

@@ -1,6 +1,7 @@
 package dev.inorder.producer.http;
 
 import dev.inorder.event.CloudEvent;
+import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
@@ -51,7 +52,8 @@ public final class OutboxRoutes {
   }
 
   private Answer show(Request request) {
-    var entry = outbox.find(Interventions.eventId(request)).orElseThrow(OutboxRoutes::notFound);
+    var event = Interventions.eventId(request);
+    var entry = outbox.find(event).orElseThrow(() -> notFound(event));
     return request.prefers(CloudEvent.MEDIA_TYPE) && !entry.isDamaged()
         ? cloudEvent(entry)
         : Answer.json(200, ProducerJson.entry(entry));
@@ -71,13 +73,14 @@ public final class OutboxRoutes {
     return redelivering
         .redeliver(event, by.orElseThrow(), PATIENCE)
         .map(entry -> Answer.json(entry.isSettled() ? 200 : 202, ProducerJson.entry(entry)))
-        .orElseThrow(OutboxRoutes::notFound);
+        .orElseThrow(() -> notFound(event));
   }
 
-  private static Refused notFound() {
+  private static Refused notFound(EventId event) {
     return new Refused(
         ProblemCode.NOT_FOUND.problem(
-            "no such event is in the outbox; if it is archived, GET /outbox?flow_id= has it"));
+            "event %s is not in the outbox; if it is archived, GET /outbox?flow_id= lists it"
+                .formatted(event)));
   }
 
   private Answer list(Request request) {
@@ -110,7 +113,7 @@ public final class OutboxRoutes {
       throw Request.invalid("delivery", "must not be given together with accepted");
     }
     if (delivery != null && !delivery.equals("quarantined")) {
-      throw Request.invalid("delivery", "must be quarantined; for the others there is accepted");
+      throw Request.invalid("delivery", "must be quarantined; otherwise filter with accepted");
     }
     return switch (accepted) {
       case null -> delivery == null ? Which.ALL : Which.QUARANTINED;

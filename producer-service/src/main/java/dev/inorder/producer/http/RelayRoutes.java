@@ -147,7 +147,7 @@ public final class RelayRoutes {
   private void requireOwn(Fields fields) {
     if (fields.has("source")) {
       var rule =
-          "must be %s, which is this producer: no other's events are reported here"
+          "must be %s, this producer's source ID; reports for other producers are rejected"
               .formatted(source);
       var _ = fields.spelled("source", rule, text -> SourceId.parse(text).filter(source::equals));
     }
@@ -157,7 +157,7 @@ public final class RelayRoutes {
     return fields.has(name)
         ? fields.spelled(
             name,
-            "must be a text of at most " + most + " characters",
+            "must be a string of at most " + most + " characters",
             text -> Optional.of(text).filter(given -> given.length() <= most))
         : Optional.empty();
   }

@@ -40,7 +40,7 @@ final class WaitQuery {
             target(value)
                 .orElseThrow(() ->
                     Request.invalid(
-                        WAIT, Word.rule(Ledger.class) + ", a colon and a seq: applied:3")));
+                        WAIT, Word.rule(Ledger.class) + ", followed by a colon and a seq, like applied:3")));
   }
 
   static Duration longest(Request request) {
@@ -49,7 +49,7 @@ final class WaitQuery {
 
   private static void requireWait(Map<String, String> query) {
     if (query.containsKey(TIMEOUT_MS) && !query.containsKey(WAIT)) {
-      throw Request.invalid(TIMEOUT_MS, "is of use only with wait");
+      throw Request.invalid(TIMEOUT_MS, "requires the wait parameter");
     }
   }
 

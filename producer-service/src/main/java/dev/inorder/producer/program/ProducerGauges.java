@@ -29,23 +29,23 @@ final class ProducerGauges {
   void show(Overview overview) {
     var gauges =
         new Gauges<>(registry, overview::totals)
-            .show("inorder.events.committed", "Events that were ever committed", Totals::committed)
+            .show("inorder.events.committed", "Total events committed", Totals::committed)
             .show(
                 "inorder.outbox.kept.seconds",
-                "Age of the oldest event that is not archived",
+                "Age of the oldest event not yet archived",
                 totals -> Gauges.secondsSince(clock, totals.oldest()))
             .show(
                 "inorder.outbox.oldest.seconds",
-                "Age of the oldest event that is not accepted",
+                "Age of the oldest event not yet accepted",
                 totals -> Gauges.secondsSince(clock, totals.oldestToSend()))
             .show(
                 "inorder.flows.diverged",
-                "Flows of which the consumer has applied other steps",
+                "Flows whose applied events differ from the committed ones",
                 Totals::divergedFlows);
     for (var reason : REFUSALS) {
       gauges.show(
           "inorder.flows.quarantined",
-          "Flows that a refused event holds back",
+          "Flows quarantined because the consumer rejected an event",
           Tags.of("reason", reason.word()),
           totals -> totals.quarantined().getOrDefault(reason, 0L));
     }
@@ -53,14 +53,14 @@ final class ProducerGauges {
 
   void show(Backlog backlog) {
     new Gauges<>(registry, backlog::events)
-        .show("inorder.outbox.backlog", "Events that are not accepted", Long::doubleValue);
+        .show("inorder.outbox.backlog", "Committed events not yet accepted", Long::doubleValue);
   }
 
   void show(Recovery recovery) {
     new Gauges<>(registry, recovery::isRestored)
         .show(
             "inorder.restored",
-            "1 while a producer that was restored commits nothing",
+            "1 while a restored producer rejects new events, otherwise 0",
             isRestored -> isRestored ? 1 : 0);
   }
 
@@ -68,7 +68,7 @@ final class ProducerGauges {
     new Gauges<>(registry, dispatch::silentSince)
         .show(
             "inorder.relay.silent.seconds",
-            "Since when no relay has asked for events; 0 while one does",
+            "Seconds since a relay last polled for events; 0 while relays are polling",
             since -> Gauges.secondsSince(clock, since));
   }
 }

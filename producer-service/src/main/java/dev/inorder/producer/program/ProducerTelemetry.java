@@ -55,7 +55,7 @@ final class ProducerTelemetry {
       case AdvanceOutcome.Conflict(var event, var flow, long seq) ->
           LogMembers.of(log.atWarn(), flow.value(), event.value(), Optional.empty())
               .addKeyValue("seq", seq)
-              .log("conflict: another event was asked for as {} of {}", event, flow);
+              .log("conflict: an advance reused event_id {} of flow {} for a different event", event, flow);
       case AdvanceOutcome.Existing _, AdvanceOutcome.Refusal _ -> {}
     }
   }
@@ -75,14 +75,14 @@ final class ProducerTelemetry {
       var one = kept.lost().iterator().next();
       LogMembers.of(log.atWarn(), one.value())
           .log(
-              "lost: the consumer had accepted {} events of {} flows, such as {}; they are sent again",
+              "lost: the consumer no longer has {} accepted events of {} flows, such as {}; redelivering them",
               kept.lostEvents(),
               kept.lost().size(),
               one);
     }
     for (var flow : kept.diverged()) {
       LogMembers.of(log.atError(), flow.value())
-          .log("diverged: the consumer has applied other steps of {} than are committed", flow);
+          .log("diverged: the applied events of flow {} differ from the committed ones", flow);
     }
     if (!kept.areRetold()) {
       timeline.add(kept.changes().interventions(), Happening::intervened);
@@ -92,18 +92,18 @@ final class ProducerTelemetry {
           stalled -> Happening.stalled(stalled, kept.lost()));
     }
     if (kept.changes().fromStart()) {
-      log.warn("the consumer is not the one of before, or was restored: it tells everything anew");
+      log.warn("the consumer was replaced or restored; resynchronising its progress from the start");
     }
   }
 
   /** What other processes did was not seen this time. */
   void failed(Throwable cause) {
-    log.warn("the database was not read for what others did to it", cause);
+    log.warn("failed to poll for changes from other instances", cause);
   }
 
   void on(Epoch epoch) {
     if (epoch.awaitsConfirmation()) {
-      log.warn("{}; writes resume once a relay has asked it", Epoch.Restored.UPGRADED);
+      log.warn("{}; writes resume once a relay has queried the consumer", Epoch.Restored.UPGRADED);
       return;
     }
     epoch
@@ -111,10 +111,10 @@ final class ProducerTelemetry {
         .ifPresentOrElse(
             restored ->
                 log.error(
-                    "this producer was restored to an older state ({}): it commits nothing until it"
-                        + " goes on, by ./inorder resume",
+                    "the producer was restored to an older state ({}) and rejects new events until"
+                        + " you run ./inorder resume",
                     restored.why()),
-            () -> log.warn("the producer goes on, in epoch {}", epoch.number()));
+            () -> log.warn("the producer resumed writes in epoch {}", epoch.number()));
   }
 
   void on(Outbox.Released released) {
@@ -126,7 +126,7 @@ final class ProducerTelemetry {
       var payload = log.isTraceEnabled() ? ": " + event.body() : "";
       about(log.atDebug(), event, trace)
           .log(
-              "committed {}, step {} of {}{}",
+              "committed {}, seq {} of flow {}{}",
               event.eventId(),
               event.seq(),
               event.flowId(),

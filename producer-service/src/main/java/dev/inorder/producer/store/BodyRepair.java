@@ -41,7 +41,7 @@ final class BodyRepair {
         entry,
         matches.isPresent()
             ? "The body is restored. It matches the flow's history digest."
-            : "The body is restored unverified: the flow has no history digest, or another damaged event.");
+            : "The body is restored unverified: the flow has no history digest, or has another damaged event.");
   }
 
   static void write(Transaction tx, OutboxEntry entry, Event original) {

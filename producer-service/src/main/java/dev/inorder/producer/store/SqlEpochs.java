@@ -102,7 +102,7 @@ public final class SqlEpochs implements Epochs {
     }
     boolean isUpgraded =
         database.isShared() && tx.find(IS_UPGRADED, row -> row.flag(1)).orElseThrow();
-    var why = isUpgraded ? Restored.UPGRADED : "producer.db was put back from a copy";
+    var why = isUpgraded ? Restored.UPGRADED : "the database was restored from a copy";
     tx.change(RESTORE_COPY, now.toEpochMilli(), why, database.incarnation(), Restored.UPGRADED);
     return present(tx);
   }
@@ -138,7 +138,9 @@ public final class SqlEpochs implements Epochs {
 
   @Override
   public Epoch restored(Epoch present, Mark later, Instant now) {
-    var why = "the consumer had %s from here, which is not in the outbox".formatted(later.event());
+    var why =
+        "the consumer received event %s from this producer, but it is not in the outbox"
+            .formatted(later.event());
     return database.write(tx -> {
       tx.change(RESTORE, now.toEpochMilli(), why, present.number());
       return present(tx);

@@ -104,14 +104,14 @@ public record SqlOutboxInterventions(
     if (flow.exceptions().consumerSeq() < entry.seq()) {
       return new NotApplicable(
           "rival_not_applied",
-          ("the consumer has not reported seq %d of flow %s as applied; evict the rival instead."
-                  + " If the rival is applied at another step, first post a stand-in with a new event_id to /inbox")
+          ("the consumer has not reported seq %d of flow %s as applied; evict the conflicting event instead."
+                  + " If that event is applied at another seq, first post a placeholder event with a new event_id to /inbox")
               .formatted(entry.seq(), entry.flowId()));
     }
     return new Done(
         "acknowledged",
         entry,
-        "The consumer's event stands, and this one stays unaccepted. Later events are delivered.");
+        "The consumer's event is kept, and this one stays unaccepted. Later events are delivered.");
   }
 
   private Written<Outcome> audited(Transaction tx, Outcome outcome, Released act) {

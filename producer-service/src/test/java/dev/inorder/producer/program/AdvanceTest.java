@@ -142,6 +142,10 @@ class AdvanceTest {
     var answer = unchanged(() -> advance(wish(expected, "reserved", 3))).isProblem(412, "stale");
     assertThat(answer.json().path("current_seq").asLong(-1)).isEqualTo(current);
     assertThat(answer.json().path("current_seq").isIntegralNumber()).isTrue();
+    assertThat(answer.json().path("detail").asText())
+        .isEqualTo(
+            "expected_seq is %d, but flow %s is at seq %d; nothing was written",
+            expected, flow, current);
   }
 
   @ParameterizedTest
@@ -242,6 +246,50 @@ class AdvanceTest {
             .POST(BodyPublishers.ofString(step(flow, 1)));
     assertThat(unchanged(() -> producer.send(form)).isProblem(415, "unsupported_media_type").body())
         .contains("--json");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n", "{}", " { }\n"})
+  void emptyBodyGetsAnExampleThatCommits(String body) {
+    var error = unchanged(() -> advance(body)).isProblem(400, "invalid_request").json();
+    assertThat(error.path("detail").asText()).contains("see example");
+    assertThat(error.path("errors")).isNotEmpty();
+    assertThat(advance(error.path("example").toString()).status()).isEqualTo(201);
+  }
+
+  @Test
+  void missingBodyAndContentTypeGetsAnExampleThatCommits() {
+    var request = producer.request(path()).POST(BodyPublishers.noBody());
+    var error = unchanged(() -> producer.send(request)).isProblem(415, "unsupported_media_type");
+    assertThat(advance(error.json().path("example").toString()).status()).isEqualTo(201);
+  }
+
+  @Test
+  void exampleOmitsFieldsGivenInHeaders() {
+    var request =
+        producer
+            .request(path())
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", flow + "-1")
+            .header("If-None-Match", "*");
+    var example = producer.send(request.POST(BodyPublishers.noBody())).json().path("example");
+    assertThat(example).hasToString("{\"kind\":\"reserved\",\"payload\":{\"amount\":3}}");
+    assertThat(producer.send(request.POST(BodyPublishers.ofString(example.toString()))).status())
+        .isEqualTo(201);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{}"})
+  void emptyBatchGetsAnExampleThatCommits(String body) {
+    var error = producer.post("/flows/advance", body).isProblem(400, "invalid_request");
+    var pasted = producer.post("/flows/advance", error.json().path("example").toString());
+    assertThat(pasted.json().at("/results/0/result").asText()).isEqualTo("committed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{", "[]", "{\"kind\":\"reserved\"}"})
+  void otherInvalidBodiesGetNoExample(String body) {
+    assertThat(advance(body).isProblem(400, "invalid_request").json().has("example")).isFalse();
   }
 
   @Test

@@ -34,9 +34,9 @@ class ExplainTest {
         .isEqualTo(
             """
             {"flow_id":"A","holder":"relay","seq":1,"since":"%s",\
-            "why":"Step 1 (A-1) is committed and not accepted yet.",\
-            "moved_by":"A relay delivers it by itself, and tries again for as long as it takes.",\
-            "then":"The consumer applies it, and the steps behind it."}\
+            "why":"Seq 1 (A-1) is committed but not accepted yet.",\
+            "moved_by":"A relay delivers it automatically and retries until it succeeds.",\
+            "then":"The consumer applies this event and the later ones."}\
             """
                 .formatted(since));
   }
@@ -54,13 +54,13 @@ class ExplainTest {
           """
               .formatted(claim));
     }
-    assertThat(why("A")).contains("begun 2 times", "The consumer fails: nobody answers");
-    assertThat(explain("A").path("moved_by").asText()).startsWith("Have the consumer work again.");
+    assertThat(why("A")).contains("attempted 2 times", "Delivery to the consumer is failing: nobody answers");
+    assertThat(explain("A").path("moved_by").asText()).startsWith("Fix the consumer.");
     producer.clock.pass(Duration.ofMinutes(1));
-    assertThat(why("A")).contains("No relay has asked for events since");
+    assertThat(why("A")).contains("No relay has polled for events since");
     producer.report(producer.claim(), "A-1 accepted");
     producer.commit("B", 1);
-    assertThat(why("B")).isEqualTo("Step 1 (B-1) is committed and not accepted yet.");
+    assertThat(why("B")).isEqualTo("Seq 1 (B-1) is committed but not accepted yet.");
   }
 
   @Test
@@ -70,8 +70,8 @@ class ExplainTest {
     assertThat(holder("A")).isEqualTo("relay");
     assertThat(why("A"))
         .isEqualTo(
-            "Step 1 (A-1) is committed and not accepted yet."
-                + " It is on its way, on a road that keeps it.");
+            "Seq 1 (A-1) is committed but not accepted yet."
+                + " It is in flight on a durable transport.");
   }
 
   @Test
@@ -80,7 +80,8 @@ class ExplainTest {
     producer.report(producer.claim(), "A-2 id_conflict");
     assertThat(holder("A")).isEqualTo("operator");
     assertThat(why("A"))
-        .contains("The consumer refuses A-2: id_conflict. It has another event of this id or step");
+        .contains(
+            "The consumer rejected A-2: id_conflict. It has a different event with this event_id or seq");
     assertThat(explain("A").path("moved_by").asText()).contains("./inorder evict A-2");
   }
 
@@ -89,7 +90,7 @@ class ExplainTest {
     producer.commit("A", 1);
     producer.report(producer.claim(), "A-1 accepted");
     assertThat(holder("A")).isEqualTo("consumer");
-    assertThat(explain("A").path("moved_by").asText()).contains("If it has lost the step");
+    assertThat(explain("A").path("moved_by").asText()).contains("If the consumer has lost the event");
     tell(
         "",
         """
@@ -120,16 +121,16 @@ class ExplainTest {
         "",
         "{\"flow_id\":\"Z\",\"seq\":4,\"progress\":\"gap\",\"since\":\"2030-01-01T00:00:00Z\"}");
     assertThat(holder("Z")).isEqualTo("operator");
-    assertThat(why("Z")).contains("applied step 3", "committed 0");
+    assertThat(why("Z")).contains("applied this flow up to seq 3", "producer is at seq 0");
     tell(
         "",
         "{\"flow_id\":\"Y\",\"seq\":1,\"progress\":\"gap\",\"since\":\"2030-01-01T00:00:00Z\"}");
     assertThat(holder("Y")).isEqualTo("operator");
-    assertThat(why("Y")).contains("steps behind step 1", "did not come from this producer");
+    assertThat(why("Y")).contains("events after seq 1", "did not come from this producer");
     assertThat(explain("Y").path("since").asText()).isEqualTo("2030-01-01T00:00:00.000Z");
     tell("{\"flow_id\":\"X\",\"seq\":3}", "");
     assertThat(holder("X")).isEqualTo("operator");
-    assertThat(why("X")).contains("applied step 3", "committed 0");
+    assertThat(why("X")).contains("applied this flow up to seq 3", "producer is at seq 0");
     producer.get("/flows/unknown/explain").isProblem(404, "not_found");
   }
 
@@ -153,11 +154,11 @@ class ExplainTest {
             """
             {"flow_id":"A","holder":"operator","seq":%d,"action":"evict","event_id":"X",\
             "since":"2030-01-01T00:00:00.000Z",\
-            "why":"The consumer has step %1$d (X), which did not come from this producer, \
+            "why":"The consumer has seq %1$d (X), which did not come from this producer, \
             and cannot apply it: unknown_kind.",\
-            "moved_by":"Find out who sent it. To skip the step, void it; \
-            to free the step for this producer: ./inorder evict X --reason TEXT",\
-            "then":"The consumer's event is kept as evidence, and the producer's takes its place."}\
+            "moved_by":"Find out who sent it. To skip the event, void it; \
+            to free its seq for this producer: ./inorder evict X --reason TEXT",\
+            "then":"The consumer's event is kept as evidence, and the producer's event replaces it."}\
             """
                 .formatted(steps + 1));
   }
@@ -167,7 +168,7 @@ class ExplainTest {
     producer.commit("A", 1);
     producer.report(producer.claim(), "A-1 invalid_event");
     assertThat(why("A"))
-        .isEqualTo("The consumer refuses A-1: invalid_event. Nothing of this flow is sent on.");
+        .isEqualTo("The consumer rejected A-1: invalid_event. The flow is quarantined, so none of its events are delivered.");
   }
 
   @Test
@@ -176,7 +177,7 @@ class ExplainTest {
     producer.commit("A", 1);
     producer.report(producer.claim(), "A-1 sequence_conflict");
     assertThat(explain("A").path("seq").asInt()).isEqualTo(1);
-    assertThat(why("A")).contains("refuses A-1: sequence_conflict");
+    assertThat(why("A")).contains("rejected A-1: sequence_conflict");
   }
 
   private String holder(String flow) {

@@ -262,7 +262,7 @@ class ReadingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/flow", "/flows/", "/flows/A/", "/flows/A/advance/", "/outbox/A/B"})
+  @ValueSource(strings = {"/x", "/flow", "/flows/", "/flows/A/", "/flows/A/advance/", "/outbox/A/B"})
   void nothingElseIsServed(String path) {
     producer.get(path).isProblem(404, "not_found");
   }

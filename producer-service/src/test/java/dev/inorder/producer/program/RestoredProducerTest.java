@@ -47,12 +47,12 @@ class RestoredProducerTest {
         .forEach(result -> assertThat(result.path("code").asText()).isEqualTo("restored"));
     assertThat(producer.rows()).isEqualTo(rows);
     assertThat(producer.get("/overview").json().path("restored").path("why").asText())
-        .isEqualTo("producer.db was put back from a copy");
+        .isEqualTo("the database was restored from a copy");
     assertThat(producer.get("/flows/A/explain").json().path("holder").asText()).isEqualTo("relay");
     producer.report(producer.claim(), "A-1 accepted");
     tellApplied("A", 1);
     assertThat(producer.get("/flows/A/explain").json().path("moved_by").asText())
-        .startsWith("./inorder resume");
+        .startsWith("Run ./inorder resume");
     assertThat(producer.get("/metrics").body()).contains("inorder_restored 1.0");
     producer.restart();
     advance("A", 2).isProblem(503, "restored");

@@ -48,6 +48,7 @@ class FlowTypesTest extends InProcessStack {
           .startsWith("201");
       assertThat(get(consumer, "/projection/" + path))
           .contains("\"type\":\"door\",\"data\":{\"n\":12.50,\"z\":[\"\\u0000\"]}");
+      assertThat(flows(consumer, "/projection?type=door&flow_id=" + path)).containsExactly(id);
       assertThat(get(producer, "/outbox/" + path)).contains("\"accepted\":true");
     }
     advance("L", "L1", "log.Any.Name", "");
@@ -63,12 +64,12 @@ class FlowTypesTest extends InProcessStack {
       statement.execute(
           "UPDATE projection_data SET data = replace(data, '12.50', '12.5') WHERE flow_id = 'eu/42'");
     }
-    assertThat(check()).singleElement().asString().contains("projection unlike effects: eu/42");
+    assertThat(check()).singleElement().asString().contains("projection does not match effects: eu/42");
   }
 
   @Test
   void producerRefusesWithTheCauseAndRecognisesRetries() {
-    assertThat(advance("D", "1", "opened", "")).startsWith("400").contains("put its type first");
+    assertThat(advance("D", "1", "opened", "")).startsWith("400").contains("put its name first");
     assertThat(advance("D", "1", "none.x", ""))
         .startsWith("400")
         .contains("unknown flow type none");
@@ -141,7 +142,7 @@ class FlowTypesTest extends InProcessStack {
     advance("D", "1", "door.knocked", "");
     advance("D", "2", "door.rang", "");
     awaitText(consumer, "/projection/D", "\"last_seq\":2");
-    assertThat(register(consumer, checked)).startsWith("200").contains("left to the producer");
+    assertThat(register(consumer, checked)).startsWith("200").contains("only the producer enforces the schemas");
     assertThat(register(producer, checked.replace("{ knocked", "{ rang: { 1: {} }, knocked")))
         .startsWith("409")
         .contains("rang gets its first schema");
