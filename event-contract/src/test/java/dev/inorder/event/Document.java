@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * One line of {@code documents.jsonl}: bytes that somebody may send, and what must be said of them.
@@ -23,11 +24,13 @@ final class Document {
   private final String name;
   private final byte[] utf8;
   private final Answer answer;
+  private final List<Fault> faults;
 
-  private Document(String name, byte[] utf8, Answer answer) {
+  private Document(String name, byte[] utf8, Answer answer, List<Fault> faults) {
     this.name = name;
     this.utf8 = utf8;
     this.answer = answer;
+    this.faults = faults;
   }
 
   /** What is to be said of a document. */
@@ -58,6 +61,11 @@ final class Document {
     return answer;
   }
 
+  /** The expected errors. Syntax errors have no position, since parsers differ on that. */
+  List<Fault> faults() {
+    return faults;
+  }
+
   @Override
   public String toString() {
     return name;
@@ -84,7 +92,16 @@ final class Document {
               new Answer.NotAnEvent(values(fields, "faults").stream().sorted().toList());
           case String other -> throw new IllegalStateException("no answer is called " + other);
         };
-    return new Document(one(fields, "name"), utf8, answer);
+    return new Document(one(fields, "name"), utf8, answer, faultsOf(fields));
+  }
+
+  /** Pairs "details" with the pointers in "faults"; text that is not JSON fails as a whole. */
+  private static List<Fault> faultsOf(Map<String, List<String>> fields) {
+    var pointers = fields.getOrDefault("faults", List.of(""));
+    var details = fields.getOrDefault("details", List.of());
+    return IntStream.range(0, details.size())
+        .mapToObj(i -> new Fault(pointers.get(i), details.get(i)))
+        .toList();
   }
 
   private static String one(Map<String, List<String>> fields, String name) {

@@ -13,6 +13,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every document of the corpus, with the answer that is written beside it. */
 class DocumentsTest {
+  private static final String POSITION = " at line \\d+, column \\d+$";
+
   static List<Document> documents() throws IOException {
     return Document.all();
   }
@@ -49,9 +51,15 @@ class DocumentsTest {
   @ParameterizedTest
   @MethodSource("documents")
   void everyFaultIsSaidInWords(Document document) {
-    if (EventReader.read(document.utf8()) instanceof EventReader.Reading.NotAnEvent(var faults)) {
-      assertThat(faults).extracting(Fault::detail).allMatch(detail -> detail.length() > 8);
-    }
+    assertThat(faults(document.utf8()))
+        .map(fault -> new Fault(fault.pointer(), fault.detail().replaceFirst(POSITION, "")))
+        .containsExactlyInAnyOrderElementsOf(document.faults());
+  }
+
+  @Test
+  void syntaxErrorReportsItsLineAndColumn() {
+    assertThat(faults("{\n  \"seq\": 1;\n}".getBytes(UTF_8)))
+        .containsExactly(new Fault("", "is not valid JSON at line 2, column 11"));
   }
 
   @Test
@@ -61,5 +69,11 @@ class DocumentsTest {
     assertThat(documents())
         .map(document -> document.answer().getClass().getSimpleName())
         .contains("AnEvent", "NotJson", "NotAnEvent");
+  }
+
+  private static List<Fault> faults(byte[] utf8) {
+    return EventReader.read(utf8) instanceof EventReader.Reading.NotAnEvent(var faults)
+        ? faults
+        : List.of();
   }
 }
