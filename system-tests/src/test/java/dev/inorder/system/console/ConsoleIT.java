@@ -55,7 +55,7 @@ class ConsoleIT extends BrowserTest {
     open("");
     eventually(() -> assertThat(browser.text("#empty")).contains("No events have been committed yet"));
     paste(browser.text("#empty pre"));
-    eventually(() -> assertThat(browser.text(row("A"))).contains("reserved", "All that is"));
+    eventually(() -> assertThat(browser.text(row("A"))).contains("reserved", "All committed events are applied"));
   }
 
   @Test
@@ -126,7 +126,7 @@ class ConsoleIT extends BrowserTest {
   void aDeadConsumerIsSaidAndWhatItLostIsSentAgain() throws IOException {
     advance("K");
     open("#starts_with=K");
-    eventually(() -> assertThat(browser.text(row("K"))).contains("All that is committed is appl"));
+    eventually(() -> assertThat(browser.text(row("K"))).contains("All committed events are applied"));
 
     stack.process(Service.CONSUMER).stop();
     eventually(() ->
@@ -141,9 +141,9 @@ class ConsoleIT extends BrowserTest {
     stack.start(Service.CONSUMER);
     eventually(() -> assertThat(browser.text("#notices")).isEmpty());
 
-    eventually(() -> assertThat(browser.text(row("KX"))).contains("All that is committed is app"));
+    eventually(() -> assertThat(browser.text(row("KX"))).contains("All committed events are applied"));
 
-    eventually(() -> assertThat(browser.text(row("K"))).contains("All that is committed is appl"));
+    eventually(() -> assertThat(browser.text(row("K"))).contains("All committed events are applied"));
     assertThatOnlySilentProgramsAreComplainedOf();
   }
 
@@ -151,17 +151,17 @@ class ConsoleIT extends BrowserTest {
   void aDeadRelayIsSaidAndThePageGoesOnWhenItIsBack() {
     advance("L");
     open("#starts_with=L");
-    eventually(() -> assertThat(browser.text(row("L"))).contains("All that is committed is appl"));
+    eventually(() -> assertThat(browser.text(row("L"))).contains("All committed events are applied"));
 
     stack.process(Service.RELAY).kill();
     eventually(() ->
         assertThat(browser.text("#notices"))
             .contains("The relay is not responding. The data on this page is"));
-    assertThat(browser.text(row("L"))).contains("All that is committed is applied");
+    assertThat(browser.text(row("L"))).contains("All committed events are applied");
     advance("L2");
     stack.start(Service.RELAY);
     eventually(() -> assertThat(browser.text("#notices")).isEmpty());
-    eventually(() -> assertThat(browser.text(row("L2"))).contains("All that is committed is appl"));
+    eventually(() -> assertThat(browser.text(row("L2"))).contains("All committed events are applied"));
     assertThatOnlySilentProgramsAreComplainedOf();
   }
 
@@ -191,7 +191,7 @@ class ConsoleIT extends BrowserTest {
       open("#show=to_apply");
       act(row("M"), "apply now", "nothing is applied by itself");
       eventually(() ->
-          assertThat(browser.text(row("M"))).contains("1 event applied.", "All that is commit"));
+          assertThat(browser.text(row("M"))).contains("1 event applied.", "All committed events are applied"));
       assertThat(consumer().get("/projection/M").body().path("last_seq").asInt()).isEqualTo(1);
     } finally {
       restartConsumer(Map.of());
