@@ -36,38 +36,38 @@ public final class BenchCommand {
   @Command(
       name = "bench",
       mixinStandardHelpOptions = true,
-      header = "Measure the programs beside the limits of this machine.",
+      header = "Measure throughput and latency on this machine.",
       description = {
-        "Measure the real programs on scratch data, beside what this machine can do without them.",
-        "After each workload all ledgers are checked: a run that lost, doubled or reordered",
-        "anything fails. For figures that mean something, let nothing else run. Linux only."
+        "Benchmark the services on temporary data, and this machine's disk, SQLite and HTTP alone.",
+        "Both databases are checked after each workload: a lost, duplicated or reordered event",
+        "fails the run. Use an otherwise idle machine. Linux only."
       })
   int bench(
-      @Option(names = "--quick", description = "A few short workloads, in a minute or so.")
+      @Option(names = "--quick", description = "Run a few short workloads (about a minute).")
           boolean isQuick,
       @Option(
               names = "--only",
               paramLabel = "PATTERN",
-              description = "Only the workloads in whose names this regular expression is found.")
+              description = "Run only workloads whose name contains a match of this regex.")
           Optional<Pattern> only,
-      @Option(names = "--json", paramLabel = "FILE", description = "Keep the figures in a file.")
+      @Option(names = "--json", paramLabel = "FILE", description = "Save all results as JSON.")
           Optional<Path> json,
       @Option(
               names = "--show",
               paramLabel = "FILE",
-              description = "Measure nothing; print the tables of a file that was kept.")
+              description = "Print the tables of a saved JSON file without measuring.")
           Optional<Path> kept,
       @Option(
               names = "--against",
               paramLabel = "FOLDER",
-              description = "Only compare throughput with another built checkout, alternating.")
+              description = "Only compare throughput with another built checkout, in turns.")
           Optional<Path> baseline,
       @Option(
               names = "--scale",
               paramLabel = "FACTOR",
               description = "Multiply the size of the workloads: 0.001 to 10.")
           Optional<Double> factor,
-      @Option(names = "--profile", description = "Name the methods that take the most time.")
+      @Option(names = "--profile", description = "List the methods that use the most CPU time.")
           boolean isProfiled)
       throws IOException {
     if (kept.isPresent()) {
@@ -76,7 +76,7 @@ public final class BenchCommand {
     }
     double scale = factor.orElse(isQuick ? QUICK : 1);
     if (!(scale >= 0.001 && scale <= 10)) {
-      throw new ParameterException(new CommandLine(this), "--scale must be 0.001 to 10");
+      throw new ParameterException(new CommandLine(this), "--scale must be 0.001 to 10, but is " + scale);
     }
     if (baseline.isPresent()) {
       Comparison.run(home, baseline.get().toAbsolutePath(), scale, System.out);
@@ -99,29 +99,29 @@ public final class BenchCommand {
   @Command(
       name = "load",
       mixinStandardHelpOptions = true,
-      header = "Advance flows of a running producer, to size a machine.",
+      header = "Generate load on a running producer.",
       description = {
-        "Advance new flows of a producer that runs, as fast as so many clients can, and print how"
-            + " long that took. What it writes stays in the databases."
+        "Advance new flows on a running producer as fast as possible, and print throughput and"
+            + " latency. The events stay in the databases."
       })
   int load(
       @Option(
               names = "--producer",
               paramLabel = "URL",
               defaultValue = "http://127.0.0.1:8081",
-              description = "Where it is; ${DEFAULT-VALUE} if not given.")
+              description = "The producer's URL (default: ${DEFAULT-VALUE}).")
           URI producer,
       @Option(
               names = "--clients",
               paramLabel = "N",
               defaultValue = "16",
-              description = "How many ask at a time; ${DEFAULT-VALUE} if not given.")
+              description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
           int clients,
       @Option(
               names = "--seconds",
               paramLabel = "N",
               defaultValue = "10",
-              description = "For how long; ${DEFAULT-VALUE} if not given.")
+              description = "Duration in seconds (default: ${DEFAULT-VALUE}).")
           int seconds) {
     require("--clients", clients, MOST_CLIENTS);
     require("--seconds", seconds, MOST_SECONDS);
@@ -132,7 +132,7 @@ public final class BenchCommand {
   private void require(String option, int value, int most) {
     if (value < 1 || value > most) {
       throw new ParameterException(
-          new CommandLine(this), "%s must be 1 to %d".formatted(option, most));
+          new CommandLine(this), "%s must be 1 to %d, but is %d".formatted(option, most, value));
     }
   }
 }

@@ -101,7 +101,7 @@ final class Clients {
         client -> {
           var answer = client.post("/flows/advance", batch()).require(200);
           if (answer.split("\"status\":201", -1).length != FLOWS_IN_A_BATCH * STEPS_OF_A_FLOW + 1) {
-            throw new IllegalStateException("not all of a batch was committed: " + answer);
+            throw new IllegalStateException("a batch was not fully committed: " + answer);
           }
         });
   }

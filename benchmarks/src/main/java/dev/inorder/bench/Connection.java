@@ -32,7 +32,7 @@ final class Connection implements AutoCloseable {
       socket.setTcpNoDelay(true);
       in = socket.getInputStream();
     } catch (IOException e) {
-      throw new UncheckedIOException(program + " cannot be reached", e);
+      throw new UncheckedIOException("cannot connect to " + program, e);
     }
   }
 
@@ -47,7 +47,7 @@ final class Connection implements AutoCloseable {
     String require(int expected) {
       if (status != expected) {
         throw new IllegalStateException(
-            "answered %d in place of %d: %s".formatted(status, expected, body));
+            "got status %d, expected %d: %s".formatted(status, expected, body));
       }
       return body;
     }
@@ -89,7 +89,7 @@ final class Connection implements AutoCloseable {
       socket.getOutputStream().write(request);
       return receive();
     } catch (IOException e) {
-      throw new UncheckedIOException("no answer to " + path, e);
+      throw new UncheckedIOException("no response to " + path, e);
     }
   }
 
@@ -150,7 +150,7 @@ final class Connection implements AutoCloseable {
     next = 0;
     filled = in.read(buffer);
     if (filled <= 0) {
-      throw new EOFException("the connection ended within an answer");
+      throw new EOFException("the connection closed in the middle of a response");
     }
   }
 }

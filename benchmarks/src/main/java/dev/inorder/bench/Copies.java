@@ -70,7 +70,7 @@ final class Copies {
       copy(applied, CONSUMER, copies);
       tellProgress(applied, committed);
     } catch (SQLException e) {
-      throw new IllegalStateException("the copies were not made", e);
+      throw new IllegalStateException("failed to copy the stored events", e);
     }
   }
 

@@ -45,7 +45,7 @@ final class Figures {
   double get(String name) {
     var value = values.get(name);
     if (value == null) {
-      throw new IllegalArgumentException("no figure is called " + name);
+      throw new IllegalArgumentException("unknown measurement: " + name);
     }
     return value;
   }

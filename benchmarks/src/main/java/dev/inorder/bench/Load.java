@@ -15,13 +15,13 @@ final class Load {
     var ids = FlowIds.ordered("l" + Long.toString(Instant.now().toEpochMilli(), 36));
     var answers = new Clients(producer, clients, ids).advanceFor(seconds);
     out.printf(
-        "%,d steps committed, %,d a second; answered in p50 %.1f ms, p99 %.1f ms, p99.9 %.1f ms%n",
+        "%,d steps committed, %,d events/s; latency p50 %.1f ms, p99 %.1f ms, p99.9 %.1f ms%n",
         answers.getTotalCount(),
         answers.getTotalCount() / seconds,
         answers.getValueAtPercentile(50) / 1e6,
         answers.getValueAtPercentile(99) / 1e6,
         answers.getValueAtPercentile(99.9) / 1e6);
-    out.printf("one more step was applied after %.1f ms%n", millisToApply(producer, ids.next()));
+    out.printf("a further event was applied after %.1f ms%n", millisToApply(producer, ids.next()));
   }
 
   /** It comes behind all that was committed before, so it shows how far the consumer is behind. */

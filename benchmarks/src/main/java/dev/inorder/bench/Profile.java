@@ -74,7 +74,7 @@ final class Profile {
       throw new UncheckedIOException(e);
     }
     print(hottest, samples, out);
-    out.println("the program's own methods, each with all that it calls:");
+    out.println("Inorder's methods, including callees:");
     print(ours, samples, out);
   }
 

@@ -80,7 +80,7 @@ final class RawSqlite {
       raw.run(group, seconds / 2);
       return raw.run(group, seconds);
     } catch (SQLException e) {
-      throw new IllegalStateException("SQLite failed by itself", e);
+      throw new IllegalStateException("the SQLite baseline failed", e);
     }
   }
 

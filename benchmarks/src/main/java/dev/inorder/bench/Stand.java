@@ -241,7 +241,7 @@ final class Stand implements AutoCloseable {
 
   private String log() {
     synchronized (log) {
-      return "the programs said last:\n" + String.join("\n", log);
+      return "last log lines of the services:\n" + String.join("\n", log);
     }
   }
 }

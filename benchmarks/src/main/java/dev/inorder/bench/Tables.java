@@ -1,83 +1,98 @@
 package dev.inorder.bench;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** Results as tables of Markdown. */
 final class Tables {
-  /** The heads of the table of workloads, by the figures under them. */
-  private static final SequencedMap<String, String> COLUMNS = new LinkedHashMap<>();
+  /** The name of a figure in the JSON file, and its label in a table. */
+  private record Label(String figure, String text) {}
 
-  static {
-    COLUMNS.put("events_per_s", "events/s");
-    COLUMNS.put("committed_to_applied_p50_ms", "to applied p50, ms");
-    COLUMNS.put("committed_to_applied_p99_ms", "p99");
-    COLUMNS.put("committed_to_applied_p999_ms", "p99.9");
-    COLUMNS.put("cpu_s_per_100k_producer", "CPU s/100k: producer");
-    COLUMNS.put("cpu_s_per_100k_consumer", "consumer");
-    COLUMNS.put("cpu_s_per_100k_relay", "relay");
-    COLUMNS.put("peak_mb_programs", "memory, MB");
-    COLUMNS.put("written_bytes_per_event", "bytes written/event");
-    COLUMNS.put("disk_bytes_per_event", "bytes kept/event");
-    COLUMNS.put("syncs_per_event", "syncs/event");
-    COLUMNS.put("largest_log_mb", "largest log, MB");
-  }
+  private static final List<Label> THROUGHPUT =
+      List.of(
+          new Label("events_per_s", "Events/s"),
+          new Label("cpu_s_per_100k_programs", "CPU s/100k events"),
+          new Label("peak_mb_programs", "Peak memory, MB"),
+          new Label("written_bytes_per_event", "Written bytes/event"));
+
+  private static final List<Label> LATENCY =
+      List.of(
+          new Label("committed_to_applied_p50_ms", "p50"),
+          new Label("committed_to_applied_p99_ms", "p99"),
+          new Label("committed_to_applied_p999_ms", "p99.9"));
+
+  private static final List<Label> BASELINE =
+      List.of(
+          new Label("syncs_per_s", "disk syncs"),
+          new Label("sqlite_events_per_s_group_1", "SQLite events, 1/commit"),
+          new Label("sqlite_events_per_s_group_100", "SQLite events, 100/commit"),
+          new Label("sqlite_events_per_s_group_1000", "SQLite events, 1,000/commit"),
+          new Label("http_posts_per_s", "HTTP requests"),
+          new Label("single_advances_per_s", "ceiling, single advances"),
+          new Label("batched_advances_per_s", "ceiling, batched advances"));
 
   private Tables() {}
 
-  /** What was to be reached, what the machine can do, and every workload. */
+  /** Throughput, latency, the machine's baseline and a summary. Empty tables are omitted. */
   static String of(Result result) {
     List<String> lines = new ArrayList<>();
     lines.add(String.join(", ", result.machine()) + ".");
-    lines.addAll(head("figure", List.of("measured", "at least", "aim")));
-    for (var target : Target.ALL) {
-      target.value().apply(result.workloads()).ifPresent(value -> lines.add(row(target, value)));
-    }
-    lines.addAll(head("limit of the machine", List.of("measured")));
-    figures(result, Result.LIMITS)
-        .forEach((name, value) -> lines.add(row(name.replace('_', ' '), List.of(number(value)))));
-    lines.addAll(head("workload", List.copyOf(COLUMNS.values())));
-    result
-        .workloads()
-        .forEach((name, figures) -> {
-          if (figures.values().containsKey("events_per_s")) {
-            lines.add(row(name, cells(figures.values())));
-          }
-        });
+    lines.addAll(workloads(result, "Workload", THROUGHPUT));
+    lines.addAll(workloads(result, "Latency from committed to applied, ms", LATENCY));
+    lines.addAll(baseline(result.workloads().getOrDefault(Result.LIMITS, new Figures()).values()));
+    lines.addAll(summary(result));
     return String.join("\n", lines) + "\n";
   }
 
-  private static Map<String, Double> figures(Result result, String workload) {
-    return Optional.ofNullable(result.workloads().get(workload))
-        .<Map<String, Double>>map(Figures::values)
-        .orElse(Map.of());
+  /** One row for each workload that has the figure of the first column. */
+  private static List<String> workloads(Result result, String title, List<Label> columns) {
+    var rows =
+        result.workloads().entrySet().stream()
+            .filter(each -> each.getValue().values().containsKey(columns.getFirst().figure()))
+            .map(each -> row(each.getKey(), cells(each.getValue().values(), columns)))
+            .toList();
+    return table(title, columns.stream().map(Label::text).toList(), rows);
   }
 
-  private static List<String> head(String first, List<String> others) {
-    return List.of("", row(first, others), "| --- |" + " ---: |".repeat(others.size()));
+  private static List<String> baseline(Map<String, Double> figures) {
+    var rows =
+        BASELINE.stream()
+            .filter(label -> figures.containsKey(label.figure()))
+            .map(label -> row(label.text(), cells(figures, List.of(label))))
+            .toList();
+    return table("Machine baseline", List.of("Per second"), rows);
   }
 
-  private static String row(Target target, double value) {
-    var shown = number(value);
-    var verdict =
-        target.reaches(value, target.aim())
-            ? "**" + shown + "**"
-            : target.reaches(value, target.least()) ? shown : shown + " (missed)";
-    return row(target.name(), List.of(verdict, number(target.least()), number(target.aim())));
+  private static List<String> summary(Result result) {
+    List<String> rows = new ArrayList<>();
+    for (var each : Summary.ALL) {
+      each.value()
+          .apply(result.workloads())
+          .ifPresent(value -> rows.add(row(each.name(), List.of(number(value)))));
+    }
+    return table("Summary", List.of("Value"), rows);
+  }
+
+  private static List<String> table(String title, List<String> columns, List<String> rows) {
+    List<String> lines = new ArrayList<>();
+    if (!rows.isEmpty()) {
+      lines.addAll(List.of("", row(title, columns), "| --- |" + " ---: |".repeat(columns.size())));
+      lines.addAll(rows);
+    }
+    return lines;
   }
 
   private static String row(String first, List<String> others) {
     return "| " + first + " | " + String.join(" | ", others) + " |";
   }
 
-  private static List<String> cells(Map<String, Double> figures) {
-    return COLUMNS.keySet().stream()
-        .map(column -> Optional.ofNullable(figures.get(column)).map(Tables::number).orElse(""))
+  private static List<String> cells(Map<String, Double> figures, List<Label> columns) {
+    return columns.stream()
+        .map(column ->
+            Optional.ofNullable(figures.get(column.figure())).map(Tables::number).orElse(""))
         .toList();
   }
 

@@ -15,28 +15,36 @@ class TablesTest {
   @TempDir private Path folder;
 
   @Test
-  void aTargetIsReachedFromTheRightSide() {
+  void throughputIsShownWithItsShareOfTheCeiling() {
     result.workloads().put(Result.LIMITS, limits(1_000));
     result.workloads().put("single advances, 64 connections", singles(700, 10));
 
     assertThat(Tables.of(result))
-        .contains("| single advances at 64 connections, share of the limit | 0.70 | 0.65 | 0.85 |")
-        .contains("64 connections | **10.0** | 18.0 | 11.0 |");
+        .contains("| single advances, 64 connections | 700 | 10.0 | 500 |  |")
+        .contains("| ceiling, single advances | 1,000 |")
+        .contains("| throughput/ceiling, 64 connections | 0.70 |");
   }
 
   @Test
-  void aTargetThatIsMissedSaysSo() {
-    result.workloads().put(Result.LIMITS, limits(1_000));
-    result.workloads().put("single advances, 64 connections", singles(500, 20));
+  void longFlowRunShowsOnlyItsCostRatios() {
+    result.workloads().put("long flow on SQLite", new Figures().put("claim_ratio", 0.5));
 
-    assertThat(Tables.of(result)).contains("| 0.50 (missed) |").contains("| 20.0 (missed) |");
+    assertThat(Tables.of(result))
+        .isEqualTo(
+            """
+            a machine.
+
+            | Summary | Value |
+            | --- | ---: |
+            | long flow on SQLite, relative claim cost per event at ten times the length | 0.50 |
+            """);
   }
 
   @Test
   void whatWasNotMeasuredIsLeftOut() {
     result.workloads().put("single advances, 64 connections", singles(500, 20));
 
-    assertThat(Tables.of(result)).doesNotContain("share of the limit").contains("| 500 |");
+    assertThat(Tables.of(result)).doesNotContain("ceiling").contains("| 500 |");
   }
 
   @Test
@@ -48,7 +56,7 @@ class TablesTest {
     assertThat(Tables.of(Result.read(file))).isEqualTo(Tables.of(result));
   }
 
-  /** Both are written by {@code make bench}. */
+  /** {@code make bench} writes the JSON file, and {@code bench --show} prints the tables. */
   @Test
   void thePageShowsTheRunThatIsKeptBesideIt() throws IOException {
     var docs = Path.of("..", "docs");

@@ -69,7 +69,7 @@ class Consumer implements OutboxTypedHandler<Step>, AutoCloseable {
       return false;
     }
     if (database.update(PROJECT, step.flow(), step.seq(), step.kind(), step.held()) == 0) {
-      throw new IllegalStateException(step + " is not the next one of its flow");
+      throw new IllegalStateException(step + " is out of order in its flow");
     }
     database.update(RECORD, step.flow(), step.seq(), step.kind());
     return true;

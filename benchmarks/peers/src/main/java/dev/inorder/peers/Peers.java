@@ -66,7 +66,7 @@ public class Peers {
     }
     flows.set(last);
     if (!effects.await(MOST_MINUTES, TimeUnit.MINUTES)) {
-      throw new IllegalStateException(effects.getCount() + " events did not take effect");
+      throw new IllegalStateException(effects.getCount() + " events were not applied");
     }
     double seconds = (System.nanoTime() - begin) / 1e9;
     consumer.requireOrder(last);
