@@ -54,17 +54,18 @@ class AccessIT extends StackTest {
         .isEqualTo(
             new Run(
                 REFUSED,
-                "inorder: the producer wants a token that it knows; put one into the variable"
+                "inorder: the producer requires a valid token; set the environment variable"
                     + " INORDER_TOKEN\n"));
     assertThat(run("short", "advance", "A", "reserved", "--amount", "3").output())
         .contains("INORDER_TOKEN", "a token of 16 to 256 characters");
     assertThat(run(OLAF, "advance", "A", "reserved", "--amount", "3").output())
-        .contains("needs a token with the role write");
+        .contains("requires a token with the role write");
     assertThat(run(ANNA, "advance", "A", "reserved", "--amount", "3", "--wait", "applied").output())
         .startsWith("committed")
         .endsWith("it is applied\n");
     assertThat(producer().get("/flows/A").status()).isEqualTo(401);
     assertThat(producer().get("/health/ready").status()).isEqualTo(200);
+    assertThat(producer().get("/").status()).isEqualTo(200);
     var console = stack.client(Service.RELAY);
     assertThat(console.get("/console/api/producer/flows/A").status()).isEqualTo(401);
     assertThat(log).noneMatch(line -> line.contains("0123456789abcdef"));
@@ -91,9 +92,9 @@ class AccessIT extends StackTest {
     stack.start(Service.RELAY, Map.of("RELAY_CONSUMER_TOKEN_FILE", "wrong"));
     run(ANNA, "advance", "A", "reserved", "--amount", "3");
     await()
-        .until(() -> run(ANNA, "explain", "A").output().contains("The consumer fails: status 401"));
+        .until(() -> explain("A").contains("Delivery to the consumer is failing: status 401"));
     write("wrong", RELAY);
-    await().until(() -> run(ANNA, "explain", "A").output().contains("All that is committed is"));
+    await().until(() -> explain("A").contains("All committed events are"));
   }
 
   /** Tokens, TLS and seals together. */
@@ -130,12 +131,12 @@ class AccessIT extends StackTest {
         .until(() -> {
           var flow = "B" + flows.incrementAndGet();
           run(ANNA, "advance", flow, "reserved", "--amount", "3");
-          return run(ANNA, "explain", flow).output().contains("The consumer fails: status 401");
+          return explain(flow).contains("Delivery to the consumer is failing: status 401");
         });
     write("secrets", SECRET + "," + SECRET.toLowerCase(Locale.ROOT));
     await()
         .until(
-            () -> run(ANNA, "explain", "B" + flows).output().contains("All that is committed is"));
+            () -> explain("B" + flows).contains("All committed events are"));
   }
 
   private void write(String name, String text) throws IOException {
@@ -143,6 +144,11 @@ class AccessIT extends StackTest {
   }
 
   /** Both outputs of a command, which is given the token as it should be. */
+  /** The explanation with its wrapped lines joined. */
+  private String explain(String flow) throws IOException, InterruptedException {
+    return run(ANNA, "explain", flow).output().replace("\n  ", " ");
+  }
+
   private Run run(String token, String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(HOME.resolve("inorder").toAbsolutePath().toString());

@@ -35,7 +35,7 @@ class MistypedSettingsIT extends StackTest {
     shell(exports + "inorder restore producer copy");
     stack.start(Service.PRODUCER, settings);
     stack.process(Service.PRODUCER).url();
-    assertThat(shell(exports + "inorder resume")).contains("1 steps", "The producer goes on");
+    assertThat(shell(exports + "inorder resume")).contains("Recommitted 1 events", "The producer resumed");
   }
 
   @Test

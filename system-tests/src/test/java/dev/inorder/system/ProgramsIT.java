@@ -47,23 +47,48 @@ class ProgramsIT extends StackTest {
     assertThat(stack.process(service).stop()).isZero();
   }
 
+  @Test
+  void everyServiceListsItsRoutesAndCorrectsNearMisses() {
+    stack.startAll();
+    assertIndex(Service.PRODUCER, "POST /flows/{flow_id}/advance", "served by the relay at /console/");
+    assertIndex(Service.CONSUMER, "POST /inbox", "served by the relay at /console/");
+    assertIndex(Service.RELAY, "GET /health/ready", "/console/");
+    assertSuggests(Service.PRODUCER, "/flow/A", "/flows/A");
+    assertSuggests(Service.CONSUMER, "/inbox/", "/inbox");
+    assertSuggests(Service.RELAY, "/health", "/health/live or /health/ready");
+  }
+
+  private void assertIndex(Service service, String route, String console) {
+    var index = stack.client(service).get("/").body();
+    assertThat(index.path("service").asText()).endsWith(service.word());
+    assertThat(index.path("docs").asText()).isEqualTo("/docs");
+    assertThat(index.path("console").asText()).isEqualTo(console);
+    assertThat(index.path("routes").path(route).asText()).isNotBlank();
+  }
+
+  private void assertSuggests(Service service, String typed, String meant) {
+    var response = stack.client(service).get(typed);
+    assertThat(response.status()).isEqualTo(404);
+    assertThat(response.body().path("detail").asText()).endsWith("did you mean " + meant + "?");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          PRODUCER | PRODUCER_PORT      | 99999      | a whole number from 0 to 65535
-          PRODUCER | PRODUCER_PORT      | http       | a whole number from 0 to 65535
+          PRODUCER | PRODUCER_PORT      | 99999      | an integer from 0 to 65535
+          PRODUCER | PRODUCER_PORT      | http       | an integer from 0 to 65535
           PRODUCER | PRODUCER_HOST      | a b        | a host name or an address
-          PRODUCER | PRODUCER_DB        | a?mode=ro  | the path of a file
-          CONSUMER | CONSUMER_PORT      | -1         | a whole number from 0 to 65535
+          PRODUCER | PRODUCER_DB        | a?mode=ro  | a file path
+          CONSUMER | CONSUMER_PORT      | -1         | an integer from 0 to 65535
           CONSUMER | CONSUMER_HOST      | /          | a host name or an address
-          CONSUMER | CONSUMER_DB        | :memory:   | the path of a file
+          CONSUMER | CONSUMER_DB        | :memory:   | a file path
           CONSUMER | CONSUMER_APPLY     | sometimes  | one of auto, manual
-          CONSUMER | CONSUMER_SCHEMAS   | 1,3        | numbers out of [1, 2]
+          CONSUMER | CONSUMER_SCHEMAS   | 1,3        | a comma-separated list of numbers from [1, 2]
           CONSUMER | LOG_FORMAT         | xml        | one of text, json
           RELAY    | LOG_LEVEL          | loud       | one of trace, debug, info, warn, error, off
-          RELAY    | RELAY_PORT         | 1e3        | a whole number from 0 to 65535
+          RELAY    | RELAY_PORT         | 1e3        | an integer from 0 to 65535
           RELAY    | RELAY_PRODUCER_URL | 127.0.0.1  | an http or https URL
           RELAY    | RELAY_CONSUMER_URL | ftp://host | an http or https URL
           """)
@@ -86,7 +111,7 @@ class ProgramsIT extends StackTest {
   void aFileWhoseNameTheLocaleCannotSpellIsRefused() throws Exception {
     var process = start(Service.PRODUCER, Map.of("LC_ALL", "C", "PRODUCER_DB", "\u00fc.db"));
     assertThat(process.ended().get(20, TimeUnit.SECONDS)).isEqualTo(2);
-    assertThat(log).singleElement().asString().contains("PRODUCER_DB", "the path of a file");
+    assertThat(log).singleElement().asString().contains("PRODUCER_DB", "a file path");
   }
 
   @ParameterizedTest
@@ -227,7 +252,7 @@ class ProgramsIT extends StackTest {
     await().until(() -> relay.get("/health/ready").status() == 503);
     assertThat(relay.get("/health/live").status()).isEqualTo(200);
     assertThat(relay.get("/health/ready").body().path("reason").asText())
-        .startsWith("the producer fails");
+        .startsWith("request to the producer failed");
 
     stack.start(Service.PRODUCER);
     await().until(() -> relay.get("/health/ready").status() == 200);

@@ -28,7 +28,7 @@ class RateLimitIT extends StackTest {
     assertThat(client.answers()).contains("429 too_many_requests");
     await().until(() -> producerTables().count("flow WHERE applied = 3") == FLOWS);
     assertThat(log)
-        .anyMatch(line -> line.startsWith("relay") && line.contains("may send at most 2 requests"));
+        .anyMatch(line -> line.startsWith("relay") && line.contains("at most 2 requests per second"));
     assertThat(faults(client.told())).isEmpty();
   }
 }

@@ -76,13 +76,13 @@ class TlsTest {
     var one = PemFiles.make(folder, "one", "EC");
     var other = PemFiles.make(folder, "other", "EC");
     var old = Files.writeString(folder.resolve("old"), "-----BEGIN EC PRIVATE KEY-----");
-    assertRefused(one.certificate(), other.key(), "the key is not that of the certificate");
+    assertRefused(one.certificate(), other.key(), "the private key does not match the certificate");
     assertRefused(one.certificate(), old, "openssl pkcs8 -topk8");
     assertRefused(one.key(), one.key(), "");
     assertRefused(folder.resolve("none"), one.key(), "none");
     var half = new Settings(Map.of("X_TLS_KEY", one.key().toString()));
     assertThatThrownBy(() -> EntranceSettings.read(half, "X", 0))
-        .hasMessage("X_TLS_CERTIFICATE and X_TLS_KEY need each other");
+        .hasMessage("X_TLS_CERTIFICATE and X_TLS_KEY must be set together");
   }
 
   private static void assertRefused(Path certificate, Path key, String reason) {

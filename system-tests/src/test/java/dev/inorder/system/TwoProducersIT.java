@@ -28,7 +28,7 @@ class TwoProducersIT extends StackTest {
       await()
           .untilAsserted(() ->
               assertThat(second.get("/flows/A/explain").body().toString())
-                  .contains("has to be added first: PUT /sources/"));
+                  .contains("is not registered; add it with PUT /sources/"));
       var source = second.get("/epoch").body().path("source").asText();
       assertThat(consumer().put("/sources/" + source, "{}").status()).isEqualTo(200);
       await()

@@ -22,7 +22,7 @@ enum DiskFault {
   /** The kernel has found an error and writes nothing any more. */
   READ_ONLY("Read-only file system"),
   /** The database has another name now. */
-  MOVED("is missing, but it was served here before"),
+  MOVED("is missing, but a database was in use at this path"),
   /** Another file has the database's name. */
   REPLACED("is not a database of this service");
 

@@ -139,7 +139,7 @@ class FailingDiskIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', 0, file is not a database", "-wal, 100, is damaged or not whole"})
+  @CsvSource({"'', 0, file is not a database", "-wal, 100, is damaged or incomplete"})
   void aDamagedFileIsSaidInOneLineAndServedOnceItIsPutBack(String suffix, int at, String line)
       throws Exception {
     stack.start(Service.CONSUMER);
