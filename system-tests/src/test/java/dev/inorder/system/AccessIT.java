@@ -143,12 +143,12 @@ class AccessIT extends StackTest {
     Files.writeString(folder.resolve(name), text);
   }
 
-  /** Both outputs of a command, which is given the token as it should be. */
   /** The explanation with its wrapped lines joined. */
   private String explain(String flow) throws IOException, InterruptedException {
     return run(ANNA, "explain", flow).output().replace("\n  ", " ");
   }
 
+  /** Both outputs of a command, which is given the token as it should be. */
   private Run run(String token, String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(HOME.resolve("inorder").toAbsolutePath().toString());
