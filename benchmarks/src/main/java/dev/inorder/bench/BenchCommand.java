@@ -36,7 +36,7 @@ public final class BenchCommand {
   @Command(
       name = "bench",
       mixinStandardHelpOptions = true,
-      header = "Measure throughput and latency on this machine.",
+      header = "Benchmark the services against this machine's limits.",
       description = {
         "Benchmark the services on temporary data, and this machine's disk, SQLite and HTTP alone.",
         "Both databases are checked after each workload: a lost, duplicated or reordered event",
@@ -99,7 +99,7 @@ public final class BenchCommand {
   @Command(
       name = "load",
       mixinStandardHelpOptions = true,
-      header = "Generate load on a running producer.",
+      header = "Load-test a running producer for capacity planning.",
       description = {
         "Advance new flows on a running producer as fast as possible, and print throughput and"
             + " latency. The events stay in the databases."
