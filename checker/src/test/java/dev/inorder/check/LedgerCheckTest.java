@@ -278,7 +278,7 @@ class LedgerCheckTest {
     var missing = new Databases(empty);
     assertThatThrownBy(missing::check)
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessage(missing.producer() + " is not there");
+        .hasMessage(missing.producer() + " does not exist");
     assertThat(empty).isEmptyDirectory();
   }
 

@@ -79,10 +79,10 @@ class ServerCheckTest {
   void theDatabaseOfAnotherServiceAndOneWithoutTablesAreNotChecked() {
     assertThatThrownBy(() -> check(consumerUrl, consumerUrl))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageEndingWith("is the database of another service");
+        .hasMessageEndingWith("belongs to another service");
     assertThatThrownBy(() -> check(PostgresServer.newPlace(), consumerUrl))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageEndingWith("has no tables of a service");
+        .hasMessageEndingWith("contains no Inorder tables");
   }
 
   private static Report check(String producer, String consumer) {

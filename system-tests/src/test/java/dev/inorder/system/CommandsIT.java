@@ -135,7 +135,7 @@ class CommandsIT {
 
     assertThat(run("flow", "--show", "attention").output())
         .containsPattern("flows: \\d+ quarantined, \\d+ blocked, \\d with a gap\n")
-        .containsPattern("R +reserved +1 +0 +0 +operator +\\d+ s\n  The consumer refuses R1");
+        .containsPattern("R +reserved +1 +0 +0 +operator +\\d+ s\n  The consumer rejected R1");
 
     var reasoned = run("retry", "R", "--reason", "I hope", "--actor", "anna");
     assertThat(reasoned.output())
@@ -160,7 +160,7 @@ class CommandsIT {
         .untilAsserted(() ->
             assertThat(run("retry", "V").output())
                 .startsWith("Retried flow V, but applied nothing: gap.")
-                .contains("behind step 1, which is not committed"));
+                .contains("after seq 1, which is not committed"));
     assertThat(run("retry", "V").exitCode()).isEqualTo(REFUSED);
   }
 
@@ -214,12 +214,12 @@ class CommandsIT {
       delimiter = '|',
       textBlock =
           """
-          1 | The step is not legal        | advance E released --amount 3
-          1 | The flow is elsewhere        | advance E reserved --amount 3 --expected-seq 4
-          1 | There is no such thing       | flow nobody
-          1 | There is no such thing       | inbox nobody
+          1 | Invalid transition           | advance E released --amount 3
+          1 | Stale expected_seq           | advance E reserved --amount 3 --expected-seq 4
+          1 | Not found                    | flow nobody
+          1 | Not found                    | inbox nobody
           2 | needs an --amount            | advance E reserved
-          2 | exactly amount, an integer   | advance E reserved --amount 0
+          2 | exactly one member, amount, an integer | advance E reserved --amount 0
           2 | must be one of               | inbox --state lost
           2 | show must be                 | flow --show all_of_it
           2 | --limit must be 1 to         | projection --limit 0

@@ -193,7 +193,7 @@ class TypedCommandsIT {
       textBlock =
           """
           must be a JSON object | advance E note.added --data [1]
-          behind the end        | advance E note.added --data {}{}
+          trailing content      | advance E note.added --data {}{}
           use --data @FILE      | advance E note.added --data order.json
           no such file          | advance E note.added --data @missing.json
           /payload              | advance E note.added --data {"a":1,"a":2}
