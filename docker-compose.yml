@@ -101,6 +101,7 @@ services:
       RELAY_GUARDED: *guarded
       RELAY_PRODUCER_URL: http://producer-service:8081
       RELAY_CONSUMER_URL: http://consumer-service:8082
+      RELAY_TRANSPORT:
       RELAY_ROAD:
       RELAY_KAFKA:
       RELAY_KAFKA_PROPERTIES:

@@ -32,7 +32,7 @@ public final class Relay {
   private final Courier courier;
   private final Pace pace = new Pace();
   private final Sides sides;
-  private Optional<Report> unreported = Optional.empty();
+  private final Reporter reporter;
   private int emptyClaims;
 
   public Relay(
@@ -40,6 +40,7 @@ public final class Relay {
     this.outbox = outbox;
     this.courier = courier;
     this.sides = new Sides(random, events);
+    this.reporter = new Reporter(outbox, sides, pace::slowDown);
   }
 
   /** How many events the next claim asks for. */
@@ -49,8 +50,8 @@ public final class Relay {
 
   /** Does one step, and says how long to wait before the next. */
   public Duration step() {
-    if (unreported.isPresent()) {
-      return report(unreported.get());
+    if (reporter.hasPending()) {
+      return reporter.retry();
     }
     Claim claim;
     try {
@@ -90,31 +91,12 @@ public final class Relay {
     if (pause.isEmpty()) {
       sides.answered(courier.side());
     }
-    var reported = report(Report.of(Optional.of(claim.id()), delivery));
+    var reported = reporter.send(Report.of(Optional.of(claim.id()), delivery));
     return longer(pause.orElse(gathering), reported);
   }
 
   private static Duration gathering(int events) {
     return GATHERING_PER_EVENT.multipliedBy(Math.min(events, EVENTS_GATHERED_FOR));
-  }
-
-  private Duration report(Report report) {
-    unreported = Optional.of(report);
-    try {
-      var result = outbox.report(report);
-      unreported = Optional.empty();
-      sides.answered(Side.PRODUCER);
-      sides.tell(new RelayEvent.Reported(report.receipts().size(), result));
-      return Duration.ZERO;
-    } catch (OtherSideFailed e) {
-      if (e.kind() == OtherSideFailed.Kind.REFUSED) {
-        // It would be refused each time and hold up all others: the lease ends by itself, and the
-        // events come again in smaller claims.
-        unreported = Optional.empty();
-        pace.slowDown();
-      }
-      return sides.failed(Side.PRODUCER, e);
-    }
   }
 
   private static Duration longer(Duration one, Duration other) {

@@ -33,12 +33,11 @@ public final class RoadReader {
 
   private final Road road;
   private final Courier courier;
-  private final Outbox outbox;
+  private final Reporter reporter;
   private final Sides sides;
   private final LongSupplier nanoTime;
   private final Pace pace = new Pace();
   private List<ClaimedEvent> taken = List.of();
-  private Optional<Report> unreported = Optional.empty();
   private long movedAt;
   private boolean isFailing;
 
@@ -50,7 +49,7 @@ public final class RoadReader {
   public RoadReader(Road road, Courier courier, Outbox outbox, Sides sides, LongSupplier nanoTime) {
     this.road = road;
     this.courier = courier;
-    this.outbox = outbox;
+    this.reporter = new Reporter(outbox, sides, () -> {});
     this.sides = sides;
     this.nanoTime = nanoTime;
   }
@@ -78,7 +77,7 @@ public final class RoadReader {
       return Duration.ZERO;
     }
     int before = taken.size();
-    var pause = unreported.isPresent() ? report(unreported.get()) : deliver();
+    var pause = reporter.hasPending() ? reporter.retry() : deliver();
     if (isFinished()) {
       return max(List.of(pause, finish()));
     }
@@ -96,7 +95,7 @@ public final class RoadReader {
   }
 
   private boolean isFinished() {
-    return taken.isEmpty() && unreported.isEmpty();
+    return taken.isEmpty() && !reporter.hasPending();
   }
 
   private Duration deliver() {
@@ -123,7 +122,7 @@ public final class RoadReader {
       sides.answered(courier.side());
     }
     // What was not tried, too: with it the producer hears why nothing goes on.
-    var reported = report(Report.of(Optional.empty(), delivery));
+    var reported = reporter.send(Report.of(Optional.empty(), delivery));
     return max(List.of(pause.orElse(Duration.ZERO), reported));
   }
 
@@ -160,24 +159,6 @@ public final class RoadReader {
 
   private static Optional<Long> epoch(ClaimedEvent event) {
     return event.origin().mark().map(Mark::epoch);
-  }
-
-  private Duration report(Report report) {
-    unreported = Optional.of(report);
-    try {
-      var result = outbox.report(report);
-      unreported = Optional.empty();
-      sides.answered(Side.PRODUCER);
-      sides.tell(new RelayEvent.Reported(report.receipts().size(), result));
-      return Duration.ZERO;
-    } catch (OtherSideFailed e) {
-      if (e.kind() == OtherSideFailed.Kind.REFUSED) {
-        // It would be refused each time, as for events of another producer that uses this topic.
-        // What the producer does not hear of it sends again by itself.
-        unreported = Optional.empty();
-      }
-      return sides.failed(Side.PRODUCER, e);
-    }
   }
 
   private Duration finish() {

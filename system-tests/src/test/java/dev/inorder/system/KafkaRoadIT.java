@@ -59,7 +59,7 @@ class KafkaRoadIT extends StackTest {
     return super.surroundings()
         .with(
             Map.ofEntries(
-                Map.entry("RELAY_ROAD", "kafka"),
+                Map.entry("RELAY_TRANSPORT", "kafka"),
                 Map.entry("RELAY_KAFKA", broker.address()),
                 Map.entry("RELAY_TOPIC", topic),
                 Map.entry("RELAY_KAFKA_PROPERTIES", client.toString()),
@@ -97,7 +97,8 @@ class KafkaRoadIT extends StackTest {
               explain(last)
                   .path("why")
                   .asText()
-                  .contains("on a road that keeps it. The consumer fails: "));
+                  .contains(
+                      "in flight on a durable transport. Delivery to the consumer is failing: "));
       assertThat(accepted(last)).isZero();
       stack.start(Service.CONSUMER, databases);
 

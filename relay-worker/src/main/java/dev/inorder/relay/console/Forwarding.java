@@ -110,13 +110,13 @@ final class Forwarding {
       reply.json();
       if (reply.status() == ProblemCode.UNAUTHORIZED.status()) {
         // Its own header, by which a browser asks for the token, does not come through.
-        var why = "the " + service + " wants a token that it knows";
+        var why = "the " + service + " requires a valid token";
         return ProblemCode.UNAUTHORIZED.problem(why).answer();
       }
       return Answer.text(reply.status(), reply.type(), reply.text())
           .with("X-Content-Type-Options", "nosniff");
     } catch (OtherSideFailed e) {
-      var title = "The " + service + " does not answer";
+      var title = "The " + service + " is unreachable";
       var why = String.valueOf(e.getMessage());
       return new Problem(BAD_GATEWAY, "no_answer", title, why).answer();
     }

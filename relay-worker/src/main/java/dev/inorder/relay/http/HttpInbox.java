@@ -50,7 +50,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
       return receipts;
     }
     return Verdict.ofBatch(events, reply.requireOk("the consumer").json())
-        .orElseThrow(() -> reply.failed("an answer to other events"));
+        .orElseThrow(() -> reply.failed("the response does not match the events sent"));
   }
 
   @Override

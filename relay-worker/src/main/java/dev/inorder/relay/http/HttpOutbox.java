@@ -106,7 +106,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
                     fields.trace(TraceParent.NAME),
                     new Origin(source(), Optional.empty())))
             .filter(found -> fields.digest("digest").equals(Optional.of(found.digest())))
-            .orElseThrow(() -> reply.failed("an event that is not the one of its digest")));
+            .orElseThrow(() -> reply.failed("the event does not match its digest")));
   }
 
   private Optional<SourceId> source() {
@@ -138,9 +138,12 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
   private static ReportWord kept(Reply reply, int most) {
     var fields = Fields.ofAnswer(reply.json());
     var kept =
-        fields.whole("kept", "must be how many were kept", number -> 0 <= number && number <= most);
+        fields.whole(
+            "kept",
+            "must be the number of recorded results",
+            number -> 0 <= number && number <= most);
     if (kept.isEmpty()) {
-      throw reply.failed("an answer to another report");
+      throw reply.failed("the response does not match the report");
     }
     return fields.word("result", ReportWord.class).orElse(ReportWord.KEPT);
   }
@@ -155,7 +158,8 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
   private static Claim claim(Reply reply) {
     var fields = Fields.ofAnswer(reply.json());
     var id = fields.spelled("claim", "must be a claim", Optional::of);
-    var lease = fields.whole("lease_ms", "must be a time", ms -> 0 < ms && ms <= LONGEST_LEASE_MS);
+    var lease =
+        fields.whole("lease_ms", "must be a duration", ms -> 0 < ms && ms <= LONGEST_LEASE_MS);
     var events = fields.elements("events", 0, Limits.BATCH_EVENTS);
     var goesOn = fields.flag("goes_on");
     var origin =
@@ -163,7 +167,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
             ifGiven(fields, "source", SourceId.RULE, SourceId::parse),
             ifGiven(fields, "mark", Mark.RULE, Mark::parse));
     if (!fields.faults().isEmpty()) {
-      throw reply.failed("an answer that is no claim");
+      throw reply.failed("the response is not a valid claim");
     }
     return new Claim(
         id.orElseThrow(),
@@ -184,7 +188,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
     var digest = fields.digest("digest");
     var body = fields.spelled("body", "must be an event", Optional::of);
     if (!fields.faults().isEmpty()) {
-      throw new OtherSideFailed("a claim with an event that cannot be read: " + fields.faults());
+      throw new OtherSideFailed("the claim contains an unreadable event: " + fields.faults());
     }
     return new ClaimedEvent(
         id.orElseThrow(),

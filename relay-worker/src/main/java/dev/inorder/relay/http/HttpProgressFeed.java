@@ -87,7 +87,7 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
             name,
             "must be a position",
             text -> Optional.of(text).filter(HttpProgressFeed::isPosition))
-        .orElseThrow(() -> reply.failed("an answer without a position"));
+        .orElseThrow(() -> reply.failed("the response has no position"));
   }
 
   private static boolean isPosition(String text) {

@@ -26,7 +26,7 @@ public record Reply(
    * @throws OtherSideFailed if it is none
    */
   public Json json() {
-    return body.orElseThrow(() -> failed("an answer that is not JSON"));
+    return body.orElseThrow(() -> failed("the response is not JSON"));
   }
 
   /**
@@ -69,7 +69,8 @@ public record Reply(
   }
 
   private Optional<String> text(String field) {
-    return body.flatMap(json -> Fields.ofAnswer(json).spelled(field, "is a text", Optional::of));
+    return body.flatMap(
+        json -> Fields.ofAnswer(json).spelled(field, "must be a string", Optional::of));
   }
 
   private Kind kind() {

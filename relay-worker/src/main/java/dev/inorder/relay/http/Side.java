@@ -166,7 +166,7 @@ public final class Side implements AutoCloseable {
     try (var response = call.execute()) {
       return reply(response);
     } catch (EOFException e) {
-      throw noAnswer(call, "the connection ended in the middle of it");
+      throw noAnswer(call, "the connection closed in the middle of the response");
     } catch (IOException e) {
       throw noAnswer(call, e.getMessage());
     } finally {
@@ -175,7 +175,7 @@ public final class Side implements AutoCloseable {
   }
 
   private static OtherSideFailed noAnswer(Call call, @Nullable String why) {
-    return new OtherSideFailed("no answer from " + call.request().url() + ": " + why);
+    return new OtherSideFailed("no response from " + call.request().url() + ": " + why);
   }
 
   private static Reply reply(Response response) throws IOException {

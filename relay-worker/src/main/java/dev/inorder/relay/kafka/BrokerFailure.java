@@ -21,7 +21,7 @@ final class BrokerFailure {
   static OtherSideFailed of(Throwable e, Topic topic) {
     if (isCausedBy(e, UnknownTopicOrPartitionException.class)) {
       return failure(
-          "there is no topic %s at %s, and the broker makes none by itself: create it"
+          "topic %s does not exist at %s and auto-creation is off; create it"
               .formatted(topic.name(), topic.servers()),
           Kind.MISCONFIGURED);
     }
@@ -35,8 +35,7 @@ final class BrokerFailure {
           Kind.MISCONFIGURED);
     }
     if (e instanceof TimeoutException) {
-      return failure(
-          "Kafka at %s did not confirm in time".formatted(topic.servers()), Kind.PASSING);
+      return failure("Kafka at %s timed out".formatted(topic.servers()), Kind.PASSING);
     }
     boolean isRefused =
         isCausedBy(e, AuthenticationException.class)

@@ -148,7 +148,7 @@ public final class TopicRoad implements Road, AutoCloseable {
     }
     if (!unknown.isEmpty()) {
       var first = unknown.getFirst();
-      var place = "%s-%d at %d".formatted(first.topic(), first.partition(), first.offset());
+      var place = "%s-%d at offset %d".formatted(first.topic(), first.partition(), first.offset());
       events.accept(new RelayEvent.PassedOver(unknown.size(), place));
     }
     return known;

@@ -36,7 +36,7 @@ final class KafkaProperties {
     var topic = new Topic(servers, name, read(file));
     for (var fixed : Topic.FIXED) {
       if (topic.overrides(fixed)) {
-        throw invalid(file, "sets " + fixed + "; that is for the relay alone");
+        throw invalid(file, "sets " + fixed + "; remove it, because the relay sets it");
       }
     }
     var fault = topic.fault();

@@ -5,6 +5,7 @@ import dev.inorder.relay.Changes;
 import dev.inorder.relay.ClaimedEvent;
 import dev.inorder.relay.Courier;
 import dev.inorder.relay.OtherSideFailed;
+import dev.inorder.relay.RelayEvent.Side;
 import dev.inorder.relay.Report;
 import dev.inorder.relay.http.HttpInbox;
 import dev.inorder.relay.http.HttpOutbox;
@@ -41,7 +42,7 @@ final class OneRound {
     try {
       return named.isPresent() ? deliver(named.get()) : deliverNext();
     } catch (OtherSideFailed e) {
-      return new Result(RoundWord.UNREACHABLE, List.of("the producer fails: " + e.getMessage()));
+      return new Result(RoundWord.UNREACHABLE, List.of(failure(Side.PRODUCER, e)));
     }
   }
 
@@ -56,7 +57,7 @@ final class OneRound {
     try {
       changes = feed.changes(since, Duration.ZERO);
     } catch (OtherSideFailed e) {
-      return new Result(RoundWord.UNREACHABLE, List.of("the consumer fails: " + e.getMessage()));
+      return new Result(RoundWord.UNREACHABLE, List.of(failure(Side.CONSUMER, e)));
     }
     feed.keep(since, changes);
     return feed.holdsTypedEvents()
@@ -82,12 +83,16 @@ final class OneRound {
   private Result deliver(ClaimedEvent event, Optional<String> claim, Duration longest) {
     var delivery = courier.deliver(List.of(event), longest);
     List<String> reasons = new ArrayList<>();
-    delivery.failure().ifPresent(e -> reasons.add("the consumer fails: " + e.getMessage()));
+    delivery.failure().ifPresent(e -> reasons.add(failure(Side.CONSUMER, e)));
     try {
       outbox.report(Report.of(claim, delivery));
     } catch (OtherSideFailed e) {
-      reasons.add("the producer was not told: " + e.getMessage());
+      reasons.add("failed to report the result to the producer: " + e.getMessage());
     }
     return new Result(RoundWord.of(delivery.receipts().getFirst().result()), reasons);
+  }
+
+  private static String failure(Side side, OtherSideFailed e) {
+    return RelayTelemetry.failure(side, String.valueOf(e.getMessage()));
   }
 }

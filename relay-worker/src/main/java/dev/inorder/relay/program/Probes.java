@@ -52,7 +52,7 @@ final class Probes {
     } catch (ExecutionException e) {
       return Optional.of(String.valueOf(check.exceptionNow().getMessage()));
     } catch (TimeoutException e) {
-      return Optional.of("no answer within %d ms".formatted(TIMEOUT.toMillis()));
+      return Optional.of("no response within %d ms".formatted(TIMEOUT.toMillis()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.of("the check was interrupted");

@@ -9,25 +9,39 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
-/** What the relay does when it is given arguments: one round, by hand. */
+/** The relay's command line: delivers one event and exits. */
+@Command(
+    name = "relay-worker",
+    customSynopsis = "relay-worker [--once [--event-id ID]]",
+    description = {
+      "Delivers committed events from the producer to the consumer until it is stopped.",
+      "Configure it with environment variables: see docs/configuration.md.%n"
+    },
+    sortOptions = false)
 final class RelayCommand {
-  /** Matches the arguments joined by NUL, which no argument can contain. */
-  private static final Pattern ONCE = Pattern.compile("--once(?:\0--event-id[\0=]([^\0]+))?");
+  @Option(
+      names = "--once",
+      arity = "0",
+      required = true,
+      description = "Deliver the next event, report the result and exit.")
+  boolean once;
 
-  private static final String USAGE = "usage: relay-worker [--once [--event-id ID]]";
-  private static final String HELP =
-      """
+  @Option(
+      names = "--event-id",
+      paramLabel = "ID",
+      description = "Deliver this event instead, even if it was delivered before.")
+  Optional<String> eventId = Optional.empty();
 
-      Carries committed events from the producer to the consumer until it is stopped.
-      Its settings are environment variables: see docs/configuration.md.
-
-        --once         deliver the one event whose turn it is, report it, and end
-        --event-id ID  deliver this event instead, also where it was delivered before
-
-      The one word on standard output says what came of it, and so does the exit code:
-      """;
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  boolean help;
 
   private final Settings settings;
   private final PrintStream out;
@@ -39,43 +53,45 @@ final class RelayCommand {
     this.err = err;
   }
 
-  /** Does what the arguments say, and returns the exit code. */
+  /** Returns the exit code. */
   int run(List<String> arguments) {
-    if (arguments.equals(List.of("--help"))) {
-      return help();
-    }
-    var once = ONCE.matcher(String.join("\0", arguments));
-    if (!once.matches()) {
-      return wrongUse(USAGE);
-    }
-    var named = Optional.ofNullable(once.group(1));
-    var event = named.flatMap(EventId::parse);
-    if (named.isPresent() && event.isEmpty()) {
-      return wrongUse("the event id " + EventId.RULE);
-    }
+    // An event ID may look like an option, like "--" or like an @file.
+    var parser =
+        new CommandLine(this)
+            .setAllowOptionsAsOptionParameters(true)
+            .setEndOfOptionsDelimiter("\0")
+            .setExpandAtFiles(false);
     try {
-      return say(new OneRound(RelaySettings.from(settings)).play(event));
+      parser.parseArgs(arguments.toArray(String[]::new));
+      return help ? printHelp(parser) : deliver();
+    } catch (ParameterException e) {
+      return usageError(e.getMessage() + "; see --help");
     } catch (SettingsInvalid e) {
-      return wrongUse(String.valueOf(e.getMessage()));
+      return usageError(String.valueOf(e.getMessage()));
     }
   }
 
-  private int help() {
-    out.println(USAGE);
-    out.print(HELP);
+  private int deliver() {
+    var event = eventId.flatMap(EventId::parse);
+    if (eventId.isPresent() && event.isEmpty()) {
+      return usageError("the event id " + EventId.RULE);
+    }
+    var result = new OneRound(RelaySettings.from(settings)).play(event);
+    result.reasons().stream().map(Printable::escape).forEach(err::println);
+    out.println(result.word().word());
+    return result.word().exitCode();
+  }
+
+  private int printHelp(CommandLine parser) {
+    parser.usage(out);
+    out.printf("%nWith --once, it prints one of these results and exits with its code:%n");
     for (var word : RoundWord.values()) {
       out.printf("  %2d  %-17s  %s%n", word.exitCode(), word.word(), word.meaning());
     }
     return 0;
   }
 
-  private int say(OneRound.Result result) {
-    result.reasons().stream().map(Printable::escape).forEach(err::println);
-    out.println(result.word().word());
-    return result.word().exitCode();
-  }
-
-  private int wrongUse(String why) {
+  private int usageError(String why) {
     err.println("relay-worker: " + Printable.message(why));
     return Program.WRONG_SETTINGS;
   }

@@ -60,7 +60,7 @@ final class RelayRehearsal {
       try (var _ = RelayService.start(settings, KitTelemetry.silent())) {
         if (!reported.await(LONGEST_SECONDS, TimeUnit.SECONDS)
             || !told.await(LONGEST_SECONDS, TimeUnit.SECONDS)) {
-          throw new IllegalStateException("nothing was delivered and reported");
+          throw new IllegalStateException("the warm-up delivered nothing");
         }
       }
     }

@@ -63,7 +63,7 @@ final class RelayTelemetry {
     for (var side : Side.values()) {
       sides.show(
           "inorder.relay.failing",
-          "1 while a side fails",
+          "1 while requests to the producer, consumer or broker fail",
           Tags.of("side", word(side)),
           now -> now.stream().anyMatch(each -> each.containsKey(side)) ? 1 : 0);
     }
@@ -72,7 +72,7 @@ final class RelayTelemetry {
   /** Shows how many events the next claim asks for. */
   void show(Relay relay) {
     new Gauges<>(registry, relay::most)
-        .show("inorder.relay.most", "Events that the next claim asks for", Integer::doubleValue);
+        .show("inorder.relay.most", "Batch size of the next claim", Integer::doubleValue);
   }
 
   /**
@@ -99,7 +99,7 @@ final class RelayTelemetry {
       case RelayEvent.NotWritten(int events, var why) -> {
         failures.count(Side.BROKER);
         own.put(Side.BROKER, why);
-        log.warn("{} events were not written: {}", events, why);
+        log.warn("failed to write {} events to Kafka: {}", events, why);
       }
       case RelayEvent.PassedOver(int records, var first) -> passedOver(records, first);
     }
@@ -115,7 +115,7 @@ final class RelayTelemetry {
   }
 
   static String failure(Side side, String why) {
-    return "the %s fails: %s".formatted(word(side), why);
+    return "request to the %s failed: %s".formatted(word(side), why);
   }
 
   /** Starts a loop. After an unexpected exception the relay is not ready until a step completes. */
@@ -130,9 +130,9 @@ final class RelayTelemetry {
         e -> {
           crashed.put(
               name,
-              "the %s loop fails with %s; see the log"
+              "the %s loop failed with %s; see the log"
                   .formatted(name, e.getClass().getSimpleName()));
-          log.error("a step failed; the relay goes on", e);
+          log.error("unexpected error in the relay loop; continuing", e);
         });
   }
 
@@ -143,11 +143,17 @@ final class RelayTelemetry {
       switch (receipt.result()) {
         case ID_CONFLICT, SEQUENCE_CONFLICT, INVALID_EVENT ->
             tell(
-                log.atError(), receipt, "the consumer refuses {} of {}: {}; the flow is set aside");
-        case DEFERRED -> tell(log.atWarn(), receipt, "{} of {} was not taken: {}; the flow waits");
+                log.atError(),
+                receipt,
+                "the consumer rejected event {} of flow {}: {}; the flow is quarantined");
+        case DEFERRED ->
+            tell(
+                log.atWarn(),
+                receipt,
+                "event {} of flow {} was not accepted: {}; it will be retried");
         case ACCEPTED, DUPLICATE, INBOX_FULL, RETURNED, SENT -> {
           if (log.isDebugEnabled()) {
-            tell(log.atDebug(), receipt, "delivered {} of {}: {}");
+            tell(log.atDebug(), receipt, "delivered event {} of flow {}: {}");
           }
         }
       }
@@ -180,7 +186,7 @@ final class RelayTelemetry {
       case KEPT -> {}
       case STALE_LEASE ->
           log.warn(
-              "the report of {} events came after their lease: another relay may send them, too",
+              "reported {} events after their lease expired; another relay may send them again",
               receipts);
     }
   }
@@ -190,7 +196,7 @@ final class RelayTelemetry {
     failures.count(failure.side());
     if (!failure.why().equals(own.put(failure.side(), failure.why()))) {
       log.warn(
-          "the {} fails: {}; trying again, first in {} ms",
+          "request to the {} failed: {}; retrying in {} ms",
           word(failure.side()),
           failure.why(),
           failure.pause().toMillis());
@@ -199,14 +205,14 @@ final class RelayTelemetry {
 
   private void answered(Side side, Map<Side, String> own) {
     if (own.remove(side) != null) {
-      log.info("the {} answers again", word(side));
+      log.info("the {} is reachable again", word(side));
     }
   }
 
   private void progressFailed(String why, Duration pause) {
     if (!why.equals(progressFailure.getAndSet(why))) {
       log.warn(
-          "the producer is not told what is applied: {}; trying again, first in {} ms",
+          "failed to forward progress updates to the producer: {}; retrying in {} ms",
           why,
           pause.toMillis());
     }
@@ -214,13 +220,13 @@ final class RelayTelemetry {
 
   private void progressCarried() {
     if (!progressFailure.getAndSet("").isEmpty()) {
-      log.info("the producer is told again what is applied");
+      log.info("forwarding progress updates to the producer again");
     }
   }
 
   private void passedOver(int records, String first) {
     passedOver.increment(records);
-    log.warn("{} records that no relay has sent were passed over, first {}", records, first);
+    log.warn("skipped {} Kafka records that no relay wrote; the first is {}", records, first);
   }
 
   private static String word(Side side) {

@@ -20,7 +20,8 @@ final class RoadSettings {
 
   /** The topic that events go by, or nothing where they go straight to the consumer. */
   static Optional<Topic> read(Settings settings) {
-    return switch (settings.choice("RELAY_ROAD", Road.HTTP)) {
+    var variable = settings.nameInUse("RELAY_TRANSPORT", "RELAY_ROAD");
+    return switch (settings.choice(variable, Road.HTTP)) {
       case HTTP -> Optional.empty();
       case KAFKA ->
           Optional.of(
@@ -28,8 +29,7 @@ final class RoadSettings {
                   settings.text(
                       "RELAY_KAFKA",
                       "",
-                      "the host:port of a broker, or several with commas between,"
-                          + " since RELAY_ROAD is kafka",
+                      "a comma-separated list of host:port, because " + variable + " is kafka",
                       SERVERS),
                   settings.text("RELAY_TOPIC", "inorder", "the name of a topic", TOPIC),
                   settings));

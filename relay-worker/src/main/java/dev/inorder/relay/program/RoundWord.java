@@ -8,16 +8,16 @@ import dev.inorder.event.Word;
  * there was nothing to do, from 20 on it is no use to repeat it, from 30 on it is.
  */
 enum RoundWord implements Word {
-  ACCEPTED(0, "the consumer has the event now"),
-  DUPLICATE(10, "the consumer had it before"),
-  IDLE(11, "no event may be delivered now"),
-  ID_CONFLICT(20, "the consumer has another event under its id"),
-  SEQUENCE_CONFLICT(21, "the consumer has another event at its place in the flow"),
-  INVALID_EVENT(22, "the consumer does not take it for an event"),
-  NOT_FOUND(23, "the producer has no event of this id"),
-  INBOX_FULL(30, "the consumer has no room for it now"),
-  DEFERRED(31, "the consumer did not take it this time"),
-  UNREACHABLE(32, "the producer or the consumer cannot be asked");
+  ACCEPTED(0, "the consumer accepted the event"),
+  DUPLICATE(10, "the consumer already had the event"),
+  IDLE(11, "no event is ready for delivery"),
+  ID_CONFLICT(20, "the consumer has a different event with this id"),
+  SEQUENCE_CONFLICT(21, "the consumer has a different event at this seq"),
+  INVALID_EVENT(22, "the consumer rejected the event as invalid"),
+  NOT_FOUND(23, "the producer has no event with this id"),
+  INBOX_FULL(30, "the inbox is full; retry later"),
+  DEFERRED(31, "delivery failed; retry later"),
+  UNREACHABLE(32, "the producer or the consumer is unreachable");
 
   private final int exitCode;
   private final String meaning;
@@ -45,8 +45,7 @@ enum RoundWord implements Word {
       case INBOX_FULL -> INBOX_FULL;
       case DEFERRED -> DEFERRED;
       case RETURNED -> UNREACHABLE;
-      case SENT ->
-          throw new IllegalArgumentException("by hand an event goes straight to the inbox");
+      case SENT -> throw new IllegalArgumentException("a manual delivery never uses Kafka");
     };
   }
 }

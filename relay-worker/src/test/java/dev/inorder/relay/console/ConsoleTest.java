@@ -165,7 +165,7 @@ class ConsoleTest {
     consumer.close();
     var answer = send(request("api/consumer/overview"));
     assertThat(answer.statusCode()).isEqualTo(502);
-    assertThat(answer.body()).contains("\"code\":\"no_answer\"", "The consumer does not answer");
+    assertThat(answer.body()).contains("\"code\":\"no_answer\"", "The consumer is unreachable");
   }
 
   /** It is woken once to begin with, and once for what happens. */

@@ -210,7 +210,7 @@ class HttpInboxTest {
       assertThatThrownBy(() -> inbox.deliver(EVENTS, LONGEST))
           .isInstanceOf(OtherSideFailed.class)
           .message()
-          .startsWith("no answer from http://127.0.0.1:" + socket.getLocalPort())
+          .startsWith("no response from http://127.0.0.1:" + socket.getLocalPort())
           .doesNotContain("null", "not found");
       server.join();
     }

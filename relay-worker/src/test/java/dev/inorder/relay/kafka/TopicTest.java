@@ -95,8 +95,7 @@ class TopicTest {
         .extracting(Receipt::result)
         .containsExactly(RelayWord.DEFERRED, RelayWord.SENT, RelayWord.SENT);
     assertThat(events)
-        .containsExactly(
-            new RelayEvent.NotWritten(1, "Kafka at 127.0.0.1:1 did not confirm in time"));
+        .containsExactly(new RelayEvent.NotWritten(1, "Kafka at 127.0.0.1:1 timed out"));
     assertThat(producer.closed()).isTrue();
   }
 
@@ -128,7 +127,7 @@ class TopicTest {
     add(1, new ProducerRecord<>("T", "hello"));
     add(2, EventRecord.of(event, "T"));
     assertThat(road.take(Duration.ZERO)).extracting(ClaimedEvent::body).containsOnly(event.body());
-    assertThat(events).containsExactly(new RelayEvent.PassedOver(2, "T-0 at 0"));
+    assertThat(events).containsExactly(new RelayEvent.PassedOver(2, "T-0 at offset 0"));
   }
 
   @Test

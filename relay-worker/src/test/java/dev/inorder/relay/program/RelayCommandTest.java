@@ -38,7 +38,8 @@ class RelayCommandTest {
     assertThat(once(_ -> answer(word), named)).isEqualTo(word.exitCode());
     assertThat(out.toString(UTF_8)).isEqualToIgnoringNewLines(word.word());
     boolean hasMoreToSay = word == RoundWord.DEFERRED || word == RoundWord.UNREACHABLE;
-    assertThat(err.toString(UTF_8).contains("the consumer fails: status")).isEqualTo(hasMoreToSay);
+    assertThat(err.toString(UTF_8).contains("request to the consumer failed: status"))
+        .isEqualTo(hasMoreToSay);
   }
 
   @Test
@@ -76,7 +77,8 @@ class RelayCommandTest {
     try (var producer = new ScriptedServer(_ -> Answer.json(200, forged))) {
       int exitCode = run(producer, _ -> answer(RoundWord.ACCEPTED), "--once", "--event-id", "B1");
       assertThat(exitCode).isEqualTo(RoundWord.UNREACHABLE.exitCode());
-      assertThat(err.toString(UTF_8)).contains("the producer fails", "not the one of its digest");
+      assertThat(err.toString(UTF_8))
+          .contains("request to the producer failed", "does not match its digest");
     }
   }
 
@@ -90,7 +92,8 @@ class RelayCommandTest {
     try (var producer = new ScriptedServer(forgetful)) {
       assertThat(run(producer, _ -> answer(RoundWord.ACCEPTED), "--once")).isZero();
       assertThat(out.toString(UTF_8)).isEqualToIgnoringNewLines("accepted");
-      assertThat(err.toString(UTF_8)).startsWith("the producer was not told: status 503");
+      assertThat(err.toString(UTF_8))
+          .startsWith("failed to report the result to the producer: status 503");
     }
   }
 
@@ -100,13 +103,14 @@ class RelayCommandTest {
     producer.close();
     assertThat(run(producer, _ -> answer(RoundWord.ACCEPTED), "--once"))
         .isEqualTo(RoundWord.UNREACHABLE.exitCode());
-    assertThat(err.toString(UTF_8)).startsWith("the producer fails: no answer from");
+    assertThat(err.toString(UTF_8)).startsWith("request to the producer failed: no response from");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "--twice",
+        "--once=false",
         "--once now",
         "--once --event-id A1 stray",
         "--once --event-id",
@@ -117,6 +121,16 @@ class RelayCommandTest {
     assertThat(command(Map.of()).run(List.of(arguments.split(" ")))).isEqualTo(2);
     assertThat(err.toString(UTF_8).lines()).hasSize(1);
     assertThat(out.size()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--once", "--help", "--", "@pom.xml", "a=b"})
+  void eventIdThatLooksLikeAnOptionIsLookedUp(String id) {
+    try (var producer = new ScriptedServer(_ -> Answer.problem(404, "{\"code\":\"not_found\"}"))) {
+      run(producer, _ -> answer(RoundWord.ACCEPTED), "--once", "--event-id", id);
+      run(producer, _ -> answer(RoundWord.ACCEPTED), "--event-id=" + id, "--once");
+    }
+    assertThat(out.toString(UTF_8).lines()).containsExactly("not_found", "not_found");
   }
 
   @Test
@@ -161,7 +175,8 @@ class RelayCommandTest {
           "--once");
     }
     assertThat(out.toString(UTF_8).lines()).containsExactly("unreachable", "idle", "accepted");
-    assertThat(err.toString(UTF_8)).contains("the consumer fails", "typed events are held");
+    assertThat(err.toString(UTF_8))
+        .contains("request to the consumer failed", "typed events are held");
   }
 
   @Test

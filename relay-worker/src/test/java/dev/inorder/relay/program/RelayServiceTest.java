@@ -35,7 +35,7 @@ class RelayServiceTest {
       await()
           .untilAsserted(() ->
               assertThat(get(relay, "health/ready"))
-                  .contains("the consumer fails: status " + status));
+                  .contains("request to the consumer failed: status " + status));
     }
   }
 
@@ -72,7 +72,9 @@ class RelayServiceTest {
             });
         var relay = start(producer, consumer)) {
       await()
-          .until(() -> get(relay, "health/ready").contains("the consumer fails: no answer within"));
+          .until(() ->
+              get(relay, "health/ready")
+                  .contains("request to the consumer failed: no response within"));
       thawed.countDown();
       await().until(() -> get(relay, "health/ready").contains("disk full"));
       health.set(Answer.json(200, "{}"));

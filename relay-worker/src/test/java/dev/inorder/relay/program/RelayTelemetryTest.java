@@ -19,7 +19,7 @@ class RelayTelemetryTest {
     var reader = telemetry.listener();
     reader.accept(new RelayEvent.Failed(Side.BROKER, "no such group", Duration.ZERO));
     writer.accept(new RelayEvent.Answered(Side.BROKER));
-    assertThat(telemetry.notReady()).contains("the broker fails: no such group");
+    assertThat(telemetry.notReady()).contains("request to the broker failed: no such group");
     reader.accept(new RelayEvent.Answered(Side.BROKER));
     assertThat(telemetry.notReady()).isEmpty();
   }

@@ -23,13 +23,14 @@ class RoadSettingsTest {
     assertThat(RoadSettings.read(new Settings(Map.of("RELAY_KAFKA", "kafka:9092")))).isEmpty();
   }
 
-  @Test
-  void aTopicNeedsABroker() {
-    assertThatThrownBy(() -> RoadSettings.read(new Settings(Map.of("RELAY_ROAD", "kafka"))))
+  @ParameterizedTest
+  @CsvSource({"RELAY_TRANSPORT", "RELAY_ROAD"})
+  void aTopicNeedsABroker(String variable) {
+    assertThatThrownBy(() -> RoadSettings.read(new Settings(Map.of(variable, "kafka"))))
         .isInstanceOf(SettingsInvalid.class)
         .hasMessage(
-            "RELAY_KAFKA is \"\"; it must be the host:port of a broker, or several with commas"
-                + " between, since RELAY_ROAD is kafka");
+            "RELAY_KAFKA is \"\"; it must be a comma-separated list of host:port, because %s is kafka",
+            variable);
   }
 
   @Test
@@ -45,7 +46,7 @@ class RoadSettingsTest {
     assertThatThrownBy(() -> RoadSettings.read(settings))
         .isInstanceOf(SettingsInvalid.class)
         .hasMessageStartingWith("RELAY_KAFKA_PROPERTIES is ")
-        .hasMessageEndingWith("which sets acks; that is for the relay alone");
+        .hasMessageEndingWith("which sets acks; remove it, because the relay sets it");
   }
 
   @ParameterizedTest

@@ -112,7 +112,8 @@ final class BodyMemory {
     void take(int bytes) {
       // Nothing must not be asked for: it would stand in the queue all the same.
       if (bytes > 0 && !isTaken(bytes)) {
-        var detail = "the memory limit for in-flight requests is reached; this body or NDJSON line was not processed";
+        var detail =
+            "the memory limit for in-flight requests is reached; this body or NDJSON line was not processed";
         throw new Refused(ProblemCode.STORAGE_UNAVAILABLE.problem(detail));
       }
     }

@@ -119,7 +119,8 @@ final class Exchange implements AutoCloseable {
         yield ProblemCode.STORAGE_UNAVAILABLE.problem(detail);
       }
       case CommitUnknown _ -> {
-        var detail = "the write may or may not have been committed; retry with the same event_id to get the stored outcome";
+        var detail =
+            "the write may or may not have been committed; retry with the same event_id to get the stored outcome";
         yield ProblemCode.COMMIT_UNKNOWN.problem(detail);
       }
       default -> {

@@ -36,7 +36,8 @@ final class Guard {
   private void require(Role needed, Optional<String> authorization) {
     var roles = tokens.get().roles(authorization.flatMap(Guard::token).orElse(""));
     if (roles.isEmpty()) {
-      var detail = "the token is missing or unknown; send Authorization: Bearer with a token configured for this service";
+      var detail =
+          "the token is missing or unknown; send Authorization: Bearer with a token configured for this service";
       throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail));
     }
     if (roles.stream().noneMatch(role -> role.mayDo(needed))) {

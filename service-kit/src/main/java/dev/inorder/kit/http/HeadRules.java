@@ -38,7 +38,8 @@ final class HeadRules implements HttpConfiguration.Customizer {
     for (var header : headers) {
       boolean isType = header.getHeader() == HttpHeader.CONTENT_TYPE;
       if ((isType && hasType) || !isUnderstood(header, request)) {
-        throw refusal("the " + header.getName() + " header is repeated or has an unsupported value");
+        throw refusal(
+            "the " + header.getName() + " header is repeated or has an unsupported value");
       }
       hasType |= isType;
     }

@@ -56,7 +56,8 @@ public record Paging(String list, int limit, Optional<String> after) {
     }
     if (seq.isPresent()
         && !(query.containsKey("flow_id") && WITH_AFTER_SEQ.containsAll(query.keySet()))) {
-      throw Request.invalid(AFTER_SEQ, "requires flow_id and cannot be combined with other filters");
+      throw Request.invalid(
+          AFTER_SEQ, "requires flow_id and cannot be combined with other filters");
     }
     return seq;
   }

@@ -28,7 +28,8 @@ final class RateLimit extends DoSHandler {
         _ -> Turn.now(most),
         (request, response, callback) -> {
           events.accept(new HttpEvent.TooMany());
-          var rule = "rate limit exceeded: at most " + most + " requests per second per client address";
+          var rule =
+              "rate limit exceeded: at most " + most + " requests per second per client address";
           Response.writeError(
               request, response, callback, ProblemCode.TOO_MANY_REQUESTS.status(), rule);
           return true;

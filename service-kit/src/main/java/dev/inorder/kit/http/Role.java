@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What somebody may do (configuration.md, Who may ask). Whoever may do anything may read, too. */
+/** What somebody may do (security.md, Access control). Whoever may do anything may read, too. */
 public enum Role {
   /** No role at all: what whoever reaches the port may ask. */
   ANYBODY,

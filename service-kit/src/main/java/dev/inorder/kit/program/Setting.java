@@ -1,6 +1,5 @@
 package dev.inorder.kit.program;
 
-import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Redaction;
 import java.net.URI;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -17,13 +15,8 @@ import java.util.regex.Pattern;
  *
  * @param raw exactly as it was given
  * @param warnings receives one line for each warning
- * @param variables looks up a variable of the same environment, for {@link #alias}
  */
-public record Setting(
-    String name,
-    String raw,
-    Consumer<String> warnings,
-    Function<String, Optional<Setting>> variables) {
+public record Setting(String name, String raw, Consumer<String> warnings) {
   static final int LARGEST_PORT = 65_535;
   private static final Pattern PADDING =
       Pattern.compile("^[\\h\\v\\x{feff}\\x{200b}]+|[\\h\\v\\x{feff}\\x{200b}]+$");
@@ -36,34 +29,6 @@ public record Setting(
   private static final Pattern NOT_A_PATH =
       Pattern.compile(
           "(?i)://|^[\\w.-]+:\\d+/|\\s#\\s|^(jdbc|postgres(ql)?):|^[^/]+:[^/]*@|(^|[\\s;?&])(host|dbname|password|pwd|data source)\\s*=|^[\"'$]|^~\\w+/|\\$[{(]");
-
-  /** A value that does not come from the environment. */
-  public Setting(String name, String raw, Consumer<String> warnings) {
-    this(name, raw, warnings, _ -> Optional.empty());
-  }
-
-  /**
-   * Also accepts this variable under another name. The result has the name that the user set, so
-   * errors cite that one. Both names must be in {@link VariableNames#KNOWN}.
-   *
-   * @throws SettingsInvalid if both are set and their values differ by more than case
-   */
-  public Setting alias(String otherName) {
-    var other = variables.apply(otherName).orElse(this);
-    if (variables.apply(name).isEmpty()) {
-      return other;
-    }
-    if (!text().equalsIgnoreCase(other.text())) {
-      throw new SettingsInvalid(
-          "%s is \"%s\", but its alias %s is \"%s\"; set only %s"
-              .formatted(name, shown(), otherName, other.shown(), name));
-    }
-    return this;
-  }
-
-  private String shown() {
-    return Printable.escape(Redaction.of(raw));
-  }
 
   /** Without the white space and the pair of quotes that env files leave around a value. */
   public String text() {

@@ -59,9 +59,22 @@ public final class Settings {
     return find(name).orElseGet(() -> option(name, otherwise));
   }
 
+  /**
+   * Of two names for one variable, the one that is set, so that errors cite it.
+   *
+   * @throws SettingsInvalid if both are set and their values differ by more than case
+   */
+  public String nameInUse(String name, String alias) {
+    if (has(name) && has(alias) && !given(name).text().equalsIgnoreCase(given(alias).text())) {
+      throw new SettingsInvalid(
+          "%s and its alias %s have different values; set only %1$s".formatted(name, alias));
+    }
+    return has(alias) && !has(name) ? alias : name;
+  }
+
   /** A value from the command line, which is read like that of a variable. */
   public Setting option(String name, String value) {
-    return new Setting(name, value, warnings, this::find);
+    return new Setting(name, value, warnings);
   }
 
   /** Every variable that {@link #find} finds, ordered by name. */
@@ -126,7 +139,8 @@ public final class Settings {
     return setting
         .url()
         .filter(url -> url.toString().matches("https?://[^/?#@]+/?"))
-        .orElseThrow(() -> setting.invalid("an http or https URL without credentials, path or query"));
+        .orElseThrow(
+            () -> setting.invalid("an http or https URL without credentials, path or query"));
   }
 
   /** One of an enum's words, in any case. */
@@ -186,8 +200,7 @@ public final class Settings {
       return Optional.of(() -> value);
     }
     if (has(name)) {
-      throw new SettingsInvalid(
-          name + " and " + fileName + " are both set; set only one of them");
+      throw new SettingsInvalid(name + " and " + fileName + " are both set; set only one of them");
     }
     var file =
         given(fileName)

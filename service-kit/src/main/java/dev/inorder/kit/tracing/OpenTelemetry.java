@@ -65,8 +65,7 @@ final class OpenTelemetry implements Tracing {
     } catch (RuntimeException e) {
       var cause = e.getCause() == null ? e : e.getCause();
       throw new SettingsInvalid(
-          "invalid OTEL_* settings: "
-              + redacted(String.valueOf(cause.getMessage()), variables));
+          "invalid OTEL_* settings: " + redacted(String.valueOf(cause.getMessage()), variables));
     }
   }
 

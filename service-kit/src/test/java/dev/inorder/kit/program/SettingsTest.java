@@ -61,8 +61,7 @@ class SettingsTest {
     assertThat(with("1").integer("NAME", 5, 1, 9)).isEqualTo(1);
     assertThat(with("9").integer("NAME", 5, 1, 9)).isEqualTo(9);
     for (var value : new String[] {"0", "10", "abc", "1.0"}) {
-      assertRefused(
-          value, "an integer from 1 to 9", () -> with(value).integer("NAME", 5, 1, 9));
+      assertRefused(value, "an integer from 1 to 9", () -> with(value).integer("NAME", 5, 1, 9));
     }
   }
 
@@ -76,9 +75,7 @@ class SettingsTest {
   @ValueSource(strings = {":memory:", "a.db?mode=ro", "a\nb", "a\0b", "file:a.db?vfs=x"})
   void aFileThatSqliteWouldTakeForSomethingElseIsRefused(String file) {
     assertRefused(
-        file,
-        "a file path without ? or control characters",
-        () -> with(file).file("NAME", "x"));
+        file, "a file path without ? or control characters", () -> with(file).file("NAME", "x"));
   }
 
   @ParameterizedTest
@@ -111,7 +108,9 @@ class SettingsTest {
       })
   void anotherUrlIsRefused(String url) {
     assertRefused(
-        url, "an http or https URL without credentials, path or query", () -> with(url).url("NAME", "http://x"));
+        url,
+        "an http or https URL without credentials, path or query",
+        () -> with(url).url("NAME", "http://x"));
   }
 
   @Test
@@ -161,14 +160,14 @@ class SettingsTest {
 
   @Test
   void variableAndAliasWithDifferentValuesAreRejected() {
-    assertThatThrownBy(() -> aliased(Map.of("NAME", "red", "OLD", "dark\nblue")))
+    assertThatThrownBy(() -> aliased(Map.of("NAME", "red", "OLD", "dark_blue")))
         .isInstanceOf(SettingsInvalid.class)
-        .hasMessage("NAME is \"red\", but its alias OLD is \"dark\\u000ablue\"; set only NAME");
+        .hasMessage("NAME and its alias OLD have different values; set only NAME");
   }
 
   private static Color aliased(Map<String, String> environment) {
     var settings = new Settings(environment);
-    return settings.choice(settings.get("NAME", "red").alias("OLD").name(), Color.RED);
+    return settings.choice(settings.nameInUse("NAME", "OLD"), Color.RED);
   }
 
   private static Settings with(String value) {

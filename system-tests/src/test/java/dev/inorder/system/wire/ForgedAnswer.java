@@ -22,7 +22,8 @@ enum ForgedAnswer implements Fault {
     return switch (this) {
       case OTHER_IDS, OTHER_DIGESTS, OTHER_WORDS, CONFLICTS_OF_OTHERS, OTHER_ORDER ->
           Sign.doubted();
-      case ONE_MISSING, ONE_TOO_MANY -> Sign.unknown("status 200, an answer to other events");
+      case ONE_MISSING, ONE_TOO_MANY ->
+          Sign.unknown("status 200, the response does not match the events sent");
     };
   }
 

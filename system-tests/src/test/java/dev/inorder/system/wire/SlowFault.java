@@ -14,8 +14,8 @@ enum SlowFault implements Fault {
   /** What is seen where each delivery meets it. */
   Sign sign() {
     return switch (this) {
-      case HALF_OPEN, REQUEST_IN_DRIPS -> Sign.lost("no answer from");
-      case SLOW_ANSWER, ANSWER_IN_DRIPS -> Sign.unknown("no answer from");
+      case HALF_OPEN, REQUEST_IN_DRIPS -> Sign.lost("no response from");
+      case SLOW_ANSWER, ANSWER_IN_DRIPS -> Sign.unknown("no response from");
     };
   }
 

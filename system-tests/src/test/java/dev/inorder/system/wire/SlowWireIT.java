@@ -33,7 +33,7 @@ class SlowWireIT extends WireTest {
     wire.commitForOneClaim(flow, none(), each(Wire.BATCH, fault));
     awaitPlayed(wire.consumerSide(), fault, 1);
     assertThat(wire.consumerSide().played().getFirst().nanos() - begin).isLessThan(LEASE_NANOS);
-    wire.awaitHealth("the consumer fails: " + fault.sign().complaint());
+    wire.awaitHealth("request to the consumer failed: " + fault.sign().complaint());
     assertThat(wire.inInbox(flow)).isEqualTo(fault.sign().arrived());
     assertThat(wire.accepted(flow)).isZero();
   }
@@ -44,7 +44,7 @@ class SlowWireIT extends WireTest {
     var flow = "R-" + fault;
     wire.commitForOneClaim(flow, each(Wire.RECEIPTS, fault), none());
     awaitPlayed(wire.producerSide(), fault, 1);
-    wire.awaitHealth("the producer fails: " + fault.sign().complaint());
+    wire.awaitHealth("request to the producer failed: " + fault.sign().complaint());
     assertThat(wire.inInbox(flow)).isEqualTo(Sign.STEPS);
     assertThat(wire.accepted(flow)).isEqualTo(fault.sign().arrived());
   }
@@ -67,7 +67,7 @@ class SlowWireIT extends WireTest {
     signal("STOP", pid);
     try {
       wire.commit("F");
-      wire.awaitHealth("the consumer fails: no answer from");
+      wire.awaitHealth("request to the consumer failed: no response from");
       assertThat(wire.accepted("F")).isZero();
     } finally {
       signal("CONT", pid);
@@ -83,7 +83,7 @@ class SlowWireIT extends WireTest {
       Trial.await("the port", () -> bind(full));
       fill(wire.consumerSide().address(), waiting);
       wire.commit("H");
-      wire.awaitHealth("the consumer fails: no answer from");
+      wire.awaitHealth("request to the consumer failed: no response from");
       wire.awaitHealth("timed out");
       assertThat(wire.accepted("H")).isZero();
     } finally {
@@ -120,7 +120,7 @@ class SlowWireIT extends WireTest {
       signal("CONT", pid);
     }
     // Its own last try failed, and it knows no better until it delivers again.
-    wire.awaitHealth("the consumer fails: no answer from");
+    wire.awaitHealth("request to the consumer failed: no response from");
     wire.commit("N");
   }
 

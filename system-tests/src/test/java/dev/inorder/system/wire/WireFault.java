@@ -29,8 +29,8 @@ enum WireFault implements Fault {
   /** What is seen where each delivery meets it. */
   Sign sign() {
     return switch (this) {
-      case REQUEST_LOST, REQUEST_CUT, GARBAGE -> Sign.lost("no answer from");
-      case ANSWER_LOST, ANSWER_CUT -> Sign.unknown("no answer from");
+      case REQUEST_LOST, REQUEST_CUT, GARBAGE -> Sign.lost("no response from");
+      case ANSWER_LOST, ANSWER_CUT -> Sign.unknown("no response from");
       case DOUBLED_AND_ANSWERED_FIRST, DOUBLED_AND_ANSWERED_LAST -> Sign.harmless();
       case PAGE, OTHER_JSON -> Sign.lost("status 200");
       case REDIRECT -> Sign.lost("status 302");

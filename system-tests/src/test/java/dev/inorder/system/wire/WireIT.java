@@ -56,7 +56,7 @@ class WireIT extends WireTest {
     long failures = wire.failures(Service.PRODUCER);
     wire.commitForOneClaim(flow, each(Wire.CLAIMS, fault), none());
     awaitPlayed(wire.producerSide(), fault, 2);
-    wire.awaitHealth("the producer fails: " + fault.sign().complaint());
+    wire.awaitHealth("request to the producer failed: " + fault.sign().complaint());
     assertThat(wire.inInbox(flow)).isZero();
     wire.heal();
     assertThat(wire.failures(Service.PRODUCER) - failures)
@@ -73,7 +73,7 @@ class WireIT extends WireTest {
     wire.commitForOneClaim(flow, each(Wire.RECEIPTS, fault), none());
     awaitPlayed(wire.producerSide(), fault, sign.isReady() ? 1 : 2);
     if (!sign.isReady()) {
-      wire.awaitHealth("the producer fails: " + sign.complaint());
+      wire.awaitHealth("request to the producer failed: " + sign.complaint());
     }
     assertThat(wire.inInbox(flow)).isEqualTo(Sign.STEPS);
     assertThat(wire.accepted(flow)).isEqualTo(sign.arrived());
@@ -89,7 +89,8 @@ class WireIT extends WireTest {
     var side = service == Service.PRODUCER ? wire.producerSide() : wire.consumerSide();
     side.shut();
     wire.commit(flow);
-    wire.awaitHealth("the " + service.word() + " fails: no answer from " + side.url());
+    wire.awaitHealth(
+        "request to the " + service.word() + " failed: no response from " + side.url());
     wire.awaitHealth("Failed to connect to");
     assertThat(wire.inInbox(flow)).isZero();
     assertThat(wire.accepted(flow)).isZero();
@@ -156,7 +157,7 @@ class WireIT extends WireTest {
   @Test
   void eventThatAProxyRefusesIsDeliveredOnceTheProxyIsFixed() {
     wire.commitForOneClaim("Q", none(), _ -> Optional.of(Refusal.TOO_LARGE));
-    wire.awaitHealth("the consumer fails: status 413");
+    wire.awaitHealth("request to the consumer failed: status 413");
     assertThat(wire.inInbox("Q")).isZero();
     wire.heal();
   }
@@ -211,7 +212,7 @@ class WireIT extends WireTest {
     if (sign.isReady()) {
       assertThat(wire.health()).isEmpty();
     } else {
-      wire.awaitHealth("the consumer fails: " + sign.complaint());
+      wire.awaitHealth("request to the consumer failed: " + sign.complaint());
     }
     wire.heal();
     assertThat(wire.failures(Service.CONSUMER) - failures)
