@@ -24,7 +24,7 @@ public sealed interface Answered {
           report.add(
               Kind.ANSWERED_AND_LOST,
               event.value(),
-              "answered was %s, the outbox has %s"
+              "the response had %s, but the outbox has %s"
                   .formatted(digest, found.map(Digest::value).orElse("nothing")));
         }
       }

@@ -53,7 +53,8 @@ final class ConsumerFlow {
             report.add(
                 Kind.PROJECTION_UNLIKE_EFFECTS,
                 flow,
-                "the projection says %s, its effects say %s".formatted(text(row), text(expected))));
+                "the projection has %s, but its effects give %s"
+                    .formatted(text(row), text(expected))));
   }
 
   private void count(InboxRow row) {
@@ -74,7 +75,7 @@ final class ConsumerFlow {
       report.add(
           Kind.MARK_UNLIKE_EFFECT,
           place.toString(),
-          "marked as applied is %s, an effect has %s"
+          "the inbox marks %s as applied, but the effect is for %s"
               .formatted(marked.orElse("nothing"), done.orElse("nothing")));
     }
   }
@@ -86,7 +87,7 @@ final class ConsumerFlow {
       report.add(
           Kind.OUT_OF_ORDER,
           place.toString(),
-          "it was done after seq %d of its flow, as number %d of all; the one before as number %d"
+          "applied after seq %d of its flow, at position %d; the previous effect is at position %d"
               .formatted(before.get().seq(), effect.position(), lastPosition));
     }
     lastPosition = effect.position();
@@ -125,8 +126,8 @@ final class ConsumerFlow {
       report.add(
           Kind.OTHER_EFFECT,
           place.toString(),
-          "it is %s, its event says %s"
-              .formatted(effect, expected.map(EffectRow::toString).orElse("that none can be")));
+          "the effect is %s, but its event gives %s"
+              .formatted(effect, expected.map(EffectRow::toString).orElse("no effect")));
     }
   }
 

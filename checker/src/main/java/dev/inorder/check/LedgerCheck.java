@@ -187,7 +187,7 @@ public final class LedgerCheck {
       report.add(
           Kind.ACCEPTED_AND_NOT_RECEIVED,
           marked.place().toString(),
-          "the inbox has %s, accepted is %s"
+          "the inbox has %s, but the outbox marks %s as accepted"
               .formatted(received.map(InboxRow::body).orElse("nothing"), marked.body()));
     }
   }
@@ -198,7 +198,7 @@ public final class LedgerCheck {
       report.add(
           Kind.TOLD_AND_NOT_DONE,
           said.flow(),
-          "the producer was told that %d steps are applied, %d are"
+          "the producer records %d events as applied, but the consumer applied %d"
               .formatted(said.applied(), done));
     }
   }
@@ -208,7 +208,7 @@ public final class LedgerCheck {
       report.add(
           Kind.NEVER_COMMITTED,
           row.place().toString(),
-          "the inbox has %s, committed is %s"
+          "the inbox has %s, but the outbox has %s"
               .formatted(row.body(), written.map(OutboxRow::body).orElse("nothing")));
     }
   }

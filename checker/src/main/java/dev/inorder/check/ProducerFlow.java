@@ -43,7 +43,7 @@ final class ProducerFlow {
       report.add(
           Kind.ILLEGAL_STEP,
           row.place().toString(),
-          "%s does not follow on %s".formatted(row.body(), before.get()));
+          "%s cannot follow %s".formatted(row.body(), before.get()));
     }
   }
 
@@ -58,7 +58,7 @@ final class ProducerFlow {
             report.add(
                 Kind.FLOW_UNLIKE_OUTBOX,
                 flow,
-                "the row says %s, its events say %s".formatted(text(row), text(expected))));
+                "the row has %s, but its events give %s".formatted(text(row), text(expected))));
   }
 
   /** A row that has no history is older than that, and needs none. */

@@ -93,7 +93,9 @@ public final class Report {
     }
     long faults = found.values().stream().mapToLong(Long::longValue).sum();
     lines.add(
-        isInOrder() ? "No inconsistencies found." : faults + (faults == 1 ? " inconsistency found." : " inconsistencies found."));
+        isInOrder()
+            ? "No inconsistencies found."
+            : faults + (faults == 1 ? " inconsistency found." : " inconsistencies found."));
     return lines;
   }
 

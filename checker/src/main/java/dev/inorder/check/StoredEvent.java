@@ -21,7 +21,7 @@ final class StoredEvent {
         report.add(
             Kind.OTHER_BODY,
             place.toString(),
-            "%s is no event: %s"
+            "%s is not a valid event: %s"
                 .formatted(
                     id, (faults.getFirst().pointer() + " " + faults.getFirst().detail()).strip()));
         yield Optional.empty();
@@ -32,7 +32,7 @@ final class StoredEvent {
         report.add(
             Kind.OTHER_BODY,
             place.toString(),
-            "%s is not the event of its row, or not in canonical form: %s".formatted(id, body));
+            "%s does not match its row, or is not in canonical form: %s".formatted(id, body));
         yield Optional.empty();
       }
     };

@@ -237,7 +237,9 @@ class LedgerCheckTest {
     Databases.overwrite(databases.producer(), damaged);
     var report = databases.check();
     assertFound(report, "DAMAGED_FILE " + databases.producer());
-    assertThat(String.join("\n", report.lines()).lines()).hasSize(2).endsWith("1 inconsistency found.");
+    assertThat(String.join("\n", report.lines()).lines())
+        .hasSize(2)
+        .endsWith("1 inconsistency found.");
   }
 
   @Test

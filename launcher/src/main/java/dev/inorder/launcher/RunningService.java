@@ -40,7 +40,8 @@ public final class RunningService implements AutoCloseable {
         CompletableFuture.runAsync(
                 () -> read(log), Thread.ofPlatform().daemon().name(service.word() + " log")::start)
             .handle((_, failure) ->
-                url.completeExceptionally(new IllegalStateException("the process exited", failure)));
+                url.completeExceptionally(
+                    new IllegalStateException("the process exited", failure)));
   }
 
   /**

@@ -11,7 +11,8 @@ class ClientTest {
   void whoIsInterruptedStaysSo() {
     var client = new Client(URI.create("http://127.0.0.1:1"));
     Thread.currentThread().interrupt();
-    assertThatThrownBy(() -> client.get("/")).hasMessage("interrupted while waiting for the response");
+    assertThatThrownBy(() -> client.get("/"))
+        .hasMessage("interrupted while waiting for the response");
     assertThat(Thread.interrupted()).isTrue();
   }
 }

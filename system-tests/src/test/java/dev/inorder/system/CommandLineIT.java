@@ -263,7 +263,10 @@ class CommandLineIT {
     var up = run(ON_FREE_PORTS, "up", "producer");
     assertThat(up.exitCode()).isEqualTo(1);
     assertThat(up.output())
-        .contains("failed to write " + folder.toRealPath().resolve("data/producer.pid") + "; stopping the other services")
+        .contains(
+            "failed to write "
+                + folder.toRealPath().resolve("data/producer.pid")
+                + "; stopping the other services")
         .contains("failed to delete " + folder.toRealPath().resolve("data/producer.pid"));
     SqliteDatabase.open(
             folder.resolve("data/producer.db"),
@@ -292,7 +295,7 @@ class CommandLineIT {
     SqliteDatabase.open(consumer, ConsumerSchema.SQLITE, InstantSource.system(), _ -> {}).close();
     var wrong = run("check", "--producer-db", "p.db", "--consumer-db", "c.db");
     assertThat(wrong.output())
-        .contains("flow does not match outbox: A: the row says seq 1, reserved, amount 3")
+        .contains("flow does not match outbox: A: the row has seq 1, reserved, amount 3")
         .endsWith("1 inconsistency found.");
     assertThat(run("check", "--json", "--producer-db", "p.db", "--consumer-db", "c.db").output())
         .contains("\"kind\":\"flow unlike outbox\",\"where\":\"A\"");

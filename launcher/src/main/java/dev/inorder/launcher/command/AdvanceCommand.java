@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
       "Commit the next event of a flow at the producer and print the result.",
       "",
       "If the request gets no response or a transient error, it is retried for 15 seconds. To retry"
-            + " after that, pass the same --event-id: the request is idempotent, so the event is never"
-            + " committed twice."
+          + " after that, pass the same --event-id: the request is idempotent, so the event is never"
+          + " committed twice."
     },
     footer = {
       "",
@@ -124,7 +124,7 @@ final class AdvanceCommand implements Callable<Integer> {
       var explanation = ExplainCommand.ask(servers.producer(), flow);
       if (explanation.has("action")) {
         output.warn(
-            "warning: flow %s is stalled. %s See ./inorder explain %s"
+            Hint.of("warning: flow %s is stalled. %s See ./inorder explain %s")
                 .formatted(flow, explanation.path("why").asText(), Text.shellQuoted(flow)));
       }
     } catch (CommandFailed _) {

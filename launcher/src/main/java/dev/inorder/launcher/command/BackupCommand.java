@@ -60,7 +60,8 @@ final class BackupCommand implements Callable<Integer> {
     lines.add("Copied " + databases + ". Check of the copies:");
     lines.addAll(report.lines());
     lines.add(
-        "To restore a database, stop its service, then run: ./inorder restore producer %s (or consumer)"
+        Hint.of(
+                "To restore a database, stop its service, then run: ./inorder restore producer %s (or consumer)")
             .formatted(Text.shellQuoted(folder.toString())));
     return lines;
   }

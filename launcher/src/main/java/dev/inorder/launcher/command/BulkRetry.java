@@ -84,7 +84,8 @@ final class BulkRetry {
             List.of(
                 isDryRun
                     ? "Dry run: %d would be retried.".formatted(items.size())
-                    : "Retried %d. ./inorder flow --show attention lists any flows that stall again."
+                    : Hint.of(
+                            "Retried %d. ./inorder flow --show attention lists any flows that stall again.")
                         .formatted(items.size())));
   }
 

@@ -16,8 +16,8 @@ import picocli.CommandLine.Mixin;
     header = "Check both databases for consistency.",
     description = {
       "Verify that every accepted event is in the inbox, every applied event was committed, and each"
-            + " flow's events were applied once and in order. The check is read-only, and the services"
-            + " may be running.",
+          + " flow's events were applied once and in order. The check is read-only, and the services"
+          + " may be running.",
       "Exit code 0 if the databases are consistent, 1 if not, 2 if a database cannot be read."
     },
     footer = {"", "Example: ./inorder check --producer-db data/producer.db"})

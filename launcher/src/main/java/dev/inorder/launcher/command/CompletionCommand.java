@@ -11,8 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     header = "Print a shell completion script.",
-    description =
-        "Print a bash or zsh completion script for the commands and their options.",
+    description = "Print a bash or zsh completion script for the commands and their options.",
     footer = {"", "Example: source <(./inorder completion bash)"})
 final class CompletionCommand implements Callable<Integer> {
   @Spec private CommandSpec command = CommandSpec.create();

@@ -58,7 +58,8 @@ final class Databases {
       case Server _ ->
           throw new CommandFailed(
               ExitCode.WRONG_USE,
-              storage + " is a PostgreSQL database; use PostgreSQL's own backup tools (see docs/postgresql.md)");
+              storage
+                  + " is a PostgreSQL database; use PostgreSQL's own backup tools (see docs/postgresql.md)");
     };
   }
 

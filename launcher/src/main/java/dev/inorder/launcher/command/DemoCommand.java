@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
     header = "Demonstrate ordering and recovery in under a minute.",
     description = {
       "Run the real services in a temporary folder and show three cases: normal delivery,"
-            + " out-of-order delivery, and a consumer that is killed in the middle of a flow.",
+          + " out-of-order delivery, and a consumer that is killed in the middle of a flow.",
       "Exit code 0 only if every event was applied exactly once and in order."
     },
     footer = {"", "Example: ./inorder demo"})

@@ -18,7 +18,7 @@ final class Elsewhere {
             (Runnable)
                 () -> {
                   throw new CommandFailed(
-                      ExitCode.WRONG_USE, "this command must be run through the ./inorder script");
+                      ExitCode.WRONG_USE, "this command must be run through the inorder script");
                 });
     command.usageMessage().header(header);
     for (var option : options) {

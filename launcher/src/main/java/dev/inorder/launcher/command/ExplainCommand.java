@@ -57,6 +57,6 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private static List<String> sentence(String head, JsonNode text, Terminal terminal) {
-    return Text.wrapped(head + text.asText(), terminal.columns(), "  ");
+    return Text.wrapped(head + Hint.of(text.asText()), terminal.columns(), "  ");
   }
 }

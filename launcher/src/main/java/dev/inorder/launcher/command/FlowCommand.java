@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     header = "Show a flow's progress, or an overview of all flows.",
     description = {
       "Show whether each event of a flow is committed at the producer and accepted and applied at"
-            + " the consumer, and what the flow is waiting for.",
+          + " the consumer, and what the flow is waiting for.",
       "Without FLOW, show totals and list the flows, starting with those that need attention."
     },
     footer = {"", "Example: ./inorder flow --show attention"})

@@ -10,8 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "inbox",
     header = "Show accepted events, and whether they are applied.",
-    description =
-        "List the consumer's accepted events in arrival order, or show one in detail.",
+    description = "List the consumer's accepted events in arrival order, or show one in detail.",
     footer = {"", "Example: ./inorder inbox --state blocked"})
 final class InboxCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();

@@ -60,8 +60,8 @@ final class InboxReplay {
       throw new CommandFailed(
           ExitCode.REFUSED,
           ("the producer rejected %d of the consumer's events, such as %s (first error: %s); resolve"
-            + " them (see docs/stalled-flows.md) and run resume again, or use --as-it-is to resume"
-            + " without them")
+                  + " them (see docs/stalled-flows.md) and run resume again, or use --as-it-is to resume"
+                  + " without them")
               .formatted(refused, String.join(", ", refusedIds), firstCause));
     }
     return committed;

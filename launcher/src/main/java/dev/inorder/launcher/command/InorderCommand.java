@@ -105,7 +105,7 @@ public final class InorderCommand {
           .getErr()
           .println(
               Output.message(
-                  "%s; see ./%s --help".formatted(redacted(words(wrong), arguments), asked)));
+                  redacted(words(wrong), arguments) + Hint.of("; see ./" + asked + " --help")));
       return ExitCode.WRONG_USE.code();
     });
     commands.setExecutionExceptionHandler((failure, asked, _) -> failed(asked, failure).code());
@@ -139,7 +139,8 @@ public final class InorderCommand {
         // Without its value, which is a secret after --token or --password.
         return "Unknown option: '%s'".formatted(word.split("=", 2)[0]);
       }
-      var similar = unmatched.getSuggestions().stream().findFirst().map(" (did you mean '%s'?)"::formatted);
+      var similar =
+          unmatched.getSuggestions().stream().findFirst().map(" (did you mean '%s'?)"::formatted);
       return wrong.getCommandLine().getSubcommands().isEmpty()
           ? "unexpected argument '%s'".formatted(word)
           : "unknown command '%s'%s".formatted(word, similar.orElse(""));

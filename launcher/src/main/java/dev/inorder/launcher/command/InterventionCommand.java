@@ -124,7 +124,8 @@ abstract class InterventionCommand implements Callable<Integer> {
           .orElseThrow(() ->
               new CommandFailed(
                   ExitCode.REFUSED,
-                  "the inbox has no event at seq %d of flow %s".formatted(seq, flow.orElseThrow())));
+                  "the inbox has no event at seq %d of flow %s"
+                      .formatted(seq, flow.orElseThrow())));
     }
   }
 

@@ -13,6 +13,8 @@ import picocli.CommandLine.Model.OptionSpec;
 enum Known {
   UP(Group.RUN),
   DEMO(Group.RUN),
+  PRODUCER(Group.RUN),
+  CONSUMER(Group.RUN),
   RELAY(Group.RUN),
   ADVANCE(Group.ASK),
   TYPES(Group.ASK),
@@ -72,7 +74,12 @@ enum Known {
     prepared
         .getCommandSpec()
         .addOption(
-            OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help.").build());
+            OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .description("Show this help.")
+                .build());
+    var usage = prepared.getCommandSpec().usageMessage();
+    usage.footer(Arrays.stream(usage.footer()).map(Hint::of).toArray(String[]::new));
     return prepared;
   }
 
@@ -99,6 +106,8 @@ enum Known {
       case RESUME -> new ResumeCommand();
       case MIGRATE -> new MigrateCommand();
       case COMPLETION -> new CompletionCommand();
+      case PRODUCER, CONSUMER ->
+          Elsewhere.command("Run the %s alone; see docs/configuration.md.".formatted(word()));
       case RELAY ->
           Elsewhere.command(
               "Run the relay alone, or deliver one event manually.", "--once", "--event-id=ID");
@@ -120,8 +129,7 @@ enum Known {
               "--producer=URL",
               "--clients=N",
               "--seconds=N");
-      case MICROBENCH ->
-          Elsewhere.command("Benchmark parsing and validating one event; see -h.");
+      case MICROBENCH -> Elsewhere.command("Benchmark parsing and validating one event; see -h.");
     };
   }
 

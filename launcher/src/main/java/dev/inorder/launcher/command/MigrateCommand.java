@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
     header = "Migrate a SQLite database to PostgreSQL.",
     description = {
       "Copy all data from a SQLite file to a PostgreSQL database. Stop the service first. If the"
-            + " migration is interrupted, run it again to resume. On success the file is renamed, so"
-            + " that no service opens it by mistake.",
+          + " migration is interrupted, run it again to resume. On success the file is renamed, so"
+          + " that no service opens it by mistake.",
       "Exit code 1 if the migration did not complete."
     },
     footer = {

@@ -23,7 +23,9 @@ record Overview(JsonNode answer) {
       lines.add("Delivery to the consumer is failing: " + relay.path("failure").asText() + ".");
     }
     if (answer.has("restored")) {
-      lines.add("The producer was restored and rejects new events until you run ./inorder resume.");
+      lines.add(
+          Hint.of(
+              "The producer was restored and rejects new events until you run ./inorder resume."));
     }
     var table = table();
     lines.addAll(table.isEmpty() ? List.of("No matching flows.") : table.lines(terminal));

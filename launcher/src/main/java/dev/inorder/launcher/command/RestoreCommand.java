@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     header = "Restore a database from a backup.",
     description = {
       "Replace one database with its backup copy. Stop the service first. The existing files are"
-            + " renamed and kept.",
+          + " renamed and kept.",
       "Exit code 2 if the copy is unusable or the service is running; nothing is changed then."
     },
     footer = {"", "Example: ./inorder restore producer backup/2026-12-18"})
@@ -24,7 +24,10 @@ final class RestoreCommand implements Callable<Integer> {
   @Mixin private Databases databases = new Databases();
   @Mixin private Output output = new Output();
 
-  @Parameters(index = "0", paramLabel = "producer|consumer", description = "The database to restore.")
+  @Parameters(
+      index = "0",
+      paramLabel = "producer|consumer",
+      description = "The database to restore.")
   private Which which = Which.PRODUCER;
 
   @Parameters(index = "1", paramLabel = "FOLDER", description = "The backup folder.")
@@ -53,13 +56,13 @@ final class RestoreCommand implements Callable<Integer> {
   private List<String> lines(Optional<Path> aside) {
     List<String> lines = new ArrayList<>();
     lines.add("Restored %s from %s.".formatted(place(), folder));
-    aside.ifPresent(before -> lines.add("The previous database was renamed to %s.".formatted(before)));
+    aside.ifPresent(
+        before -> lines.add("The previous database was renamed to %s.".formatted(before)));
     lines.add(
         switch (which) {
           case PRODUCER ->
-              "Start the producer. It rejects new events until you run ./inorder resume";
-          case CONSUMER ->
-              "Start the consumer. Missing events are redelivered automatically.";
+              Hint.of("Start the producer. It rejects new events until you run ./inorder resume");
+          case CONSUMER -> "Start the consumer. Missing events are redelivered automatically.";
         });
     return lines;
   }

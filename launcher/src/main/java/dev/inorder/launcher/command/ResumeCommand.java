@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
     header = "Resume a producer after a restore.",
     description = {
       "A restored producer rejects new events, because the consumer may already have other events at"
-            + " the same seqs. This command recommits the consumer's events at the producer, with their"
-            + " flow types, and then resumes it.",
+          + " the same seqs. This command recommits the consumer's events at the producer, with their"
+          + " flow types, and then resumes it.",
       "Exit code 1 if some events cannot be recommitted; the producer is not resumed then."
     },
     footer = {"", "Example: ./inorder resume --reason \"the disk died\""})
@@ -28,7 +28,7 @@ final class ResumeCommand implements Callable<Integer> {
       names = "--as-it-is",
       description =
           "Resume without recovering events from the consumer. If the consumer is ahead in a flow, it"
-            + " rejects that flow's next event, and the flow is quarantined.")
+              + " rejects that flow's next event, and the flow is quarantined.")
   private boolean isAsItIs;
 
   @Option(

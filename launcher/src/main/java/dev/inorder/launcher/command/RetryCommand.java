@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
     header = "Retry a stalled flow, or all that match a filter.",
     description = {
       "Redeliver the flow's next event, or make the consumer try to apply it again, depending on"
-            + " where the flow is stalled. No event is skipped.",
+          + " where the flow is stalled. No event is skipped.",
       "",
       "Exit code 0 if the flow advanced or has nothing pending, 1 if it is still stalled, 4 if the"
-            + " result is not known yet."
+          + " result is not known yet."
     },
     footer = {"", "Example: ./inorder retry A --reason \"the consumer is repaired\""})
 final class RetryCommand implements Callable<Integer> {
-  private static final String BY_HAND = "retried by hand";
+  private static final String BY_HAND = "manual retry";
 
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
@@ -52,7 +52,8 @@ final class RetryCommand implements Callable<Integer> {
     if (flow.isEmpty() ? !bulk.isAll() || reason.isEmpty() : bulk.hasOptions()) {
       throw new CommandFailed(
           ExitCode.WRONG_USE,
-          "specify either FLOW, or --all with --reason and any filters; see ./inorder retry --help");
+          Hint.of(
+              "specify either FLOW, or --all with --reason and any filters; see ./inorder retry --help"));
     }
     if (bulk.isAll()) {
       bulk.run(servers, signature(), output);
@@ -132,7 +133,10 @@ final class RetryCommand implements Callable<Integer> {
     }
     return stopped.equals("idle")
         ? sendLast(lastSeq)
-        : tell(run, "Retried flow " + flow + ", but applied nothing: " + stopped + ".", ExitCode.REFUSED);
+        : tell(
+            run,
+            "Retried flow " + flow + ", but applied nothing: " + stopped + ".",
+            ExitCode.REFUSED);
   }
 
   /**

@@ -225,10 +225,10 @@ final class Server {
         cause instanceof SocketTimeoutException
             ? "connected to the %1$s at %2$s, but the request timed out; see its log"
             : "no response from the %1$s at %2$s (%3$s); start all services with ./inorder up,"
-            + " or only this one with ./inorder up %1$s, or set the address with --%1$s URL";
+                + " or only this one with ./inorder up %1$s, or set the address with --%1$s URL";
     var failure =
         new CommandFailed(
-            ExitCode.UNAVAILABLE, line.formatted(service.word(), url, cause.getMessage()));
+            ExitCode.UNAVAILABLE, Hint.of(line).formatted(service.word(), url, cause.getMessage()));
     failure.initCause(cause);
     return failure;
   }

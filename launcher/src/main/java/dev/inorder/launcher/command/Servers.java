@@ -13,13 +13,15 @@ final class Servers {
   @Option(
       names = "--producer",
       paramLabel = "URL",
-      description = "The producer's URL. Default: $PRODUCER_URL, then 127.0.0.1 on $PRODUCER_PORT or 8081.")
+      description =
+          "The producer's URL. Default: $PRODUCER_URL, then 127.0.0.1 on $PRODUCER_PORT or 8081.")
   private Optional<String> producer = Optional.empty();
 
   @Option(
       names = "--consumer",
       paramLabel = "URL",
-      description = "The consumer's URL. Default: $CONSUMER_URL, then 127.0.0.1 on $CONSUMER_PORT or 8082.")
+      description =
+          "The consumer's URL. Default: $CONSUMER_URL, then 127.0.0.1 on $CONSUMER_PORT or 8082.")
   private Optional<String> consumer = Optional.empty();
 
   Server producer() {

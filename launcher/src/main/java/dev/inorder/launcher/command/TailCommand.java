@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     header = "Follow the timeline until Ctrl-C.",
     description = {
       "Print one line per timeline entry until Ctrl-C. Without FLOW, follow all flows, starting with"
-            + " the most recent entries. With FLOW, start with that flow's current status.",
+          + " the most recent entries. With FLOW, start with that flow's current status.",
       "Reconnects automatically if the producer becomes unavailable."
     },
     footer = {"", "Example: ./inorder tail A"})

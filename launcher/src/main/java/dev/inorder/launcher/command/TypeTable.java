@@ -33,7 +33,7 @@ final class TypeTable {
             status(definition, atProducer),
             atConsumer.map(types -> status(definition, types)).orElse("unknown")));
     return table.isEmpty()
-        ? List.of("No flow type is registered; see ./inorder types --help.")
+        ? List.of(Hint.of("No flow type is registered; see ./inorder types --help."))
         : table.lines(terminal);
   }
 

@@ -15,11 +15,11 @@ import picocli.CommandLine.Parameters;
     header = "Run the services until Ctrl-C.",
     description = {
       "Run the producer, consumer and relay on loopback until Ctrl-C, with their data in ./data."
-            + " Name services to run only those, for example one per terminal.",
-      "The producer and consumer register the flow types in ./flows, or else in the checkout's flows folder.",
+          + " Name services to run only those, for example one per terminal.",
+      "The producer and consumer register the flow types in ./flows, or else the examples that come with Inorder.",
       "If one service exits, the others are stopped.",
       "The default ports are 8081, 8082 and 8083. Settings are environment variables; see"
-            + " docs/configuration.md."
+          + " docs/configuration.md."
     },
     footer = {"", "Example: CONSUMER_APPLY=manual ./inorder up"})
 final class UpCommand implements Callable<Integer> {

@@ -108,7 +108,8 @@ class UnsteadyProducerTest {
     answers.add(new Said(502, "<html>Bad gateway</html>"));
 
     assertThat(run("retry", "A")).isEqualTo(ExitCode.UNAVAILABLE.code());
-    assertThat(output.toString()).contains("returned HTTP 502 and does not look like an Inorder producer");
+    assertThat(output.toString())
+        .contains("returned HTTP 502 and does not look like an Inorder producer");
   }
 
   @Test
