@@ -65,7 +65,7 @@ class ManyOfEachIT {
   @Test
   @Tag("proof")
   void whateverIsKilledAndStartedAgainEveryStepTakesEffectOnceAndInOrder() throws Exception {
-    var random = new Random();
+    var random = new Random(Long.getLong("inorder.seed", 1));
     for (var service : Service.values()) {
       advanceFlows(() -> {
         crowd.killOne(service);

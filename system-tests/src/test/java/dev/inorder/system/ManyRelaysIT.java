@@ -84,7 +84,7 @@ class ManyRelaysIT extends StackTest {
           IntStream.range(0, CLIENTS)
               .mapToObj(_ -> threads.submit(() -> advanceFlows(next, flows)))
               .toList();
-      var random = new Random();
+      var random = new Random(Long.getLong("inorder.seed", 1));
       while (!clients.stream().allMatch(Future::isDone)) {
         LockSupport.parkNanos(random.nextLong(Duration.ofSeconds(2).toNanos()));
         killSomething(random);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * What both databases say of the flows, a row a line: the columns are those of protocol.md, Tables,
+ * What both databases say of the flows, a row a line: the columns are those of operations.md,
  * without the bodies. The effects of a flow are in the order in which they were done.
  */
 public record Disk(

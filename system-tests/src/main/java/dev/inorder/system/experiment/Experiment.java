@@ -57,6 +57,11 @@ public final class Experiment implements AutoCloseable {
     }
   }
 
+  /** The result of a scenario that was run. */
+  public JsonNode result(String scenario) {
+    return results.required(scenario);
+  }
+
   /** What differs from other results, a line each; of what was not run, nothing is said. */
   public List<String> differences(JsonNode frozen) {
     List<String> differences = new ArrayList<>();
@@ -66,8 +71,7 @@ public final class Experiment implements AutoCloseable {
           var expected = frozen.path(result.getKey());
           if (!expected.equals(result.getValue())) {
             differences.add(
-                "%s: expected %s, got %s"
-                    .formatted(result.getKey(), expected, result.getValue()));
+                "%s: expected %s, got %s".formatted(result.getKey(), expected, result.getValue()));
           }
         });
     return differences;

@@ -23,13 +23,18 @@ import picocli.CommandLine.Parameters;
 public final class ExperimentCommand implements Callable<Integer> {
   private static final int FAILED = 1;
 
-  @Option(names = "--check", description = "Compare the results with the golden file, results.json.")
+  @Option(
+      names = "--check",
+      description = "Compare the results with the golden file, results.json.")
   private boolean isChecked;
 
   @Option(names = "--output", paramLabel = "FILE", description = "Write the results as JSON.")
   private Optional<Path> output = Optional.empty();
 
-  @Parameters(paramLabel = "SCENARIO", arity = "0..*", description = "Scenarios to run. Default: all.")
+  @Parameters(
+      paramLabel = "SCENARIO",
+      arity = "0..*",
+      description = "Scenarios to run. Default: all.")
   private List<String> chosen = new ArrayList<>();
 
   /** The system property {@code inorder.home} names the folder of the build. */

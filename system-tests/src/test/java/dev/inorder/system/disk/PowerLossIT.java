@@ -55,7 +55,10 @@ class PowerLossIT {
 
   @Test
   void noPowerLossTakesAnAcknowledgedCommit() throws Exception {
-    assertThat(losePower(Map.of())).allSatisfy(loss -> assertThat(loss.faults()).isEmpty());
+    assertThat(losePower(Map.of()))
+        .anyMatch(loss -> loss.acknowledged() == BURSTS * CLIENTS * FLOWS * STEPS)
+        .anyMatch(loss -> 0 < loss.acknowledged() && loss.acknowledged() < CLIENTS * FLOWS * STEPS)
+        .allSatisfy(loss -> assertThat(loss.faults()).isEmpty());
   }
 
   /** What a killed producer wrote and did not sync is answered as existing by the next one. */
