@@ -17,19 +17,17 @@ proof: ## run the slow tests: end to end, console, package, images, crashes, net
 
 crash: ## kill the services at random; ROUNDS=200, and SEED=n repeats a run
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test='CrashIT#however*' \
-	  -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
 	  -Dfailsafe.timeout=$$((300 + 15 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
 storm: ## deliver EVENTS=100000 events through three relays while services are killed
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test='ManyRelaysIT#whatever*' \
-	  -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
 	  -Dfailsafe.timeout=1800 -Dinorder.events=$(EVENTS)
 	./inorder check --producer-db system-tests/target/storm/producer.db \
 	  --consumer-db system-tests/target/storm/consumer.db
 
 mutation: ## run mutation tests on the domain rules (over an hour)
-	mvn test -Pmutation -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
+	mvn test -Pmutation -Dtest=None \
 	  -pl event-contract,producer-service,consumer-service,relay-worker -am
 
 bench: ## measure throughput and latency on an idle machine (up to an hour)
@@ -45,8 +43,7 @@ many: ## benchmark 1, 2 and 4 instances of each service on PostgreSQL (ten minut
 	benchmarks/many/run
 
 screenshots: ## retake the console screenshots in docs/images; needs pngquant
-	mvn -q verify -pl system-tests -am -Dtest=None -Dit.test=Screenshots \
-	  -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+	mvn -q verify -pl system-tests -am -Dtest=None -Dit.test=Screenshots
 	pngquant --force --ext .png docs/images/console*.png
 
 experiment: ## run the fault scenarios and compare them with the golden file

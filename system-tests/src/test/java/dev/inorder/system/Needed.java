@@ -1,5 +1,6 @@
 package dev.inorder.system;
 
+import dev.inorder.scratch.Prerequisite;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -27,12 +28,8 @@ public abstract class Needed implements ExecutionCondition {
     if (isThere()) {
       return ConditionEvaluationResult.enabled("there is " + what);
     }
-    var line = context.getDisplayName() + " is left out: it needs " + what;
-    if ("true".equals(System.getenv("CI"))) {
-      throw new IllegalStateException(line);
-    }
-    System.out.println(line);
-    return ConditionEvaluationResult.disabled(line);
+    Prerequisite.reportMissing(what);
+    return ConditionEvaluationResult.disabled("needs " + what);
   }
 
   /** Whether a command is there and ends well. */

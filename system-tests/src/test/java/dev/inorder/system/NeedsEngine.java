@@ -5,7 +5,7 @@ import org.testcontainers.DockerClientFactory;
 /** Without an engine the images and docker-compose.yml stay untested. */
 final class NeedsEngine extends Needed {
   NeedsEngine() {
-    super("Docker with Compose v2, and none answers");
+    super("a running Docker engine with Compose v2");
   }
 
   @Override

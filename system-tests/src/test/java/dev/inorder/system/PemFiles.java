@@ -39,9 +39,10 @@ record PemFiles(Path certificate, Path key) {
                     PASSWORD,
                     "-keystore",
                     store.toString()))
-            .inheritIO()
+            .redirectErrorStream(true)
             .start();
-    assertThat(made.waitFor()).isZero();
+    var output = made.inputReader().readAllAsString();
+    assertThat(made.waitFor()).as(output).isZero();
     return write(folder, name, KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()));
   }
 

@@ -40,10 +40,10 @@ public final class PgBouncer implements AutoCloseable {
 
   /** Whether its tests can run. In CI they always run, and fail without it. */
   public static boolean isInstalled() {
-    if (Files.isExecutable(PROGRAM) || "true".equals(System.getenv("CI"))) {
+    if (Files.isExecutable(PROGRAM)) {
       return PostgresServer.isInstalled();
     }
-    System.out.println("Tests with PgBouncer are left out (apt-get install pgbouncer)");
+    Prerequisite.reportMissing("PgBouncer (apt-get install pgbouncer)");
     return false;
   }
 

@@ -49,11 +49,7 @@ public final class PostgresServer implements AutoCloseable {
     if (findPrograms().isPresent()) {
       return true;
     }
-    var line = "Tests on PostgreSQL are left out: it is not installed (apt-get install postgresql)";
-    if ("true".equals(System.getenv("CI"))) {
-      throw new IllegalStateException(line);
-    }
-    System.out.println(line);
+    Prerequisite.reportMissing("PostgreSQL (apt-get install postgresql)");
     return false;
   }
 
