@@ -42,8 +42,7 @@ final class Manifest {
             .put("accepted", number(consumer, ACCEPTED))
             .put("applied", number(consumer, APPLIED)));
     DatabaseUnusable.ifFails(
-        "failed to write " + file,
-        () -> Files.writeString(file, manifest.toPrettyString() + "\n"));
+        "failed to write " + file, () -> Files.writeString(file, manifest.toPrettyString() + "\n"));
   }
 
   /**
@@ -60,7 +59,8 @@ final class Manifest {
     for (var known : manifest.path("files")) {
       if (known.path("file").asText().equals(String.valueOf(copy.getFileName()))
           && !known.path("sha256").asText().equals(digest(copy))) {
-        throw new DatabaseUnusable(copy + " has changed since the backup: its SHA-256 does not match " + file);
+        throw new DatabaseUnusable(
+            copy + " has changed since the backup: its SHA-256 does not match " + file);
       }
     }
   }

@@ -76,7 +76,8 @@ public final class BenchCommand {
     }
     double scale = factor.orElse(isQuick ? QUICK : 1);
     if (!(scale >= 0.001 && scale <= 10)) {
-      throw new ParameterException(new CommandLine(this), "--scale must be 0.001 to 10, but is " + scale);
+      throw new ParameterException(
+          new CommandLine(this), "--scale must be 0.001 to 10, but is " + scale);
     }
     if (baseline.isPresent()) {
       Comparison.run(home, baseline.get().toAbsolutePath(), scale, System.out);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 /** What every store of projections and effects must show. */
 public abstract class ProjectionsContract extends StoreContract {
   private static final Projections.Filter ALL =
-      new Projections.Filter(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+      new Projections.Filter(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   private static final Optional<Instant> NEVER = Optional.empty();
 
   @Test
@@ -152,10 +153,12 @@ public abstract class ProjectionsContract extends StoreContract {
   void theListShowsWhatIsOfBothAProgressAndAState() {
     givenOneOfEach();
     var newGaps =
-        new Projections.Filter(Optional.empty(), Optional.of(Progress.GAP), Optional.of("new"), Optional.empty());
+        new Projections.Filter(
+            Optional.empty(), Optional.of(Progress.GAP), Optional.of("new"), Optional.empty());
     assertThat(listed(newGaps, "", MANY)).containsExactly("new-gap");
     var idleNew =
-        new Projections.Filter(Optional.empty(), Optional.of(Progress.IDLE), Optional.of("new"), Optional.empty());
+        new Projections.Filter(
+            Optional.empty(), Optional.of(Progress.IDLE), Optional.of("new"), Optional.empty());
     assertThat(listed(idleNew, "", MANY)).isEmpty();
   }
 
@@ -215,7 +218,8 @@ public abstract class ProjectionsContract extends StoreContract {
 
   private List<String> listed(Progress progress) {
     return listed(
-        new Projections.Filter(Optional.empty(), Optional.of(progress), Optional.empty(), Optional.empty()),
+        new Projections.Filter(
+            Optional.empty(), Optional.of(progress), Optional.empty(), Optional.empty()),
         "",
         MANY);
   }
@@ -232,7 +236,8 @@ public abstract class ProjectionsContract extends StoreContract {
   }
 
   private static Projections.Filter state(String state) {
-    return new Projections.Filter(Optional.empty(), Optional.empty(), Optional.of(state), Optional.empty());
+    return new Projections.Filter(
+        Optional.empty(), Optional.empty(), Optional.of(state), Optional.empty());
   }
 
   private static Projection confirmed(String flow) {

@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
  */
 public record Mark(long epoch, long position, EventId event) implements Comparable<Mark> {
   /** How it may be spelled, in words for the sender. */
-  public static final String RULE =
-      "must have the form epoch.position.event_id";
+  public static final String RULE = "must have the form epoch.position.event_id";
 
   private static final Pattern TEXT =
       Pattern.compile("([1-9]\\d{0,11})\\.([1-9]\\d{0,17})\\.(.+)", Pattern.DOTALL);

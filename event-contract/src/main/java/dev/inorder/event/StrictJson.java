@@ -103,7 +103,8 @@ public final class StrictJson {
       }
       return new Reading.Read(value);
     } catch (StreamConstraintsException _) {
-      return new Reading.NotJson(new Fault("", "is nested more than " + DEEPEST_READ + " levels deep"));
+      return new Reading.NotJson(
+          new Fault("", "is nested more than " + DEEPEST_READ + " levels deep"));
     } catch (JsonProcessingException e) {
       return new Reading.NotJson(new Fault("", notJson(e)));
     } catch (IOException e) {

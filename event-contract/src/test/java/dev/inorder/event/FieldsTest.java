@@ -142,7 +142,8 @@ class FieldsTest {
 
     assertThat(fields.payload("a")).isEmpty();
     assertThat(fields.flag("b")).contains(true);
-    assertThat(fields.faults()).containsExactly(new Fault("/a", "is too large or too deeply nested"));
+    assertThat(fields.faults())
+        .containsExactly(new Fault("/a", "is too large or too deeply nested"));
   }
 
   @Test
@@ -165,7 +166,8 @@ class FieldsTest {
     for (var other : List.of("[]", "[1]", "[1,2,3,4]", "\"12\"", "{\"1\":1,\"2\":2}", "null")) {
       var fields = fields("{\"a\":" + other + "}", "a");
       assertThat(fields.elements("a", 2, 3)).isEmpty();
-      assertThat(fields.faults()).containsExactly(new Fault("/a", "must be an array of 2 to 3 elements"));
+      assertThat(fields.faults())
+          .containsExactly(new Fault("/a", "must be an array of 2 to 3 elements"));
     }
   }
 

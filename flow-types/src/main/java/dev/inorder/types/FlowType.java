@@ -31,7 +31,9 @@ public final class FlowType {
   public static final Standing UNKNOWN_STATE = new Standing("(unknown)", 0);
 
   static final String SIZE_RULE =
-      "a definition may be at most " + DEFINITION_BYTES + " bytes, before and after its aliases are expanded";
+      "a definition may be at most "
+          + DEFINITION_BYTES
+          + " bytes, before and after its aliases are expanded";
 
   private final String name;
   private final String json;

@@ -52,7 +52,8 @@ final class LinearPattern implements RegularExpression {
     long last = 0;
     for (var token = TOKEN.matcher(regex); size <= EXPANDED_SIZE && token.find(); ) {
       if (token.group(2) != null) {
-        throw new IllegalArgumentException("JSON Schema patterns do not support inline flags like (?i)");
+        throw new IllegalArgumentException(
+            "JSON Schema patterns do not support inline flags like (?i)");
       }
       if (token.group(1) != null) {
         long added = last * Math.max(0, Long.parseLong(token.group(1)) - 1);

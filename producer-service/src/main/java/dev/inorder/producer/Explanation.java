@@ -47,7 +47,8 @@ public record Explanation(
               "The consumer's event is kept as evidence, and the producer's event replaces it.";
           case ACKNOWLEDGE -> "Later events are delivered. This one stays unaccepted.";
           case REPAIR -> "The event can be delivered again.";
-          case RETRY -> "The event is redelivered. If it is rejected again, the flow stays quarantined.";
+          case RETRY ->
+              "The event is redelivered. If it is rejected again, the flow stays quarantined.";
         };
     return new Explanation(
         Holder.OPERATOR, seq, since, why, remedy.advice(), then, Optional.of(remedy));
@@ -204,7 +205,8 @@ public record Explanation(
     }
     delivery
         .failure()
-        .ifPresent(failure -> why.append(" Delivery to the consumer is failing: ").append(failure).append('.'));
+        .ifPresent(failure ->
+            why.append(" Delivery to the consumer is failing: ").append(failure).append('.'));
     delivery
         .silentSince()
         .ifPresent(since ->
@@ -234,8 +236,7 @@ public record Explanation(
         Holder.CONSUMER,
         seq,
         next.acceptedAt(),
-        "Seq %d (%s) is accepted but not yet reported as applied."
-            .formatted(seq, next.eventId()),
+        "Seq %d (%s) is accepted but not yet reported as applied.".formatted(seq, next.eventId()),
         "The consumer applies it automatically, or on request with CONSUMER_APPLY=manual."
             + " If the consumer has lost the event, redeliver the flow's last event.",
         "Later events follow.");

@@ -88,7 +88,8 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
     var fix =
         Word.parse(BlockReason.class, blocked.reason())
             .map(reason -> type.map(Remedy::register).orElseGet(() -> fix(reason, step)))
-            .orElse("This producer does not know that reason; upgrade it to the consumer's version for advice.");
+            .orElse(
+                "This producer does not know that reason; upgrade it to the consumer's version for advice.");
     return on(Action.VOID, blocked.eventId(), fix + " To skip the event instead");
   }
 
@@ -103,7 +104,8 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
       case UNSUPPORTED_SCHEMA ->
           "Enable its schema at the consumer: PUT /schemas/%d with {\"supported\":true}."
               .formatted(step.schema().orElseThrow());
-      case INVALID_PAYLOAD, UNKNOWN_KIND -> "Upgrade the consumer to a version that understands the event.";
+      case INVALID_PAYLOAD, UNKNOWN_KIND ->
+          "Upgrade the consumer to a version that understands the event.";
       case INVALID_TRANSITION ->
           "An earlier event at the consumer did not come from this producer and left a different state or amount.";
     };

@@ -91,8 +91,7 @@ class AccessIT extends StackTest {
     write("wrong", OLAF.toUpperCase(Locale.ROOT));
     stack.start(Service.RELAY, Map.of("RELAY_CONSUMER_TOKEN_FILE", "wrong"));
     run(ANNA, "advance", "A", "reserved", "--amount", "3");
-    await()
-        .until(() -> explain("A").contains("Delivery to the consumer is failing: status 401"));
+    await().until(() -> explain("A").contains("Delivery to the consumer is failing: status 401"));
     write("wrong", RELAY);
     await().until(() -> explain("A").contains("All committed events are"));
   }
@@ -134,9 +133,7 @@ class AccessIT extends StackTest {
           return explain(flow).contains("Delivery to the consumer is failing: status 401");
         });
     write("secrets", SECRET + "," + SECRET.toLowerCase(Locale.ROOT));
-    await()
-        .until(
-            () -> explain("B" + flows).contains("All committed events are"));
+    await().until(() -> explain("B" + flows).contains("All committed events are"));
   }
 
   private void write(String name, String text) throws IOException {

@@ -149,7 +149,9 @@ class CommandsIT {
     run("advance", "S", "reserved", "--amount", "3", "--schema", "2", "--wait", "accepted");
     StackTest.await().until(() -> run("explain", "S").output().contains("PUT /schemas"));
     var run = run("retry", "S");
-    assertThat(run.output()).startsWith("Retried flow S, but applied nothing: blocked.").contains("PUT /schemas");
+    assertThat(run.output())
+        .startsWith("Retried flow S, but applied nothing: blocked.")
+        .contains("PUT /schemas");
     assertThat(run.exitCode()).isEqualTo(REFUSED);
   }
 

@@ -47,7 +47,11 @@ class MigrateIT extends StackTest {
     brokenOff.destroyForcibly().waitFor();
     for (var service : List.of(Service.PRODUCER, Service.CONSUMER)) {
       var whole = migrate(service, service == Service.PRODUCER ? producerDb : consumerDb);
-      assertThat(whole.inputReader().lines()).last().asString().startsWith("migration complete").endsWith(".db.moved");
+      assertThat(whole.inputReader().lines())
+          .last()
+          .asString()
+          .startsWith("migration complete")
+          .endsWith(".db.moved");
       assertThat(whole.waitFor()).isZero();
       assertThat(stack.database(service)).doesNotExist();
     }

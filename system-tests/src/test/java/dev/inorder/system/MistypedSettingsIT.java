@@ -35,7 +35,8 @@ class MistypedSettingsIT extends StackTest {
     shell(exports + "inorder restore producer copy");
     stack.start(Service.PRODUCER, settings);
     stack.process(Service.PRODUCER).url();
-    assertThat(shell(exports + "inorder resume")).contains("Recommitted 1 events", "The producer resumed");
+    assertThat(shell(exports + "inorder resume"))
+        .contains("Recommitted 1 events", "The producer resumed");
   }
 
   @Test

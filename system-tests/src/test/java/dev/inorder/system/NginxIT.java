@@ -70,7 +70,8 @@ class NginxIT extends StackTest {
       }
       await().until(() -> producerTables().count("outbox WHERE accepted = 0") == 0);
       assertThat(producerTables().count("quarantine")).isZero();
-      assertThat(log.toArray(String[]::new)).noneMatch(line -> line.contains("request to the producer failed"));
+      assertThat(log.toArray(String[]::new))
+          .noneMatch(line -> line.contains("request to the producer failed"));
     }
   }
 

@@ -142,7 +142,9 @@ class PostgresOperationsIT extends StackTest {
     server.upgrade();
     await().until(() -> producer().get("/epoch").body().toString().contains("was upgraded"));
     stack.start(Service.RELAY);
-    await().until(() -> producer().get("/epoch").body().toString().contains("the consumer received event B1"));
+    await()
+        .until(() ->
+            producer().get("/epoch").body().toString().contains("the consumer received event B1"));
     resumeAndDeliver("C");
   }
 

@@ -50,7 +50,8 @@ class ProgramsIT extends StackTest {
   @Test
   void everyServiceListsItsRoutesAndCorrectsNearMisses() {
     stack.startAll();
-    assertIndex(Service.PRODUCER, "POST /flows/{flow_id}/advance", "served by the relay at /console/");
+    assertIndex(
+        Service.PRODUCER, "POST /flows/{flow_id}/advance", "served by the relay at /console/");
     assertIndex(Service.CONSUMER, "POST /inbox", "served by the relay at /console/");
     assertIndex(Service.RELAY, "GET /health/ready", "/console/");
     assertSuggests(Service.PRODUCER, "/flow/A", "/flows/A");

@@ -28,7 +28,8 @@ class RateLimitIT extends StackTest {
     assertThat(client.answers()).contains("429 too_many_requests");
     await().until(() -> producerTables().count("flow WHERE applied = 3") == FLOWS);
     assertThat(log)
-        .anyMatch(line -> line.startsWith("relay") && line.contains("at most 2 requests per second"));
+        .anyMatch(
+            line -> line.startsWith("relay") && line.contains("at most 2 requests per second"));
     assertThat(faults(client.told())).isEmpty();
   }
 }

@@ -54,10 +54,10 @@ class TraceIT extends StackTest {
 
     assertThat(linesOfTheTrace())
         .containsExactlyInAnyOrder(
-            "producer | committed A1, step 1 of A",
+            "producer | committed A1, seq 1 of flow A",
             "relay | delivered A1 of A: accepted",
-            "consumer | accepted A1, step 1 of A",
-            "consumer | applied A1, step 1 of A");
+            "consumer | accepted A1, seq 1 of flow A",
+            "consumer | applied A1, seq 1 of flow A");
     assertThat(log).noneMatch(line -> line.contains("amount"));
 
     var advance = theAdvance();

@@ -116,7 +116,8 @@ public final class InboxRoutes {
             .map(text ->
                 Mark.parse(text)
                     .filter(_ -> source.isPresent())
-                    .orElseThrow(() -> Request.invalid(MARK, Mark.RULE + " and requires the source parameter")));
+                    .orElseThrow(() ->
+                        Request.invalid(MARK, Mark.RULE + " and requires the source parameter")));
     return new Provenance(source, mark, voided);
   }
 

@@ -54,7 +54,9 @@ public record ConsumerSettings(
             limit(settings, "CONSUMER_INBOX_LIMIT", InboxLimits.DEFAULT.inbox()),
             limit(settings, "CONSUMER_FLOW_LIMIT", InboxLimits.DEFAULT.flow())),
         settings.list(
-            "CONSUMER_SOURCES", "source IDs as returned by a producer's GET /epoch", SourceId::parse),
+            "CONSUMER_SOURCES",
+            "source IDs as returned by a producer's GET /epoch",
+            SourceId::parse),
         settings.days("CONSUMER_KEEP_DAYS"),
         settings.secrets(
             "CONSUMER_SECRETS",

@@ -72,7 +72,8 @@ final class ConsumerTelemetry {
           LogMembers.of(log.atError(), flow.value())
               .setCause(cause)
               .log("failed to apply flow {}; will retry", flow);
-      case ApplyEvent.LoopFailed(var cause) -> log.error("the apply loop failed; will retry", cause);
+      case ApplyEvent.LoopFailed(var cause) ->
+          log.error("the apply loop failed; will retry", cause);
     }
   }
 
@@ -124,7 +125,8 @@ final class ConsumerTelemetry {
       case StepOutcome.Gap(long seq) ->
           LogMembers.of(log.atWarn(), flow.value())
               .addKeyValue("seq", seq)
-              .log("flow {} has a gap: seq {} is missing, but later events have arrived", flow, seq);
+              .log(
+                  "flow {} has a gap: seq {} is missing, but later events have arrived", flow, seq);
       case StepOutcome.Blocked(var event, long seq, var reason) ->
           about(log.atWarn(), flow, event, trace)
               .addKeyValue("seq", seq)

@@ -158,10 +158,9 @@ final class Lanes implements FlowTypes, AutoCloseable {
           openOthers();
           return findLane(source);
         })
-        .orElseThrow(
-            () ->
-                SourceRoutes.unknown(
-                    "source %s is not registered; add it with PUT /sources/%<s".formatted(source)));
+        .orElseThrow(() ->
+            SourceRoutes.unknown(
+                "source %s is not registered; add it with PUT /sources/%<s".formatted(source)));
   }
 
   /** As long as nobody has named the first source it may be any. */

@@ -51,7 +51,8 @@ final class SourceTable {
     from.mark()
         .filter(mark -> latest(view).filter(latest -> latest.epoch() > mark.epoch()).isPresent())
         .ifPresent(mark -> {
-          throw new UnknownSource("the source's epoch %d has been superseded".formatted(mark.epoch()));
+          throw new UnknownSource(
+              "the source's epoch %d has been superseded".formatted(mark.epoch()));
         });
   }
 

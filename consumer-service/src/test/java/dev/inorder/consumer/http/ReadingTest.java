@@ -139,7 +139,8 @@ class ReadingTest {
   @Test
   void errorDetailsNameTheEventAndTheFlow() {
     consumer.given(step("A", 1));
-    assertThat(detail(consumer.request("/projection/B"))).isEqualTo("flow B has no accepted events");
+    assertThat(detail(consumer.request("/projection/B")))
+        .isEqualTo("flow B has no accepted events");
     assertThat(detail(consumer.request("/inbox/B1"))).startsWith("event B1 is not in the inbox;");
     var body = step("A", 1).body();
     assertThat(detail(consumer.json("/inbox").POST(ofString(body.replace("A1", "late")))))

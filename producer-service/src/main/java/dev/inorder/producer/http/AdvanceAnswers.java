@@ -102,7 +102,8 @@ final class AdvanceAnswers {
         yield new Problem(503, word, "The producer was restored", detail);
       }
       case BacklogFull _ -> {
-        var detail = "too many events are waiting to be accepted (PRODUCER_BACKLOG_LIMIT); nothing was written";
+        var detail =
+            "too many events are waiting to be accepted (PRODUCER_BACKLOG_LIMIT); nothing was written";
         yield new Problem(429, word, "The backlog is full", detail);
       }
       case Stale(long current) -> {

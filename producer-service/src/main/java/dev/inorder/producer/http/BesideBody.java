@@ -74,7 +74,9 @@ record BesideBody(
   static BesideBody ofMany(Request request) {
     for (var header : List.of(KEY, MATCH, NONE_MATCH)) {
       if (request.header(header).isPresent()) {
-        throw Request.invalid(header, "is only valid for a single advance; in a batch, put the value in each advance");
+        throw Request.invalid(
+            header,
+            "is only valid for a single advance; in a batch, put the value in each advance");
       }
     }
     return new BesideBody(Optional.empty(), Optional.empty(), trace(request));

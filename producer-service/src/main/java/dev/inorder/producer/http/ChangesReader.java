@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads what the consumer says of its changes (protocol.md, Progress), as a relay brings it. */
+/**
+ * Reads what the consumer says of its changes (protocol.md, Progress updates), as a relay brings
+ * it.
+ */
 final class ChangesReader {
   private static final int MOST = 500;
   private static final String POSITION = "[A-Za-z0-9._:-]{0,200}";
@@ -183,7 +186,9 @@ final class ChangesReader {
 
   private static Optional<String> reason(Fields fields) {
     return fields.spelled(
-        "reason", "must be a reason code", text -> Optional.of(text).filter(word -> word.matches(REASON)));
+        "reason",
+        "must be a reason code",
+        text -> Optional.of(text).filter(word -> word.matches(REASON)));
   }
 
   private static Optional<String> position(Fields fields, String name) {

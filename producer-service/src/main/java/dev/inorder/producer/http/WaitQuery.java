@@ -40,7 +40,9 @@ final class WaitQuery {
             target(value)
                 .orElseThrow(() ->
                     Request.invalid(
-                        WAIT, Word.rule(Ledger.class) + ", followed by a colon and a seq, like applied:3")));
+                        WAIT,
+                        Word.rule(Ledger.class)
+                            + ", followed by a colon and a seq, like applied:3")));
   }
 
   static Duration longest(Request request) {

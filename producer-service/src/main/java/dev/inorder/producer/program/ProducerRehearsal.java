@@ -51,7 +51,8 @@ final class ProducerRehearsal {
         claims.stream()
             .filter(answer -> answer.contains("\"event_id\":\"E\""))
             .findFirst()
-            .orElseThrow(() -> new IllegalStateException("the warm-up event is in no claim: " + claims));
+            .orElseThrow(
+                () -> new IllegalStateException("the warm-up event is in no claim: " + claims));
     return """
     {"claim":"%s","receipts":[{"event_id":"E","result":"accepted","digest":"%s"}]}\
     """

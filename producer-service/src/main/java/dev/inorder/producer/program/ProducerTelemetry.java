@@ -55,7 +55,10 @@ final class ProducerTelemetry {
       case AdvanceOutcome.Conflict(var event, var flow, long seq) ->
           LogMembers.of(log.atWarn(), flow.value(), event.value(), Optional.empty())
               .addKeyValue("seq", seq)
-              .log("conflict: an advance reused event_id {} of flow {} for a different event", event, flow);
+              .log(
+                  "conflict: an advance reused event_id {} of flow {} for a different event",
+                  event,
+                  flow);
       case AdvanceOutcome.Existing _, AdvanceOutcome.Refusal _ -> {}
     }
   }
@@ -92,7 +95,8 @@ final class ProducerTelemetry {
           stalled -> Happening.stalled(stalled, kept.lost()));
     }
     if (kept.changes().fromStart()) {
-      log.warn("the consumer was replaced or restored; resynchronising its progress from the start");
+      log.warn(
+          "the consumer was replaced or restored; resynchronising its progress from the start");
     }
   }
 

@@ -54,7 +54,8 @@ class ExplainTest {
           """
               .formatted(claim));
     }
-    assertThat(why("A")).contains("attempted 2 times", "Delivery to the consumer is failing: nobody answers");
+    assertThat(why("A"))
+        .contains("attempted 2 times", "Delivery to the consumer is failing: nobody answers");
     assertThat(explain("A").path("moved_by").asText()).startsWith("Fix the consumer.");
     producer.clock.pass(Duration.ofMinutes(1));
     assertThat(why("A")).contains("No relay has polled for events since");
@@ -90,7 +91,8 @@ class ExplainTest {
     producer.commit("A", 1);
     producer.report(producer.claim(), "A-1 accepted");
     assertThat(holder("A")).isEqualTo("consumer");
-    assertThat(explain("A").path("moved_by").asText()).contains("If the consumer has lost the event");
+    assertThat(explain("A").path("moved_by").asText())
+        .contains("If the consumer has lost the event");
     tell(
         "",
         """
@@ -168,7 +170,8 @@ class ExplainTest {
     producer.commit("A", 1);
     producer.report(producer.claim(), "A-1 invalid_event");
     assertThat(why("A"))
-        .isEqualTo("The consumer rejected A-1: invalid_event. The flow is quarantined, so none of its events are delivered.");
+        .isEqualTo(
+            "The consumer rejected A-1: invalid_event. The flow is quarantined, so none of its events are delivered.");
   }
 
   @Test

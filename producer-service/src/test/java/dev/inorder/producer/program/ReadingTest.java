@@ -262,7 +262,8 @@ class ReadingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/x", "/flow", "/flows/", "/flows/A/", "/flows/A/advance/", "/outbox/A/B"})
+  @ValueSource(
+      strings = {"/x", "/flow", "/flows/", "/flows/A/", "/flows/A/advance/", "/outbox/A/B"})
   void nothingElseIsServed(String path) {
     producer.get(path).isProblem(404, "not_found");
   }

@@ -24,7 +24,8 @@ public interface Transaction extends Snapshot {
   default void changeOneEach(String sql, List<? extends List<?>> arguments) {
     var rows = changeEach(sql, arguments);
     if (IntStream.of(rows).anyMatch(changed -> changed != 1)) {
-      throw new IllegalStateException("expected each statement of the batch to change one row: " + sql);
+      throw new IllegalStateException(
+          "expected each statement of the batch to change one row: " + sql);
     }
   }
 

@@ -24,8 +24,8 @@ public sealed interface Storage {
     return new LocalFile(
         setting
             .path()
-            .orElseThrow(() ->
-                setting.invalid("a file path, postgres://... or jdbc:postgresql://...")));
+            .orElseThrow(
+                () -> setting.invalid("a file path, postgres://... or jdbc:postgresql://...")));
   }
 
   /** Reads a service's database variable. */

@@ -199,7 +199,8 @@ final class DatabaseFile {
   private void keepPrivate() {
     var owner = PosixFilePermissions.fromString("rw-------");
     DatabaseUnusable.ifFails(
-        "cannot restrict " + file + " to its owner", () -> Files.setPosixFilePermissions(file, owner));
+        "cannot restrict " + file + " to its owner",
+        () -> Files.setPosixFilePermissions(file, owner));
   }
 
   /**

@@ -65,7 +65,8 @@ final class GroupWriter implements AutoCloseable {
   /** Waits for its turn, does the work and returns once it is committed. */
   <T> T write(Function<? super Statements, T> work) {
     if (Thread.currentThread().equals(writing)) {
-      throw new IllegalStateException("nested writes are not supported: an inner write cannot commit separately");
+      throw new IllegalStateException(
+          "nested writes are not supported: an inner write cannot commit separately");
     }
     var pending = new PendingWrite<T>(work);
     if (closing || broken) {

@@ -35,7 +35,8 @@ public final class Restore {
           .filter(served -> !served.equals(id))
           .ifPresent(served -> {
             throw new DatabaseUnusable(
-                "%s is a backup of another database (found %s, expected %s)".formatted(copy, id, served));
+                "%s is a backup of another database (found %s, expected %s)"
+                    .formatted(copy, id, served));
           });
       var ready = Path.of(database + ".restoring");
       copy(copy, ready);

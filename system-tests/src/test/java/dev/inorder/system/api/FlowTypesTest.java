@@ -64,7 +64,10 @@ class FlowTypesTest extends InProcessStack {
       statement.execute(
           "UPDATE projection_data SET data = replace(data, '12.50', '12.5') WHERE flow_id = 'eu/42'");
     }
-    assertThat(check()).singleElement().asString().contains("projection does not match effects: eu/42");
+    assertThat(check())
+        .singleElement()
+        .asString()
+        .contains("projection does not match effects: eu/42");
   }
 
   @Test
@@ -142,7 +145,9 @@ class FlowTypesTest extends InProcessStack {
     advance("D", "1", "door.knocked", "");
     advance("D", "2", "door.rang", "");
     awaitText(consumer, "/projection/D", "\"last_seq\":2");
-    assertThat(register(consumer, checked)).startsWith("200").contains("only the producer enforces the schemas");
+    assertThat(register(consumer, checked))
+        .startsWith("200")
+        .contains("only the producer enforces the schemas");
     assertThat(register(producer, checked.replace("{ knocked", "{ rang: { 1: {} }, knocked")))
         .startsWith("409")
         .contains("rang gets its first schema");

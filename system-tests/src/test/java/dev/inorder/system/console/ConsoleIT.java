@@ -53,9 +53,12 @@ class ConsoleIT extends BrowserTest {
   @Order(1)
   void anEmptyPageHasACommandThatFillsIt() throws Exception {
     open("");
-    eventually(() -> assertThat(browser.text("#empty")).contains("No events have been committed yet"));
+    eventually(
+        () -> assertThat(browser.text("#empty")).contains("No events have been committed yet"));
     paste(browser.text("#empty pre"));
-    eventually(() -> assertThat(browser.text(row("A"))).contains("reserved", "All committed events are applied"));
+    eventually(() ->
+        assertThat(browser.text(row("A")))
+            .contains("reserved", "All committed events are applied"));
   }
 
   @Test
@@ -103,7 +106,8 @@ class ConsoleIT extends BrowserTest {
 
     act(row("Q"), "release quarantine", MARKUP);
     eventually(() ->
-        assertThat(browser.text(row("Q"))).contains("Q1 was sent and rejected again: id_conflict."));
+        assertThat(browser.text(row("Q")))
+            .contains("Q1 was sent and rejected again: id_conflict."));
     assertThat(producer().get("/flows/Q").body().at("/delivery/refusals").asInt()).isEqualTo(2);
 
     browser.find(row("Q") + " a").click();
@@ -126,7 +130,8 @@ class ConsoleIT extends BrowserTest {
   void aDeadConsumerIsSaidAndWhatItLostIsSentAgain() throws IOException {
     advance("K");
     open("#starts_with=K");
-    eventually(() -> assertThat(browser.text(row("K"))).contains("All committed events are applied"));
+    eventually(
+        () -> assertThat(browser.text(row("K"))).contains("All committed events are applied"));
 
     stack.process(Service.CONSUMER).stop();
     eventually(() ->
@@ -141,9 +146,11 @@ class ConsoleIT extends BrowserTest {
     stack.start(Service.CONSUMER);
     eventually(() -> assertThat(browser.text("#notices")).isEmpty());
 
-    eventually(() -> assertThat(browser.text(row("KX"))).contains("All committed events are applied"));
+    eventually(
+        () -> assertThat(browser.text(row("KX"))).contains("All committed events are applied"));
 
-    eventually(() -> assertThat(browser.text(row("K"))).contains("All committed events are applied"));
+    eventually(
+        () -> assertThat(browser.text(row("K"))).contains("All committed events are applied"));
     assertThatOnlySilentProgramsAreComplainedOf();
   }
 
@@ -151,7 +158,8 @@ class ConsoleIT extends BrowserTest {
   void aDeadRelayIsSaidAndThePageGoesOnWhenItIsBack() {
     advance("L");
     open("#starts_with=L");
-    eventually(() -> assertThat(browser.text(row("L"))).contains("All committed events are applied"));
+    eventually(
+        () -> assertThat(browser.text(row("L"))).contains("All committed events are applied"));
 
     stack.process(Service.RELAY).kill();
     eventually(() ->
@@ -161,7 +169,8 @@ class ConsoleIT extends BrowserTest {
     advance("L2");
     stack.start(Service.RELAY);
     eventually(() -> assertThat(browser.text("#notices")).isEmpty());
-    eventually(() -> assertThat(browser.text(row("L2"))).contains("All committed events are applied"));
+    eventually(
+        () -> assertThat(browser.text(row("L2"))).contains("All committed events are applied"));
     assertThatOnlySilentProgramsAreComplainedOf();
   }
 
@@ -191,7 +200,8 @@ class ConsoleIT extends BrowserTest {
       open("#show=to_apply");
       act(row("M"), "apply now", "nothing is applied by itself");
       eventually(() ->
-          assertThat(browser.text(row("M"))).contains("1 event applied.", "All committed events are applied"));
+          assertThat(browser.text(row("M")))
+              .contains("1 event applied.", "All committed events are applied"));
       assertThat(consumer().get("/projection/M").body().path("last_seq").asInt()).isEqualTo(1);
     } finally {
       restartConsumer(Map.of());

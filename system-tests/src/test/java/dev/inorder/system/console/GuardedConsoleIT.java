@@ -39,7 +39,8 @@ class GuardedConsoleIT extends BrowserTest {
     browser.open(
         "http://anna:%s@%s/console/api/producer/flows/A".formatted(READER, relay.getAuthority()));
     open("");
-    eventually(() -> assertThat(browser.text("#empty")).contains("No events have been committed yet"));
+    eventually(
+        () -> assertThat(browser.text("#empty")).contains("No events have been committed yet"));
     assertThat(browser.number(ADVANCE)).isEqualTo(403);
   }
 }

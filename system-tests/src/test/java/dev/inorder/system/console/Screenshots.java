@@ -47,7 +47,9 @@ class Screenshots extends BrowserTest {
     }
     browser.show(1280, 860, "light");
     open("#flow=order:42");
-    eventually(() -> assertThat(browser.text("#flow")).contains("25 applied events", "All committed events are applied"));
+    eventually(() ->
+        assertThat(browser.text("#flow"))
+            .contains("25 applied events", "All committed events are applied"));
     keep("console-typed");
   }
 
