@@ -120,7 +120,8 @@ class ExperimentIT {
     return RESULTS.computeIfAbsent(
         scenario,
         _ -> {
-          try (var experiment = new Experiment(StackTest.HOME, System.out)) {
+          var experiment = new Experiment(StackTest.HOME, System.out);
+          try (experiment) {
             experiment.run(List.of(scenario));
             return experiment.result(scenario);
           }
