@@ -2,13 +2,23 @@ package dev.inorder.producer.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.kit.program.Migration;
+import dev.inorder.kit.program.Storage;
 import dev.inorder.kit.sqlite.FrozenFile;
 import dev.inorder.kit.sqlite.Restore;
+import dev.inorder.producer.store.ProducerSchema;
+import dev.inorder.scratch.PostgresServer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,11 +28,12 @@ class RestoredProducerTest {
   private static final int APPLICATION_ID = 0x494E4F50;
   private static final String SIGNED = "{\"actor\":\"anna\",\"reason\":\"disk died\"}";
 
+  private final Map<String, String> variables = new HashMap<>();
   private final RunningProducer producer;
   private final Path backup;
 
   RestoredProducerTest(@TempDir Path folder) {
-    this.producer = RunningProducer.in(folder);
+    this.producer = RunningProducer.in(folder, variables);
     this.backup = folder.resolve("backup.db");
   }
 
@@ -156,6 +167,51 @@ class RestoredProducerTest {
     return RunningProducer.step(flow, seq).replaceFirst("\\{", "{\"flow_id\":\"" + flow + "\",");
   }
 
+  @Test
+  @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+  void interruptedMigrationKeepsAResumedProducerWritable() {
+    producer.commit("A", 1);
+    back();
+    restore();
+    producer.post("/epoch", SIGNED);
+    assertThat(advanceAfterInterruptedMigration(() -> {}).status()).isEqualTo(201);
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+  void interruptedMigrationKeepsAnUnservedCopyRestored() {
+    producer.commit("A", 1);
+    back();
+    advanceAfterInterruptedMigration(this::putBack).isProblem(503, "restored");
+  }
+
+  /** Interrupts the migration once after every table. */
+  private RunningProducer.Answer advanceAfterInterruptedMigration(Runnable beforehand) {
+    var migration = new Migration(ProducerSchema.SQLITE, ProducerSchema.POSTGRES);
+    var server = new Storage.Server(PostgresServer.newPlace());
+    var seen = new HashSet<String>();
+    producer.restart(() -> {
+      beforehand.run();
+      while (Files.exists(producer.database())) {
+        try {
+          migration.run(
+              new Storage.LocalFile(producer.database()),
+              server,
+              line -> {
+                if (seen.add(line)) {
+                  throw new CancellationException();
+                }
+              });
+        } catch (CancellationException _) {
+          // Run it again.
+        }
+      }
+      variables.put("PRODUCER_DB", server.url());
+    });
+    assertThat(seen).anyMatch(line -> line.startsWith("epoch: "));
+    return advance("A", 2);
+  }
+
   private void back() {
     try (var database = FrozenFile.open(producer.database(), APPLICATION_ID)) {
       database.copyTo(backup);
@@ -163,9 +219,11 @@ class RestoredProducerTest {
   }
 
   private void restore() {
-    producer.restart(() -> {
-      var aside = Path.of(producer.database() + ".before");
-      Restore.putBack(backup, producer.database(), APPLICATION_ID, aside);
-    });
+    producer.restart(this::putBack);
+  }
+
+  private void putBack() {
+    var aside = Path.of(producer.database() + ".before");
+    Restore.putBack(backup, producer.database(), APPLICATION_ID, aside);
   }
 }

@@ -141,11 +141,13 @@ public final class Transfer {
    * @throws DatabaseUnusable if there are not as many as in the file then
    */
   private void bring(Table table) {
-    if (beginning == Beginning.ANEW) {
+    var columns = columns(table.from, table.into);
+    // Rewriting incarnations is not idempotent, so a resumed run copies that small table again.
+    boolean hasIncarnation = columns.contains("incarnation");
+    if (beginning == Beginning.ANEW || hasIncarnation) {
       // With all that refers to it, which comes behind it.
       var _ = to.write(tx -> tx.change("TRUNCATE %s CASCADE".formatted(table.into)));
     }
-    var columns = columns(table.from, table.into);
     var write = WRITE.formatted(table.into, String.join(", ", columns));
     for (var page = page(table, columns); !page.equals("[]"); page = page(table, columns)) {
       var rows = page;
@@ -154,7 +156,7 @@ public final class Transfer {
     if (columns.contains("position")) {
       goOnCounting(table.into);
     }
-    if (columns.contains("incarnation")) {
+    if (hasIncarnation) {
       takeIncarnation(table.into);
     }
     requireAll(table);
