@@ -18,6 +18,7 @@
       <outputDirectory />
       <includes>
         <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
         <include>LICENSE</include>
         <include>README*.md</include>
         <include>SECURITY.md</include>

@@ -8,29 +8,29 @@ import java.net.http.HttpResponse.BodyHandlers;
 class Advance {
   static final String PRODUCER =
       System.getenv().getOrDefault("PRODUCER_URL", "http://127.0.0.1:8081");
-  static final List<String> STEPS = List.of("reserved", "confirmed", "released");
+  static final List<String> KINDS = List.of("reserved", "confirmed", "released");
   static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   static void main(String[] arguments) throws Exception {
     var flow = arguments[0];
-    for (int seq = seq(flow); seq < STEPS.size(); seq = seq(flow)) {
-      var step = STEPS.get(seq);
+    for (int seq = seq(flow); seq < KINDS.size(); seq = seq(flow)) {
+      var kind = KINDS.get(seq);
       var body =
           """
           {"event_id":"%s-%s","expected_seq":%d,"kind":"%s","payload":{"amount":%s}}
           """
-              .formatted(flow, step, seq, step, arguments[1]);
-      var answer = ask(request(flow + "/advance").POST(BodyPublishers.ofString(body)));
-      if (answer.statusCode() < 400) {
-        IO.println(step + " is committed");
-      } else if (answer.statusCode() != 412) {
+              .formatted(flow, kind, seq, kind, arguments[1]);
+      var response = send(request(flow + "/advance").POST(BodyPublishers.ofString(body)));
+      if (response.statusCode() < 400) {
+        IO.println(kind + " is committed");
+      } else if (response.statusCode() != 412) {
         // Not retryable.
-        System.err.println(answer.body());
+        System.err.println(response.body());
         System.exit(1);
       }
       // Stale (412): reread the flow.
     }
-    var ledgers = ask(request(flow + "?wait=applied:" + STEPS.size())).body();
+    var ledgers = send(request(flow + "?wait=applied:" + KINDS.size())).body();
     IO.println(
         Stream.of("committed", "accepted", "applied")
             .map(ledger -> ledgers.replaceAll(".*\"" + ledger + "\":(\\d+).*", "$1 " + ledger))
@@ -39,24 +39,25 @@ class Advance {
 
   /** The flow's seq is its ETag. */
   static int seq(String flow) throws Exception {
-    var tag = ask(request(flow)).headers().firstValue("ETag");
+    var tag = send(request(flow)).headers().firstValue("ETag");
     return Integer.parseInt(tag.orElse("0").replace("\"", ""));
   }
 
   /** Retries transient failures; the event_id makes that safe. */
-  static HttpResponse<String> ask(HttpRequest.Builder request) throws Exception {
-    for (long pause = 100; pause < 20_000; pause *= 2) {
+  static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+    for (long backoff = 100; backoff < 20_000; backoff *= 2) {
       try {
-        var answer = CLIENT.send(request.build(), BodyHandlers.ofString());
-        int status = answer.statusCode();
+        var response = CLIENT.send(request.build(), BodyHandlers.ofString());
+        int status = response.statusCode();
         if (status < 500 && status != 408 && status != 429) {
-          return answer;
+          return response;
         }
-        pause = Math.max(pause, 1000 * answer.headers().firstValueAsLong("Retry-After").orElse(0));
+        backoff =
+            Math.max(backoff, 1000 * response.headers().firstValueAsLong("Retry-After").orElse(0));
       } catch (IOException e) {
         // Outcome unknown: retry.
       }
-      Thread.sleep(pause);
+      Thread.sleep(backoff);
     }
     throw new IOException("no response; run this again later");
   }

@@ -1,5 +1,5 @@
-# What somebody has to look at. `critical`: callers are refused, nothing moves, or data is in danger.
-# `warning`: some flows stand still, or will. Each alert has its section in docs/operations.md.
+# `critical`: requests are rejected, delivery has stopped, or data is at risk.
+# `warning`: some flows are stalled, or will be. Each alert has its section in docs/operations.md.
 groups:
   - name: inorder-programs
     rules:

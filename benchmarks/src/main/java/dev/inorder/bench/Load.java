@@ -15,7 +15,7 @@ final class Load {
     var ids = FlowIds.ordered("l" + Long.toString(Instant.now().toEpochMilli(), 36));
     var answers = new Clients(producer, clients, ids).advanceFor(seconds);
     out.printf(
-        "%,d steps committed, %,d events/s; latency p50 %.1f ms, p99 %.1f ms, p99.9 %.1f ms%n",
+        "%,d events committed, %,d events/s; latency p50 %.1f ms, p99 %.1f ms, p99.9 %.1f ms%n",
         answers.getTotalCount(),
         answers.getTotalCount() / seconds,
         answers.getValueAtPercentile(50) / 1e6,

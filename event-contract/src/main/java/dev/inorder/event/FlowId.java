@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Names the flow whose steps must take effect in order. Spelled by the rule of section 2. */
+/** Names the flow whose steps must take effect in order. */
 public record FlowId(String value) implements Comparable<FlowId> {
   /** How it may be spelled, in words for the sender. */
   public static final String RULE = Identifier.RULE;

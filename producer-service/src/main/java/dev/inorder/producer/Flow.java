@@ -36,7 +36,7 @@ public record Flow(FlowId id, long seq, Standing standing, History history, Opti
   }
 
   /**
-   * The rule of section 3, first match first.
+   * The advance rule (outcomes.md), first match first.
    *
    * @param recorded the event that was committed before under the id of the request, if one was
    * @param room how many more events may wait to be accepted

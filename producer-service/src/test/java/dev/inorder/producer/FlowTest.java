@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rule of section 3, row by row and without a store. */
+/** The advance rule, row by row and without a store. */
 class FlowTest {
   private static final Optional<Event> UNKNOWN = Optional.empty();
   private static final FlowId A = new FlowId("A");

@@ -47,7 +47,7 @@ class FrozenResultsTest {
     assertThat(experiment.differences(other))
         .singleElement()
         .asString()
-        .startsWith("naive-consumer: frozen is \"all is well\", seen is {")
+        .startsWith("naive-consumer: expected \"all is well\", got {")
         .contains("A 2 confirmed 3");
   }
 }

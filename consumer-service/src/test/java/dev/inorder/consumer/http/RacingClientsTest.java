@@ -111,7 +111,7 @@ class RacingClientsTest {
   @Test
   void manyFlowsBroughtInAnyOrderByManyAtOnceAreEachAppliedOnceInOrder() throws Exception {
     int flows = 40;
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("inorder.seed", 1);
     try (var consumer = RunningConsumer.auto(folder)) {
       List<Event> events = new ArrayList<>();
       IntStream.range(0, flows).forEach(i -> events.addAll(steps("f%02d-".formatted(i))));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Every command, in the order in which the help lists them. */
@@ -38,7 +39,7 @@ enum Known {
   BENCH(Group.MEASURE),
   LOAD(Group.MEASURE),
   MICROBENCH(Group.MEASURE),
-  COMPLETION(Group.MEASURE);
+  COMPLETION(Group.SHELL);
 
   private final Group group;
 
@@ -51,7 +52,8 @@ enum Known {
     ASK("Work with running services"),
     RESOLVE("Resolve a stalled flow"),
     KEEP("Maintain the databases"),
-    MEASURE("Tests, benchmarks and tools");
+    MEASURE("Test and measure, from a source checkout"),
+    SHELL("Set up your shell");
 
     private final String heading;
 
@@ -106,8 +108,7 @@ enum Known {
       case RESUME -> new ResumeCommand();
       case MIGRATE -> new MigrateCommand();
       case COMPLETION -> new CompletionCommand();
-      case PRODUCER, CONSUMER ->
-          Elsewhere.command("Run the %s alone; see docs/configuration.md.".formatted(word()));
+      case PRODUCER, CONSUMER -> service();
       case RELAY ->
           Elsewhere.command(
               "Run the relay alone, or deliver one event manually.", "--once", "--event-id=ID");
@@ -131,6 +132,15 @@ enum Known {
               "--seconds=N");
       case MICROBENCH -> Elsewhere.command("Benchmark parsing and validating one event; see -h.");
     };
+  }
+
+  private CommandSpec service() {
+    var command = Elsewhere.command("Run the %s alone.".formatted(word()));
+    command
+        .usageMessage()
+        .description("Settings are environment variables; see docs/configuration.md.")
+        .footer("", "Example: %s_FLOWS=flows ./inorder %s".formatted(name(), word()));
+    return command;
   }
 
   /** The list of commands in a help, by groups. */

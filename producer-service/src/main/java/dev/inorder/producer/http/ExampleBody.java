@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * escaped and it could not be pasted.
  */
 final class ExampleBody {
+  private static final int MAX_EMPTY_BYTES = 1024;
   private static final Pattern EMPTY = Pattern.compile("\\s*+(\\{\\s*+}\\s*+)?");
 
   private final Supplier<ObjectNode> example;
@@ -57,7 +58,9 @@ final class ExampleBody {
     try {
       return parse.apply(body);
     } catch (Refused e) {
-      throw EMPTY.matcher(new String(body, UTF_8)).matches() ? withExample(e.problem()) : e;
+      boolean isEmpty =
+          body.length <= MAX_EMPTY_BYTES && EMPTY.matcher(new String(body, UTF_8)).matches();
+      throw isEmpty ? withExample(e.problem()) : e;
     }
   }
 
@@ -75,7 +78,7 @@ final class ExampleBody {
     var members = ProducerJson.object();
     members.set("example", example.get());
     members.setAll(problem.members());
-    var detail = problem.detail() + "; see example for a body that starts a new flow";
+    var detail = problem.detail() + "; see example for a body that starts a new built-in flow";
     return new Refused(
         new Problem(problem.status(), problem.code(), problem.title(), detail, members));
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The table of section 3, row by row, over HTTP and on a disk; each test has a flow of its own. */
+/** The advance rule, row by row, over HTTP and on a disk; each test has a flow of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AdvanceTest {
   @TempDir static Path folder;

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 /** The relay's command line: delivers one event and exits. */
 @Command(
     name = "relay-worker",
-    customSynopsis = "relay-worker [--once [--event-id ID]]",
+    customSynopsis = "inorder relay [--once [--event-id ID]]",
     description = {
       "Delivers committed events from the producer to the consumer until it is stopped.",
       "Configure it with environment variables: see docs/configuration.md.%n"

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** A named part of the experiment; it is given three programs on databases of their own. */
 record Scenario(String name, Function<Trial, Finding> run) {
 
-  /** All of them, in the order of the study. */
+  /** All of them, in the order in which they run. */
   static List<Scenario> all() {
     var first = new Scenario("unsafe-dual-write", DualWrite::run);
     var exits = Arrays.stream(Exit.values()).map(Scenario::of);

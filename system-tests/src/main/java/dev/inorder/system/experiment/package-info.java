@@ -1,4 +1,4 @@
-/** The experiment of the study that Inorder began with, on the real programs. */
+/** Fixed crash, race and ordering scenarios on the packaged services. */
 @NullMarked
 package dev.inorder.system.experiment;
 
