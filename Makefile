@@ -43,7 +43,7 @@ many: ## benchmark 1, 2 and 4 instances of each service on PostgreSQL (ten minut
 	benchmarks/many/run
 
 screenshots: ## retake the console screenshots in docs/images; needs pngquant
-	mvn -q verify -pl system-tests -am -Dtest=None -Dit.test=Screenshots
+	mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test=Screenshots
 	pngquant --force --ext .png docs/images/console*.png
 
 experiment: ## run the fault scenarios and compare them with the golden file

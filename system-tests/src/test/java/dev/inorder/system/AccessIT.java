@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The three programs with tokens, asked by {@code ./inorder} as somebody would. */
+@Tag("proof")
 class AccessIT extends StackTest {
   private static final String ANNA = "anna-0123456789abcdef";
   private static final String OLAF = "olaf-0123456789abcdef";

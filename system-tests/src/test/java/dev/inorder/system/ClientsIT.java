@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The clients that developers are shown, as they would run them. */
+@Tag("proof")
 class ClientsIT extends StackTest {
   private static final Path CLIENTS = HOME.resolve("docs/clients").toAbsolutePath().normalize();
   private static final int LONGEST_SECONDS = 120;

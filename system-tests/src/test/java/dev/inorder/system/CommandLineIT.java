@@ -30,6 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./inorder}, as a user calls it. */
+@Tag("proof")
 class CommandLineIT {
   private static final Path COMMAND =
       StackTest.HOME.resolve("inorder").toAbsolutePath().normalize();
@@ -65,7 +66,6 @@ class CommandLineIT {
   }
 
   @Test
-  @Tag("proof")
   void aDemoThatIsToldToStopLeavesNothingBehind() throws Exception {
     var demo = start(Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + scratch), "demo");
     StackTest.await().until(() -> output().contains("2. Flow B"));
@@ -103,7 +103,6 @@ class CommandLineIT {
   }
 
   @Test
-  @Tag("proof")
   void anExperimentThatIsToldToStopLeavesNothingBehind() throws Exception {
     var options = Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + scratch);
     var experiment = start(options, "experiment", "schema-2-blocked");
@@ -303,7 +302,6 @@ class CommandLineIT {
   }
 
   @RepeatedTest(3)
-  @Tag("proof")
   void upThatIsToldToStopWhileItStartsLeavesNothingRunning() throws Exception {
     var up = start(ON_FREE_PORTS, "up");
     StackTest.await()
@@ -318,7 +316,6 @@ class CommandLineIT {
   /** As a terminal does it: all processes of the job get the signal at once. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "only GNU env lets a background job have SIGINT")
-  @Tag("proof")
   void controlCEndsUpAndAllThree() throws Exception {
     var command = List.of("setsid", "env", "--default-signal=INT", COMMAND.toString(), "up");
     var up = start(command, ON_FREE_PORTS);

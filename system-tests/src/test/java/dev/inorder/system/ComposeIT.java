@@ -34,12 +34,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code docker compose up} from this folder, and what happens to it then. */
 @ExtendWith(NeedsEngine.class)
 @Tag("proof")
+@ResourceLock(StackTest.NETWORK_INTERFACES)
 class ComposeIT {
   private static final ComposeStack STACK = new ComposeStack();
 

@@ -87,7 +87,7 @@ class KafkaRoadIT extends StackTest {
 
       commit();
       broker.kill();
-      awaitHealth(another, "the broker fails");
+      awaitHealth(another, "request to the broker failed");
       commit();
       broker.start();
       stack.kill(Service.CONSUMER);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two of each program on one server of PostgreSQL's. */
 @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+@Tag("proof")
 class ManyOfEachIT {
   private static final int CLIENTS = 6;
   private static final int FLOWS = 60;
@@ -63,7 +64,6 @@ class ManyOfEachIT {
   }
 
   @Test
-  @Tag("proof")
   void whateverIsKilledAndStartedAgainEveryStepTakesEffectOnceAndInOrder() throws Exception {
     var random = new Random(Long.getLong("inorder.seed", 1));
     for (var service : Service.values()) {
@@ -80,7 +80,6 @@ class ManyOfEachIT {
   }
 
   @Test
-  @Tag("proof")
   void aServerThatDiesUnderLoadLosesNothingThatWasAnswered() throws Exception {
     for (int i = 0; i < 3; i++) {
       advanceFlows(() -> {

@@ -8,11 +8,13 @@ import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The packaged services and commands, with settings as people type them. */
+@Tag("proof")
 class MistypedSettingsIT extends StackTest {
   @Test
   void operatorTokenOfTheDocumentedRecipeCanResume() throws Exception {

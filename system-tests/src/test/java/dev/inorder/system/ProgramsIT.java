@@ -22,6 +22,7 @@ import java.util.Scanner;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each program by itself: how it starts, how it ends, and what it says where it cannot. */
+@Tag("proof")
 class ProgramsIT extends StackTest {
   private static final int LARGEST_BATCH = 16 * 1024 * 1024;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * Databases that are put back from a backup, or are gone, while clients go on. They wait until each
  * step is accepted, and what they were told so is there in the end, whichever database was lost.
  */
+@Tag("proof")
 class RestoreIT extends StackTest {
   private static final int CLIENTS = 4;
   private static final int BEFORE = 60;
@@ -68,7 +69,6 @@ class RestoreIT extends StackTest {
     finish();
   }
 
-  @Tag("proof")
   @Test
   void aConsumerThatIsRestoredIsSentWhatItNoLongerHas() throws Exception {
     stack.kill(Service.CONSUMER);
@@ -77,7 +77,6 @@ class RestoreIT extends StackTest {
     finish();
   }
 
-  @Tag("proof")
   @Test
   void aConsumerThatIsEmptyIsSentEverything() throws Exception {
     stack.kill(Service.CONSUMER);

@@ -27,6 +27,9 @@ public abstract class StackTest implements Programs {
   /** The folder of the build. */
   public static final Path HOME = Path.of(System.getProperty("inorder.home", ".."));
 
+  /** A JUnit resource lock. Containers change the interfaces, and Chromium then aborts requests. */
+  public static final String NETWORK_INTERFACES = "network interfaces";
+
   static final int AMOUNT = 3;
 
   @TempDir Path folder;

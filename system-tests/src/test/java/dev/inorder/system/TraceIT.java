@@ -55,7 +55,7 @@ class TraceIT extends StackTest {
     assertThat(linesOfTheTrace())
         .containsExactlyInAnyOrder(
             "producer | committed A1, seq 1 of flow A",
-            "relay | delivered A1 of A: accepted",
+            "relay | delivered event A1 of flow A: accepted",
             "consumer | accepted A1, seq 1 of flow A",
             "consumer | applied A1, seq 1 of flow A");
     assertThat(log).noneMatch(line -> line.contains("amount"));

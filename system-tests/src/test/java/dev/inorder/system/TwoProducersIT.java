@@ -8,9 +8,11 @@ import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Step;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two producers with flows and events of the same ids, and one consumer. */
+@Tag("proof")
 class TwoProducersIT extends StackTest {
   private static final int OTHER_AMOUNT = 5;
 

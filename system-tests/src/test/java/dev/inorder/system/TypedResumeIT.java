@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ./inorder resume} after a restore that lost typed events and their definitions. */
+@Tag("proof")
 class TypedResumeIT extends StackTest {
   private static final String JOB = "type: job\ninitial: busy\nstates: {busy: {on: {%s}}}";
 

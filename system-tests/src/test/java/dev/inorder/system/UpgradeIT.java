@@ -91,6 +91,7 @@ class UpgradeIT extends StackTest {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.scratch.Engine#all")
+  @Tag("proof")
   void killDuringMigrationLosesNothing(Engine engine) throws Exception {
     var data = ReleasedData.installed(engine, folder);
     var settings = new HashMap<>(data.settings());
@@ -142,12 +143,14 @@ class UpgradeIT extends StackTest {
 
   @Test
   @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+  @Tag("proof")
   void releasedDumpIsRestoredAndEveryFlowFinishes() throws Exception {
     resumeAndFinish(ReleasedData.loadDumps());
   }
 
   @Test
   @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+  @Tag("proof")
   void releasedFilesMoveToPostgresAndEveryFlowFinishes() throws Exception {
     var files = ReleasedData.installed(Engine.SQLITE, folder);
     var moved = new ReleasedData(PostgresServer.newPlace(), PostgresServer.newPlace());

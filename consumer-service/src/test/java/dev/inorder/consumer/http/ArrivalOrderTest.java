@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class ArrivalOrderTest {
 
   @ParameterizedTest
   @EnumSource(Bringing.class)
+  @Tag("proof")
   void everyOrderEndsTheSameWhenEventsAreAppliedAsTheyArrive(Bringing bringing) {
     try (var consumer = RunningConsumer.auto(folder)) {
       ORDERS.forEach(order -> bring(consumer, bringing, events(order)));

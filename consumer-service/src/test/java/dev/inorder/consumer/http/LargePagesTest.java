@@ -10,9 +10,11 @@ import dev.inorder.event.Kind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("proof")
 class LargePagesTest {
   @Test
   void aPageEndsAtTheByteBudgetAndItsCursorLeadsToTheRest(@TempDir Path folder) {

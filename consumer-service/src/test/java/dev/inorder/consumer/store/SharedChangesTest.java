@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -57,6 +58,7 @@ class SharedChangesTest extends ChangesContract {
 
   /** The numbers of transactions soon have one more digit. */
   @Test
+  @Tag("proof")
   void changesComeInTheirOrderHoweverManyTransactionsThereWere() {
     List<String> flows = new ArrayList<>();
     List<String> told = new ArrayList<>();

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -47,6 +48,7 @@ class TwoProcessesTest {
 
   /** Each applies what it has taken, and sees a gap or not. */
   @Test
+  @Tag("proof")
   void noGapStaysWhereTheStepsCameToBothAtOnce() {
     for (int i = 0; i < 200; i++) {
       var flow = "F" + i;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ class FairnessTest {
   }
 
   @Test
+  @Tag("proof")
   void manySmallFlowsPassALongOneThatGoesOnAllTheTime() {
     List<String> flows = new ArrayList<>(List.of("hot 100000"));
     for (int i = 0; i < 1_000; i++) {

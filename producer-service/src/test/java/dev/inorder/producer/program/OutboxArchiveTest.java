@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,6 +134,7 @@ class OutboxArchiveTest {
   }
 
   @Test
+  @Tag("proof")
   void theRoomOfWhatIsArchivedIsGivenBackToTheDisk() {
     finish(IntStream.range(0, 100).mapToObj(i -> i + "-".repeat(100)).toArray(String[]::new));
     producer.commit("last", 1);

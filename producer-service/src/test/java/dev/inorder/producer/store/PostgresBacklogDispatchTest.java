@@ -8,6 +8,7 @@ import dev.inorder.scratch.PostgresServer;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class PostgresBacklogDispatchTest extends BacklogDispatchContract {
   /** Statistics are absent, from an outbox without a backlog, or current. */
   @ParameterizedTest
   @ValueSource(strings = {"never", "before", "after"})
+  @Tag("proof")
   void postgresReadsNoMoreForALongerBacklog(String analyzed) throws InterruptedException {
     run(APPEND, "long", LONG / 2, "{}", 1, 1);
     if (analyzed.equals("before")) {

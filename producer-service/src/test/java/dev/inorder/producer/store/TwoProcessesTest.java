@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -50,6 +51,7 @@ class TwoProcessesTest {
 
   /** As after a lapsed lease, where the consumer was asked twice and gave two answers. */
   @Test
+  @Tag("proof")
   void noEventIsBothAcceptedAndRefused() {
     for (int i = 0; i < 200; i++) {
       var event = step("F" + i, 1);

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -229,6 +230,7 @@ class PostgresDatabaseTest {
   }
 
   @Test
+  @Tag("proof")
   void itGoesOnAfterTheServerWasAway() {
     try (var server = PostgresServer.with();
         var database = open(server.url(), FIRST)) {
@@ -245,6 +247,7 @@ class PostgresDatabaseTest {
   }
 
   @Test
+  @Tag("proof")
   void slowMigrationAndWaitingInstanceOutlastTheRequestTimeouts() {
     // The migration lock is per service, so other tests do not wait for this one.
     int service = SERVICE + 100;
@@ -265,6 +268,7 @@ class PostgresDatabaseTest {
   }
 
   @Test
+  @Tag("proof")
   void migrationSurvivesADeadlockWithAnOlderInstance() {
     int service = SERVICE + 200;
     var place = PostgresServer.newPlace();

@@ -17,13 +17,18 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Looks at the console of the three programs. They and the browser are started once for all. */
 @ExtendWith(NeedsBrowser.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("proof")
+@ResourceLock(value = StackTest.NETWORK_INTERFACES, mode = ResourceAccessMode.READ)
 abstract class BrowserTest implements Programs {
   Stack stack = new Stack(Surroundings.closed(StackTest.HOME, Path.of("")), (_, _) -> {});
   final Browser browser = new Browser();

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** That the simulation would notice: each mistake is found by some schedule. */
+@Tag("proof")
 class NegativeControlsTest {
   private static final int MOST_SCHEDULES = 300;
 

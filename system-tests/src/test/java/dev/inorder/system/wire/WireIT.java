@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Faults on the wire, each of which every request of a kind meets until it ends. */
+@Tag("proof")
 class WireIT extends WireTest {
   /** One that breaks the consumer is delivered one by one instead. */
   @ParameterizedTest
@@ -33,7 +34,6 @@ class WireIT extends WireTest {
     deliver(fault, fault.sign());
   }
 
-  @Tag("proof")
   @ParameterizedTest
   @EnumSource
   void anAnswerToOtherEventsIsNotBelievedOfThese(ForgedAnswer fault) {
@@ -41,7 +41,6 @@ class WireIT extends WireTest {
   }
 
   /** A claim that comes to the producer, and whose answer is lost, is in {@link SlowWireIT}. */
-  @Tag("proof")
   @ParameterizedTest
   @EnumSource(
       mode = Mode.EXCLUDE,
@@ -63,7 +62,6 @@ class WireIT extends WireTest {
         .isEqualTo(wire.producerSide().times(fault));
   }
 
-  @Tag("proof")
   @ParameterizedTest
   @EnumSource
   void aReportIsRepeatedUntilItIsKept(WireFault fault) {
@@ -130,7 +128,6 @@ class WireIT extends WireTest {
     assertThat(exitCode).isZero();
   }
 
-  @Tag("proof")
   @Test
   void aPauseThatTheConsumerAsksForIsKept() {
     var fault = WireFault.UNAVAILABLE_FOR_A_SECOND;
@@ -153,7 +150,6 @@ class WireIT extends WireTest {
     assertThat(wire.health()).isEmpty();
   }
 
-  @Tag("proof")
   @Test
   void eventThatAProxyRefusesIsDeliveredOnceTheProxyIsFixed() {
     wire.commitForOneClaim("Q", none(), _ -> Optional.of(Refusal.TOO_LARGE));
