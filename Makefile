@@ -56,6 +56,7 @@ up: ## run all three services on loopback until Ctrl-C
 	./inorder up
 
 dist: ## write the package, target/inorder-<version>.tar.gz
+	@echo "Building the package ..."
 	mvn -q package -Dquick -Pdist -am -pl build/dist
 	@ls target/inorder-*.tar.gz
 

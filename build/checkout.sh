@@ -32,9 +32,9 @@ with_lock() (
 
 # Reduces Maven's output to one line per module.
 show_progress() {
-  local line started='Building Inorder: (.*) [0-9][^ ]* +(\[[0-9]+/[0-9]+\])'
+  local line count=1 started='Building Inorder: (.*) [0-9][^ ]* +\[[0-9]+/([0-9]+)\]'
   while IFS= read -r line; do
-    [[ ! $line =~ $started ]] || echo "  ${BASH_REMATCH[2]} ${BASH_REMATCH[1]}" >&2
+    [[ ! $line =~ $started ]] || echo "  [$((++count))/${BASH_REMATCH[2]}] ${BASH_REMATCH[1]}" >&2
   done
 }
 
