@@ -93,7 +93,7 @@ class SlowWireIT extends WireTest {
     }
   }
 
-  private static boolean bind(ServerSocket full) throws IOException {
+  private boolean bind(ServerSocket full) throws IOException {
     full.bind(wire.consumerSide().address(), 1);
     return true;
   }

@@ -198,7 +198,7 @@ class WireIT extends WireTest {
     wire.countEveryTable();
   }
 
-  private static void deliver(Fault fault, Sign sign) {
+  private void deliver(Fault fault, Sign sign) {
     var flow = "D-" + fault.name();
     long failures = wire.failures(Service.CONSUMER);
     wire.commitForOneClaim(flow, none(), each(Wire.BATCH, fault));

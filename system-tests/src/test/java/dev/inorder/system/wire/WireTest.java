@@ -7,17 +7,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A test of faults on the wire. After each of them all is delivered by itself and every table is
  * counted.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class WireTest {
-  @AutoClose static Wire wire;
+  /** Not static, because subclasses run concurrently. */
+  @AutoClose Wire wire;
 
   @BeforeAll
-  static void start(@TempDir Path folder) {
+  void start(@TempDir Path folder) {
     wire = new Wire(folder);
     wire.start();
   }
