@@ -8,7 +8,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Carries what changes at the consumer back to the producer. It remembers nothing that the two do
- * not know themselves, so either may be restarted or restored, and several relays may do the same.
+ * not know themselves, so either may be restarted or restored, and several relays may try. One that
+ * finds another at work stands by.
  */
 public final class ProgressCarrier {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -22,12 +23,18 @@ public final class ProgressCarrier {
   /** Characters of an answer that may be full, with more left behind it. */
   private static final int FULL = 8_000;
 
+  /** How often a relay checks whether the one that carries progress still does. */
+  static final Duration STANDBY = Duration.ofMillis(500);
+
   private final ProgressFeed feed;
   private final Backoff backoff;
   private final Consumer<RelayEvent> events;
 
   /** Where to go on, while changes come; after a pause the producer is asked anew. */
   private Optional<Position> position = Optional.empty();
+
+  /** Where another relay had left the producer, while this one stands by. */
+  private Optional<String> otherAt = Optional.empty();
 
   public ProgressCarrier(ProgressFeed feed, RandomGenerator random, Consumer<RelayEvent> events) {
     this.feed = feed;
@@ -39,12 +46,19 @@ public final class ProgressCarrier {
   public Duration step() {
     try {
       var since = position.isPresent() ? position.get() : feed.position();
+      if (otherAt.filter(last -> !last.equals(since.text())).isPresent()) {
+        return standBy(since);
+      }
+      otherAt = Optional.empty();
       var changes = feed.changes(since, since.isAwaited() ? Duration.ZERO : PATIENCE);
       boolean isNew = !changes.next().equals(since.text());
       position =
           isNew || since.isAwaited() ? Optional.of(feed.keep(since, changes)) : Optional.empty();
-      backoff.succeeded();
-      events.accept(new RelayEvent.ProgressCarried());
+      var overtaken = position.filter(kept -> !kept.text().equals(changes.next()));
+      if (overtaken.isPresent()) {
+        return standBy(overtaken.get());
+      }
+      succeed();
       if (since.isAwaited()) {
         return Duration.ZERO;
       }
@@ -55,6 +69,19 @@ public final class ProgressCarrier {
       events.accept(new RelayEvent.ProgressFailed(String.valueOf(e.getMessage()), pause));
       return pause;
     }
+  }
+
+  /** Another relay was faster. This one takes over once the position stops moving. */
+  private Duration standBy(Position found) {
+    otherAt = Optional.of(found.text());
+    position = Optional.empty();
+    succeed();
+    return STANDBY;
+  }
+
+  private void succeed() {
+    backoff.succeeded();
+    events.accept(new RelayEvent.ProgressCarried());
   }
 
   /** Where much changed, more will: it gathers, so that few requests and commits carry it. */

@@ -3,7 +3,6 @@ package dev.inorder.consumer.program;
 import dev.inorder.consumer.ApplyLoop;
 import dev.inorder.consumer.Applying;
 import dev.inorder.consumer.ChangeFeed;
-import dev.inorder.consumer.Changes;
 import dev.inorder.consumer.Inbox;
 import dev.inorder.consumer.Origin;
 import dev.inorder.consumer.Overview;
@@ -20,7 +19,6 @@ import dev.inorder.consumer.http.SchemaRoutes;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.store.InboxArchive;
 import dev.inorder.consumer.store.InterventionChanges;
-import dev.inorder.consumer.store.SharedChanges;
 import dev.inorder.consumer.store.SqlActs;
 import dev.inorder.consumer.store.SqlApplier;
 import dev.inorder.consumer.store.SqlChanges;
@@ -102,7 +100,7 @@ record Lane(
     var inbox = new SqlInbox(database, settings.limits(), clock);
     var origin = new SqlOrigin(database, clock);
     var acts = new SqlActs(database);
-    var feed = new ChangeFeed(new InterventionChanges(database, changes(database)));
+    var feed = new ChangeFeed(new InterventionChanges(database, new SqlChanges(database)));
     var applier =
         new SqlApplier(
             database,
@@ -152,14 +150,10 @@ record Lane(
             .map(age -> Archiving.start(database, InboxArchive.of(database), age, clock, kit::on));
     Optional<OtherProcesses> others =
         database.isShared()
-            ? Optional.of(new OtherProcesses(inbox, types, feed, loop, clock, telemetry::on))
+            ? Optional.of(new OtherProcesses(database, feed, loop, telemetry::on))
             : Optional.empty();
     return new Lane(
         opened.storage, database, origin, types, overview, feed, loop, archiving, others, routes);
-  }
-
-  private static Changes changes(Database database) {
-    return database.isShared() ? SharedChanges.of(database) : new SqlChanges(database);
   }
 
   /** Ends what nobody asks for any more. */

@@ -3,52 +3,54 @@ package dev.inorder.consumer.program;
 import dev.inorder.consumer.ApplyEvent;
 import dev.inorder.consumer.ApplyLoop;
 import dev.inorder.consumer.ChangeFeed;
-import dev.inorder.consumer.store.SqlInbox;
 import dev.inorder.kit.program.Loop;
-import dev.inorder.kit.program.Rest;
-import dev.inorder.types.FlowType;
-import dev.inorder.types.FlowTypes;
+import dev.inorder.consumer.store.SharedActivity;
+import dev.inorder.consumer.store.SharedActivity.Marks;
+import dev.inorder.kit.database.Database;
+import dev.inorder.kit.program.IdleBackoff;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Sees what other processes do to the same database, by looking: nobody there would tell. What they
- * have taken and left, since they ended, is applied here.
+ * Polls for what other replicas do to the same database. What they accepted and did not apply,
+ * because they died, is applied here.
  */
 final class OtherProcesses implements AutoCloseable {
-  private static final Duration LOOK = Duration.ofMillis(100);
+  /** A live replica has applied an event by then. */
+  private static final Duration LEFT = Duration.ofSeconds(1);
 
-  /** Whoever took an event and lives has applied it by then. */
-  private static final Duration LEFT = Duration.ofSeconds(2);
+  private static final int POSITIONS_AT_ONCE = 10_000;
 
-  private static final int FLOWS = 500;
-
-  private final SqlInbox inbox;
-  private final FlowTypes types;
+  private final SharedActivity activity;
   private final ChangeFeed feed;
   private final Optional<ApplyLoop> applying;
-  private final InstantSource clock;
+  private final IdleBackoff polling =
+      new IdleBackoff(Duration.ofMillis(100), Duration.ofMillis(500));
   private final Loop loop;
-  private final Rest searching = new Rest(LEFT.dividedBy(2));
-  private List<String> definitions = List.of();
+
+  /** Positions may have gone back after a failover or a restore. */
+  private volatile boolean isRestarted = true;
+
+  private Marks seen = new Marks(0, 0, 0, "");
+
+  /** The inbox is checked up to one position, and will be checked up to the other. */
+  private long checked;
+
+  private long due;
+  private long dueAt = System.nanoTime();
 
   OtherProcesses(
-      SqlInbox inbox,
-      FlowTypes types,
+      Database database,
       ChangeFeed feed,
       Optional<ApplyLoop> applying,
-      InstantSource clock,
       Consumer<ApplyEvent> events) {
-    this.inbox = inbox;
-    this.types = types;
+    this.activity = new SharedActivity(database);
     this.feed = feed;
     this.applying = applying;
-    this.clock = clock;
+    database.onReconnect(_ -> isRestarted = true);
     this.loop =
-        Loop.start("other processes", this::look, e -> events.accept(new ApplyEvent.LoopFailed(e)));
+        Loop.start("other processes", this::poll, e -> events.accept(new ApplyEvent.LoopFailed(e)));
   }
 
   @Override
@@ -56,19 +58,37 @@ final class OtherProcesses implements AutoCloseable {
     loop.close();
   }
 
-  private Duration look() {
-    feed.changed();
-    applying.ifPresent(apply -> searching.workAfter(() -> takeWhatIsLeft(apply)));
-    return LOOK;
+  private Duration poll() {
+    var marks = activity.marks();
+    boolean isAnew = isRestarted;
+    if (isAnew) {
+      isRestarted = false;
+      checked = marks.inbox();
+      due = checked;
+    }
+    if (isAnew || !marks.equals(seen)) {
+      polling.reset();
+      feed.changed();
+    }
+    // The replica that made a decision may have died before it unblocked the flows.
+    if (isAnew || !marks.decisions().equals(seen.decisions())) {
+      applying.ifPresent(ApplyLoop::lookAgain);
+    }
+    seen = marks;
+    applying.ifPresent(this::takeWhatIsLeft);
+    return polling.interval();
   }
 
   private void takeWhatIsLeft(ApplyLoop apply) {
-    apply.received(inbox.leftToApply(clock.instant().minus(LEFT), FLOWS));
-    // The instance that registered a definition may have died before it unblocked the flows.
-    var current = types.list().stream().map(FlowType::digest).toList();
-    if (!current.equals(definitions)) {
-      definitions = current;
-      apply.lookAgain();
+    if (System.nanoTime() - dueAt < 0) {
+      return;
     }
+    while (checked < due) {
+      long last = Math.min(due, checked + POSITIONS_AT_ONCE);
+      apply.received(activity.readyFlows(checked, last));
+      checked = last;
+    }
+    due = seen.inbox();
+    dueAt = System.nanoTime() + LEFT.toNanos();
   }
 }

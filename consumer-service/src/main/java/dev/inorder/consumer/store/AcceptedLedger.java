@@ -6,6 +6,7 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +21,18 @@ import java.util.function.Predicate;
  * once, since the way to a server takes longer than what is done there.
  */
 final class AcceptedLedger {
+  /** Most events are new. On PostgreSQL one query can tell that all of them are. */
+  private static final String MAY_BE_KNOWN =
+      """
+      SELECT 1 WHERE (SELECT count(*) FROM inbox_log WHERE event_id = ANY (?1::text[]))
+        + (SELECT count(*) FROM archive WHERE flow_id = ANY (?2::text[]))
+        + (SELECT count(*) FROM typed_archive WHERE event_id = ANY (?1::text[]))
+        + (SELECT count(coalesce(
+            (SELECT 1 FROM inbox_log WHERE flow_id = id AND seq = number),
+            (SELECT 1 FROM typed_archive WHERE flow_id = id AND seq = number)
+          )) FROM unnest(?2::text[], ?3::bigint[]) AS step (id, number)) > 0\
+      """;
+
   private final Map<EventId, LazyEntry> events = new HashMap<>();
   private final Map<Step, EventId> holders;
   private final List<InboxEntry> archived;
@@ -40,11 +53,25 @@ final class AcceptedLedger {
   }
 
   static AcceptedLedger read(Snapshot view, List<Event> came) {
+    var flows = came.stream().map(Event::flowId).distinct().toList();
+    if (view.dialect() == Dialect.POSTGRES && !mayBeKnown(view, came)) {
+      return new AcceptedLedger(flows, List.of(), new HashMap<>(), List.of());
+    }
     return new AcceptedLedger(
-        came.stream().map(Event::flowId).distinct().toList(),
+        flows,
         InboxTable.findAll(view, came.stream().map(Event::eventId).toList()),
         InboxTable.findHolders(view, came),
         InboxArchive.findAlike(view, came));
+  }
+
+  private static boolean mayBeKnown(Snapshot view, List<Event> events) {
+    return view.find(
+            MAY_BE_KNOWN,
+            _ -> true,
+            events.stream().map(event -> event.eventId().value()).toArray(String[]::new),
+            events.stream().map(event -> event.flowId().value()).toArray(String[]::new),
+            events.stream().mapToLong(Event::seq).toArray())
+        .isPresent();
   }
 
   /** What is accepted under the id of an event. */

@@ -34,7 +34,9 @@ public final class ConsumerSchema {
               "postgres/001-consumer.sql",
               "postgres/002-flow-types.sql",
               "postgres/003-typed-archive.sql",
-              "postgres/004-interventions.sql"));
+              "postgres/004-interventions.sql",
+              "postgres/005-narrow-queue.sql",
+              "postgres/006-drop-moved-columns.sql"));
 
   private ConsumerSchema() {}
 }

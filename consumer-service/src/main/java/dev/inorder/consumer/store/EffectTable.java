@@ -7,6 +7,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -14,8 +15,17 @@ import java.util.Optional;
 
 /** The table {@code effect}. */
 final class EffectTable {
-  private static final String ADD =
-      "INSERT INTO effect (event_id, flow_id, seq, kind, held, at) VALUES (?, ?, ?, ?, ?, ?)";
+  private static final Sql ADD =
+      new Sql(
+          "INSERT INTO effect (event_id, flow_id, seq, kind, held, at) VALUES (?, ?, ?, ?, ?, ?)",
+          """
+          WITH changed AS (
+            INSERT INTO effect (event_id, flow_id, seq, kind, held, at)
+            SELECT * FROM unnest(
+              ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::bigint[], ?6::bigint[])
+            RETURNING 1
+          )\
+          """);
   private static final String LIST =
       """
       SELECT position, event_id, flow_id, seq, kind, held, at, voided_to FROM effect
@@ -88,8 +98,11 @@ final class EffectTable {
    * without its knowing; {@code 0} where there is none.
    */
   static String markOf(Snapshot view, long position) {
-    int mark = view.find(FIND_EVENT, row -> row.text(1).hashCode(), position).orElse(0);
-    return Integer.toHexString(mark);
+    return view.find(FIND_EVENT, row -> markOf(row.text(1)), position).orElse("0");
+  }
+
+  static String markOf(String eventId) {
+    return Integer.toHexString(eventId.hashCode());
   }
 
   private static Effect effect(Row row) {

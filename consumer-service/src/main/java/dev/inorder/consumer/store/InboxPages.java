@@ -4,8 +4,10 @@ import dev.inorder.consumer.Inbox.Filter;
 import dev.inorder.consumer.InboxEntry;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
+import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.PageKey;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,21 +23,32 @@ final class InboxPages {
       SELECT position, event_id, octet_length(body) FROM inbox
       WHERE position > ? ORDER BY position LIMIT ?\
       """;
-  private static final String IN_STATE =
+  private static final Sql IN_STATE =
+      Sql.on(
+          """
+          SELECT position, event_id, octet_length(body) FROM %1$s
+          WHERE state = ? AND position > ? ORDER BY position LIMIT ?\
+          """,
+          "inbox", "inbox_unapplied");
+  private static final String OF_FLOW_WHERE =
       """
-      SELECT position, event_id, octet_length(body) FROM inbox
-      WHERE state = ? AND position > ? ORDER BY position LIMIT ?\
-      """;
-  private static final String OF_FLOW =
-      """
-      SELECT position, event_id, octet_length(body) FROM inbox
-      WHERE flow_id = ?1 AND seq <= 16 AND state = ?2 AND position + 0 > ?3
+      SELECT position, event_id, octet_length(body) FROM %1$s
+      WHERE flow_id = ?1 AND seq <= 16 AND %2$s AND position + 0 > ?3
       UNION ALL SELECT * FROM (
-        SELECT position, event_id, octet_length(body) FROM inbox
-        WHERE flow_id = ?1 AND seq + 0 > 16 AND state = ?2 AND position + 0 > ?3
+        SELECT position, event_id, octet_length(body) FROM %1$s
+        WHERE flow_id = ?1 AND seq + 0 > 16 AND %2$s AND position + 0 > ?3
         ORDER BY position + 0 LIMIT (SELECT ?4)
       ) AS later\
       """;
+
+  private static final Sql OF_FLOW =
+      new Sql(
+          OF_FLOW_WHERE.formatted("inbox", "state = ?2"),
+          OF_FLOW_WHERE.formatted("inbox_unapplied", "state = ?2"));
+
+  /** PostgreSQL's index of all events does not have their states. */
+  private static final String OF_FLOW_IN_ANY_STATE = OF_FLOW_WHERE.formatted("inbox", "true");
+
   private static final String ARCHIVED_OF_FLOW =
       """
       SELECT position, event_id, octet_length(body) FROM archived
@@ -93,18 +106,33 @@ final class InboxPages {
   private static List<PageKey> keys(Snapshot view, Filter filter, long after, int limit) {
     if (filter.flow().isEmpty()) {
       return filter.state().isPresent()
-          ? view.list(IN_STATE, PageKey::read, filter.state().get().word(), after, limit)
+          ? view.list(
+              forState(view, IN_STATE, filter.state().get()),
+              PageKey::read,
+              filter.state().get().word(),
+              after,
+              limit)
           : view.list(ALL, PageKey::read, after, limit);
     }
     var flow = filter.flow().get().value();
     var states = filter.state().map(List::of).orElseGet(() -> List.of(InboxState.values()));
     List<PageKey> keys = new ArrayList<>();
-    for (var state : states) {
-      keys.addAll(view.list(OF_FLOW, PageKey::read, flow, state.word(), after, limit));
+    if (filter.state().isEmpty() && view.dialect() == Dialect.POSTGRES) {
+      keys.addAll(view.list(OF_FLOW_IN_ANY_STATE, PageKey::read, flow, "", after, limit));
+    } else {
+      for (var state : states) {
+        var sql = forState(view, OF_FLOW, state);
+        keys.addAll(view.list(sql, PageKey::read, flow, state.word(), after, limit));
+      }
     }
     if (states.contains(InboxState.APPLIED)) {
       keys.addAll(view.list(ARCHIVED_OF_FLOW, PageKey::read, flow, after, limit));
     }
     return keys;
+  }
+
+  /** Applied events are read from {@code inbox} on both engines. */
+  private static String forState(Snapshot view, Sql sql, InboxState state) {
+    return state == InboxState.APPLIED ? sql.sqlite() : sql.in(view);
   }
 }

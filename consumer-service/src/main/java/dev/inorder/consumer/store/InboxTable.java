@@ -1,17 +1,22 @@
 package dev.inorder.consumer.store;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
+
 import dev.inorder.consumer.BlockReasons;
 import dev.inorder.consumer.InboxEntry;
+import dev.inorder.consumer.Projection;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.TraceParent;
 import dev.inorder.event.Word;
+import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,89 +71,128 @@ final class InboxTable {
       FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT (SELECT ?)\
       """;
 
+  /** The same for many flows, within a number of rows. */
+  private static final String TO_APPLY_OF_FLOWS =
+      """
+      SELECT position, event_id, id, seq,
+        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
+        traceparent, state, reason, received_at, voided
+      FROM unnest(?1::text[], ?2::bigint[]) AS flow (id, after), LATERAL (
+        SELECT position, seq, state, reason FROM inbox_pending
+        WHERE flow_id = id AND seq > after ORDER BY seq LIMIT (SELECT ?3)
+      ) AS waiting, LATERAL (
+        SELECT event_id, body, traceparent, received_at, voided FROM inbox_log
+        WHERE position = waiting.position OFFSET 0
+      ) AS event
+      LIMIT (SELECT ?4)\
+      """;
+
+  /** With bodies of up to 4 KiB, these hold at most 8 MiB. */
+  private static final int ROWS_AT_ONCE = 2_000;
+
   private static final String WAITING = "SELECT accepted - applied FROM ledgers";
 
-  private static final String WAITING_OF_FLOWS =
-      """
-      SELECT value, (
-        SELECT count(*) FROM (
-          SELECT 1 FROM inbox WHERE state <> 'applied' AND flow_id = flow.value LIMIT ?2
-        ) AS waiting
-      )
-      FROM json_each(?1) AS flow\
-      """;
-  private static final String KEEP =
-      """
-      INSERT INTO inbox (event_id, flow_id, seq, body, traceparent, received_at)
-      VALUES (?, ?, ?, ?, ?, ?)\
-      """;
+  private static final Sql WAITING_OF_FLOWS =
+      onPending(
+          """
+          SELECT value, (
+            SELECT count(*) FROM (
+              SELECT 1 FROM %1$s WHERE state <> 'applied' AND flow_id = flow.value
+              AND seq > coalesce((SELECT last_seq FROM projection WHERE flow_id = flow.value), 0) LIMIT ?2
+            ) AS waiting
+          )
+          FROM json_each(?1) AS flow\
+          """);
+
+  private static final Sql KEEP =
+      new Sql(
+          """
+          INSERT INTO inbox (event_id, flow_id, seq, body, traceparent, received_at)
+          VALUES (?, ?, ?, ?, ?, ?)\
+          """,
+          """
+          WITH changed AS (
+            INSERT INTO inbox_log (event_id, flow_id, seq, body, traceparent, received_at)
+            SELECT * FROM unnest(
+              ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::text[], ?6::bigint[])
+            RETURNING position, seq, flow_id
+          ), queued AS (INSERT INTO inbox_pending SELECT * FROM changed)\
+          """);
 
   /**
    * By ranges, because SQLite builds a temporary index for the CHECK on state in each execution.
-   * The subqueries keep PostgreSQL from planning each execution again.
    */
   private static final String MARK_APPLIED =
-      """
-      UPDATE OR FAIL inbox SET state = 'applied', reason = NULL
-      WHERE position BETWEEN (SELECT ?) AND (SELECT ?)\
-      """;
+      "UPDATE OR FAIL inbox SET state = 'applied', reason = NULL WHERE position BETWEEN ? AND ?";
 
-  /** So that who applies it at the same moment is in the way, and looks again. */
-  private static final String KEEP_WAITING =
+  /** By row address, because a join might read the whole table if it was empty when planned. */
+  private static final String REMOVE_PENDING =
       """
-      UPDATE inbox SET reason = reason WHERE position = (
-        SELECT position FROM inbox WHERE state <> 'applied' AND flow_id = ? ORDER BY seq LIMIT 1
+      WITH changed AS (
+        DELETE FROM inbox_pending WHERE ctid = ANY (ARRAY(
+          SELECT (SELECT ctid FROM inbox_pending WHERE flow_id = id AND seq = number)
+          FROM unnest(?1::text[], ?2::bigint[]) AS step (id, number)
+        )) RETURNING 1
       )\
       """;
 
-  private static final String MARK_BLOCKED =
-      """
-      UPDATE inbox SET state = 'blocked', reason = ? WHERE position = ? AND state <> 'applied'\
-      """;
+  /** So that who applies it at the same moment is in the way, and looks again. */
+  private static final Sql KEEP_WAITING =
+      onPending(
+          """
+          UPDATE %1$s SET reason = reason WHERE flow_id = ?1 AND seq = (
+            SELECT seq FROM %1$s WHERE state <> 'applied' AND flow_id = ?1 ORDER BY seq LIMIT 1
+          )\
+          """);
+
+  private static final Sql MARK_BLOCKED =
+      onPending(
+          """
+          UPDATE %1$s SET state = 'blocked', reason = ?
+          WHERE flow_id = ? AND seq = ? AND state <> 'applied'\
+          """);
 
   /** Jumps from flow to flow, however many events each of them has waiting. */
-  private static final String FLOWS_TO_APPLY =
-      """
-      WITH RECURSIVE waiting (flow_id) AS (
-        SELECT min(flow_id) FROM inbox WHERE state <> 'applied' AND flow_id > ?
-        UNION ALL
-        SELECT (SELECT min(flow_id) FROM inbox
-                WHERE state <> 'applied' AND flow_id > waiting.flow_id)
-        FROM waiting WHERE waiting.flow_id IS NOT NULL
-      )
-      SELECT flow_id FROM waiting WHERE flow_id IS NOT NULL LIMIT ?\
-      """;
+  private static final Sql FLOWS_TO_APPLY =
+      onPending(
+          """
+          WITH RECURSIVE waiting (flow_id) AS (
+            SELECT min(flow_id) FROM %1$s WHERE state <> 'applied' AND flow_id > ?
+            UNION ALL
+            SELECT (SELECT min(flow_id) FROM %1$s
+                    WHERE state <> 'applied' AND flow_id > waiting.flow_id)
+            FROM waiting WHERE waiting.flow_id IS NOT NULL
+          )
+          SELECT flow_id FROM waiting WHERE flow_id IS NOT NULL LIMIT ?\
+          """);
 
-  /**
-   * One flow has one next step, so none is named twice. One that waited for its schema is left as
-   * well, if that is supported by now.
-   */
-  private static final String LEFT_TO_APPLY =
-      """
-      SELECT inbox.flow_id FROM inbox LEFT JOIN projection ON projection.flow_id = inbox.flow_id
-      WHERE received_at < ? AND seq = coalesce(last_seq, 0) + 1
-      AND (inbox.state = 'pending' OR inbox.state = 'blocked' AND EXISTS (
-        SELECT 1 FROM stall JOIN schema_support ON schema_support.schema = stall.schema
-        WHERE stall.flow_id = inbox.flow_id AND supported = 1
-      ))
-      LIMIT ?\
-      """;
+  private static final Sql BLOCKED_FLOWS =
+      onPending(
+          "SELECT flow_id FROM %1$s WHERE state = 'blocked' AND flow_id > ? ORDER BY flow_id LIMIT ?");
 
-  private static final String BLOCKED_FLOWS =
-      """
-      SELECT flow_id FROM inbox
-      WHERE state = 'blocked' AND flow_id > ? ORDER BY flow_id LIMIT ?\
-      """;
-
-  private static final String MARK_VOIDED =
-      """
-      UPDATE inbox SET voided = 1, state = 'pending', reason = NULL
-      WHERE event_id = ? AND state <> 'applied' AND voided = 0\
-      """;
+  private static final Sql MARK_VOIDED =
+      new Sql(
+          """
+          UPDATE inbox SET voided = 1, state = 'pending', reason = NULL
+          WHERE event_id = ? AND state <> 'applied' AND voided = 0\
+          """,
+          """
+          WITH voided AS (
+            UPDATE inbox SET voided = 1 WHERE event_id = ? AND state <> 'applied' AND voided = 0
+            RETURNING flow_id, seq
+          )
+          UPDATE inbox_pending SET state = 'pending', reason = NULL
+          WHERE flow_id = (SELECT flow_id FROM voided) AND seq = (SELECT seq FROM voided)\
+          """);
 
   private static final String ANY = "SELECT 1 FROM inbox LIMIT 1";
 
   private InboxTable() {}
+
+  /** A statement on events that are not applied, which PostgreSQL has in a table of their own. */
+  static Sql onPending(String template) {
+    return Sql.on(template, "inbox", "inbox_pending");
+  }
 
   static boolean isEmpty(Snapshot view) {
     return view.find(ANY, _ -> true).isEmpty();
@@ -185,6 +229,30 @@ final class InboxTable {
     return view.list(TO_APPLY, LazyEntry::read, flow.value(), after, limit);
   }
 
+  /**
+   * The same for many flows, in one query on PostgreSQL. The result omits the flows that are left
+   * to the other method: those beyond a limit, and all on SQLite, where single queries are cheap.
+   */
+  static Map<FlowId, List<LazyEntry>> toApply(Snapshot view, List<Projection> flows, int limit) {
+    if (view.dialect() == Dialect.SQLITE) {
+      return Map.of();
+    }
+    var rows =
+        view.list(
+            TO_APPLY_OF_FLOWS,
+            LazyEntry::read,
+            flows.stream().map(flow -> flow.flowId().value()).toArray(String[]::new),
+            flows.stream().mapToLong(Projection::lastSeq).toArray(),
+            limit,
+            ROWS_AT_ONCE);
+    var found = rows.stream().collect(groupingBy(entry -> entry.header().flowId()));
+    var cut = rows.size() == ROWS_AT_ONCE ? rows.getLast().header().flowId() : null;
+    return flows.stream()
+        .map(Projection::flowId)
+        .takeWhile(flow -> !flow.equals(cut))
+        .collect(toMap(flow -> flow, flow -> found.getOrDefault(flow, List.of())));
+  }
+
   /** How many events are not yet applied. */
   static long waiting(Snapshot view) {
     return view.find(WAITING, row -> row.integer(1)).orElseThrow();
@@ -194,7 +262,7 @@ final class InboxTable {
   static Map<FlowId, Long> waitingOfFlows(Snapshot view, List<FlowId> flows, int most) {
     Map<FlowId, Long> waiting = new HashMap<>();
     view.list(
-            WAITING_OF_FLOWS,
+            WAITING_OF_FLOWS.in(view),
             row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
             flows.stream().map(FlowId::value).toList(),
             most)
@@ -203,6 +271,9 @@ final class InboxTable {
   }
 
   static void keep(Transaction tx, List<InboxEntry> entries) {
+    if (!entries.isEmpty()) {
+      tx.lock("inbox_log");
+    }
     tx.changeOneEach(KEEP, entries.stream().map(InboxTable::row).toList());
   }
 
@@ -213,16 +284,27 @@ final class InboxTable {
         entry.seq(),
         entry.body(),
         entry.trace().map(TraceParent::value),
-        entry.receivedAt().map(Instant::toEpochMilli));
+        entry.receivedAt().orElseThrow().toEpochMilli());
   }
 
   static void markApplied(Transaction tx, List<InboxEntry> entries) {
+    if (tx.dialect() == Dialect.POSTGRES) {
+      removePending(tx, entries);
+      return;
+    }
     var positions = entries.stream().mapToLong(InboxEntry::position).sorted().toArray();
     int changed = IntStream.of(tx.changeEach(MARK_APPLIED, consecutiveRanges(positions))).sum();
     if (changed != positions.length) {
       throw new IllegalStateException(
           "marked " + changed + " of " + positions.length + " events as applied");
     }
+  }
+
+  /** For PostgreSQL. */
+  static void removePending(Transaction tx, List<InboxEntry> entries) {
+    tx.deferCounted(
+        REMOVE_PENDING,
+        entries.stream().map(entry -> List.of(entry.flowId().value(), entry.seq())).toList());
   }
 
   private static List<List<Long>> consecutiveRanges(long[] sorted) {
@@ -239,30 +321,26 @@ final class InboxTable {
 
   /** Makes sure that the first event of a flow that waits still does so at the commit. */
   static void keepWaiting(Transaction tx, FlowId flow) {
-    tx.changeOne(KEEP_WAITING, flow.value());
+    tx.changeOne(KEEP_WAITING.in(tx), flow.value());
   }
 
   /** Has the applier skip an event; false if it is applied or marked already. */
   static boolean markVoided(Transaction tx, EventId event) {
-    return tx.change(MARK_VOIDED, event.value()) == 1;
+    return tx.change(MARK_VOIDED.in(tx), event.value()) == 1;
   }
 
   static void markBlocked(Transaction tx, InboxEntry entry, Word reason) {
-    tx.changeOne(MARK_BLOCKED, reason.word(), entry.position());
+    tx.changeOne(MARK_BLOCKED.in(tx), reason.word(), entry.flowId().value(), entry.seq());
   }
 
   static List<FlowId> flowsToApply(Snapshot view, Optional<FlowId> after, int limit) {
     var behind = after.map(FlowId::value).orElse("");
-    return view.list(FLOWS_TO_APPLY, row -> new FlowId(row.text(1)), behind, limit);
-  }
-
-  static List<FlowId> leftToApply(Snapshot view, Instant before, int limit) {
-    return view.list(LEFT_TO_APPLY, row -> new FlowId(row.text(1)), before.toEpochMilli(), limit);
+    return view.list(FLOWS_TO_APPLY.in(view), row -> new FlowId(row.text(1)), behind, limit);
   }
 
   static List<FlowId> blockedFlows(Snapshot view, Optional<FlowId> after, int limit) {
     var behind = after.map(FlowId::value).orElse("");
-    return view.list(BLOCKED_FLOWS, row -> new FlowId(row.text(1)), behind, limit);
+    return view.list(BLOCKED_FLOWS.in(view), row -> new FlowId(row.text(1)), behind, limit);
   }
 
   static InboxEntry entry(Row row) {

@@ -11,6 +11,7 @@ import dev.inorder.event.History;
 import dev.inorder.event.Standing;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -38,16 +39,31 @@ final class ProjectionTable {
 SELECT flow_id, last_seq, state, amount, history, type FROM projection
 WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
 """;
-  private static final String MOVE =
-      """
-      INSERT INTO projection (flow_id, last_seq, state, held, amount, history, type)
-      VALUES (?, ?, ?, ?, ?, ?, ?)
-      ON CONFLICT (flow_id) DO UPDATE
-      SET last_seq = excluded.last_seq, state = excluded.state, held = excluded.held,
-        amount = excluded.amount,
-        history = excluded.history
-      WHERE projection.last_seq = ?\
-      """;
+
+  /** PostgreSQL rejects the transaction if a row has changed since it was read. */
+  private static final Sql MOVE =
+      new Sql(
+          """
+          INSERT INTO projection (flow_id, last_seq, state, held, amount, history, type)
+          VALUES (?, ?, ?, ?, ?, ?, ?)
+          ON CONFLICT (flow_id) DO UPDATE
+          SET last_seq = excluded.last_seq, state = excluded.state, held = excluded.held,
+            amount = excluded.amount,
+            history = excluded.history
+          WHERE projection.last_seq = ?\
+          """,
+          """
+          WITH changed AS (
+            INSERT INTO projection (flow_id, last_seq, state, held, amount, history, type)
+            SELECT * FROM unnest(?1::text[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::bigint[],
+              ?6::text[], ?7::text[])
+            ON CONFLICT (flow_id) DO UPDATE
+            SET last_seq = excluded.last_seq, state = excluded.state, held = excluded.held,
+              amount = excluded.amount, history = excluded.history
+            WHERE projection.last_seq < excluded.last_seq
+            RETURNING 1
+          )\
+          """);
 
   private ProjectionTable() {}
 
@@ -84,6 +100,9 @@ WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
 
   /** Where those of the flows stand that have a step. */
   static Map<FlowId, Projection> findAll(Snapshot view, Collection<FlowId> flows) {
+    if (flows.isEmpty()) {
+      return Map.of();
+    }
     var ids = flows.stream().map(FlowId::value).toList();
     return view.list(FIND_ALL, ProjectionTable::projection, ids).stream()
         .collect(toMap(Projection::flowId, identity()));

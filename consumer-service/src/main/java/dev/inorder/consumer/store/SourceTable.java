@@ -40,20 +40,23 @@ final class SourceTable {
   }
 
   /**
+   * Returns whether the inbox's source is known.
+   *
    * @throws UnknownSource if events cannot be from where the others are from
    */
-  static void require(Snapshot view, Provenance from) {
-    from.source()
-        .filter(source -> !find(view).orElse(source).equals(source))
-        .ifPresent(source -> {
-          throw new UnknownSource("this inbox does not belong to source " + source);
-        });
+  static boolean require(Snapshot view, Provenance from) {
+    var own = from.source().flatMap(_ -> find(view));
+    if (own.isPresent() && !own.equals(from.source())) {
+      throw new UnknownSource(
+          "this inbox does not belong to source " + from.source().orElseThrow());
+    }
     from.mark()
         .filter(mark -> latest(view).filter(latest -> latest.epoch() > mark.epoch()).isPresent())
         .ifPresent(mark -> {
           throw new UnknownSource(
               "the source's epoch %d has been superseded".formatted(mark.epoch()));
         });
+    return own.isPresent();
   }
 
   static Optional<Mark> latest(Snapshot view) {
@@ -67,6 +70,6 @@ final class SourceTable {
    * @param row from 1 to {@value #ROWS} in a shared database, else 1
    */
   static void keep(Transaction tx, Mark mark, int row) {
-    tx.change(KEEP, mark.epoch(), mark.position(), mark.event().value(), row);
+    tx.defer(KEEP, mark.epoch(), mark.position(), mark.event().value(), row);
   }
 }

@@ -24,7 +24,6 @@ import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.store.FlowTypeTable;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -96,10 +95,17 @@ public final class SqlApplier implements Applier {
     var done = moved.stream().flatMap(turn -> turn.done.stream()).toList();
     ProjectionTable.move(tx, moved.stream().collect(toMap(Turn::from, Turn::to)));
     moved.forEach(turn -> keepTyped(tx, turn.events, lookup));
-    EffectTable.add(tx, moved.stream().flatMap(turn -> turn.effects.stream()).toList(), now);
     InboxTable.markApplied(tx, done);
-    StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
-    var stalls = turns.stream().flatMap(turn -> keepStall(tx, turn, now).stream()).toList();
+    var stalls = turns.stream().flatMap(turn -> newStall(tx, turn).stream()).toList();
+    if (!done.isEmpty() || !stalls.isEmpty()) {
+      // The progress feed needs effects and stalls in commit order. They are written last, so the
+      // lock is held briefly, and never while waiting for a flow.
+      tx.lock("effect");
+      EffectTable.add(tx, moved.stream().flatMap(turn -> turn.effects.stream()).toList(), now);
+      StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
+      var since = now.truncatedTo(ChronoUnit.MILLIS);
+      stalls.forEach(stall -> StallTable.put(tx, stall.flow(), stall.step(), since));
+    }
     return new Round(now, turns.stream().map(Turn::run).toList(), done, stalls);
   }
 
@@ -109,17 +115,20 @@ public final class SqlApplier implements Applier {
     var supported = SchemaSupportTable.supported(tx);
     var known = ProjectionTable.findAll(tx, flows);
     var dataBytes = ProjectionDataTable.sizes(tx, known.values());
+    var starts = flows.stream().map(id -> known.getOrDefault(id, Projection.unknown(id))).toList();
+    var prefetched = InboxTable.toApply(tx, starts, most);
     var budget = new ByteBudget();
     List<Turn> turns = new ArrayList<>();
-    while (turns.size() < flows.size() && !budget.isExceeded()) {
-      var flow = flows.get(turns.size());
-      var turn =
-          turn(
-              tx,
-              withState(tx, known.getOrDefault(flow, Projection.unknown(flow))),
-              most,
-              supported,
-              lookup);
+    for (var start : starts) {
+      var flow = start.flowId();
+      var waiting = prefetched.get(flow);
+      if (budget.isExceeded() || (waiting == null && !prefetched.isEmpty())) {
+        break;
+      }
+      if (waiting == null) {
+        waiting = InboxTable.toApply(tx, flow, start.lastSeq(), most);
+      }
+      var turn = turn(tx, withState(tx, start), waiting, most, supported, lookup);
       budget.spend(turn.bytes + dataBytes.getOrDefault(flow, 0L));
       turns.add(turn);
     }
@@ -147,10 +156,10 @@ public final class SqlApplier implements Applier {
   private static Turn turn(
       Transaction tx,
       Projection start,
+      List<LazyEntry> waiting,
       int most,
       Set<Integer> supported,
       FlowTypeTable.Lookup types) {
-    var waiting = InboxTable.toApply(tx, start.flowId(), start.lastSeq(), most);
     List<InboxEntry> done = new ArrayList<>();
     List<Event> events = new ArrayList<>();
     List<Effect> effects = new ArrayList<>();
@@ -202,16 +211,16 @@ public final class SqlApplier implements Applier {
   }
 
   /** Says so where a flow did not stand still at this step, for this reason, before. */
-  private static Optional<Stalled> keepStall(Transaction tx, Turn turn, Instant now) {
+  private static Optional<Stalled> newStall(Transaction tx, Turn turn) {
     var flow = turn.to.flowId();
     if (!(turn.run.stopped() instanceof StepOutcome.Stalled step)
-        || StallTable.find(tx, flow).map(Stall::step).equals(Optional.of(step))) {
+        || (!turn.hasMoved()
+            && StallTable.find(tx, flow).map(Stall::step).equals(Optional.of(step)))) {
       return Optional.empty();
     }
     if (step instanceof StepOutcome.Gap) {
       InboxTable.keepWaiting(tx, flow);
     }
-    StallTable.put(tx, flow, step, now.truncatedTo(ChronoUnit.MILLIS));
     return Optional.of(new Stalled(flow, step, trace(tx, step)));
   }
 

@@ -5,33 +5,37 @@ import dev.inorder.consumer.Changes;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * What changed in consumer.db, by the positions of its effects and stalls.
+ * What changed in the consumer's database, by the positions of its effects and stalls.
  *
- * <p>A position is given inside the transaction that uses it, and one connection alone writes. So
- * whoever sees a position sees every one before it: nothing is committed late, behind a reader.
+ * <p>Positions are in commit order: SQLite has one writer, and on PostgreSQL they are assigned
+ * under a lock. So whoever sees a position sees every one before it.
  */
 public final class SqlChanges implements Changes {
-  private static final Pattern TEXT = Pattern.compile("[^.]+\\.(\\d{1,18})\\.[^.]+\\.(\\d{1,18})");
+  private static final Pattern TEXT =
+      Pattern.compile("([^.]+)\\.(\\d{1,18})\\.([^.]+)\\.(\\d{1,18})");
 
   private final Database database;
-  private final String identity;
+  private final Supplier<String> incarnation;
 
   public SqlChanges(Database database) {
     this.database = database;
-    this.identity = database.incarnation();
+    var atStart = database.incarnation();
+    // A server's database may be restored while the service runs.
+    this.incarnation = database.isShared() ? database::incarnation : () -> atStart;
   }
 
-  /** The last effect and the last stall that were read. */
-  private record Position(long effect, long stall) {
-    static final Position START = new Position(0, 0);
+  /** The last effect that was read, with its {@linkplain EffectTable#markOf mark}, and stall. */
+  private record Position(long effect, String mark, long stall) {
+    static final Position START = new Position(0, "0", 0);
   }
 
   @Override
   public ChangePage read(String after, int limit) {
-    return database.read(view -> read(view, after, limit));
+    return database.poll(view -> read(view, after, limit), page -> !page.next().equals(after));
   }
 
   private ChangePage read(Snapshot view, String after, int limit) {
@@ -42,13 +46,14 @@ public final class SqlChanges implements Changes {
     var next =
         new Position(
             effects.isEmpty() ? from.effect : effects.getLast().position(),
+            effects.isEmpty() ? from.mark : EffectTable.markOf(effects.getLast().eventId().value()),
             stalls.isEmpty() ? from.stall : stalls.getLast().position());
     boolean isFromStart = known.isEmpty() && !after.isEmpty();
     boolean hasMore = effects.size() == limit || stalls.size() == limit;
     return new ChangePage(
         ProjectionTable.applied(view, effects.stream().map(Step::of).toList()),
         stalls,
-        text(view, next),
+        text(next),
         hasMore,
         SourceTable.latest(view),
         isFromStart);
@@ -58,19 +63,18 @@ public final class SqlChanges implements Changes {
   private Optional<Position> parse(Snapshot view, String text) {
     var parts = TEXT.matcher(text);
     if (!parts.matches()) {
-      return Optional.empty();
+      return ReleasedCursor.lastEffect(view, incarnation.get(), text)
+          .map(effect -> new Position(effect, EffectTable.markOf(view, effect), 0));
     }
-    var named = new Position(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)));
-    boolean isOurs = text(view, named).equals(text) && named.stall <= StallTable.last(view);
+    long effect = Long.parseLong(parts.group(2));
+    var named =
+        new Position(effect, EffectTable.markOf(view, effect), Long.parseLong(parts.group(4)));
+    boolean isOurs =
+        text(named).equals(text) && (named.stall == 0 || named.stall <= StallTable.last(view));
     return isOurs ? Optional.of(named) : Optional.empty();
   }
 
-  private String text(Snapshot view, Position position) {
-    return String.join(
-        ".",
-        identity,
-        Long.toString(position.effect),
-        EffectTable.markOf(view, position.effect),
-        Long.toString(position.stall));
+  private String text(Position position) {
+    return incarnation.get() + "." + position.effect + "." + position.mark + "." + position.stall;
   }
 }

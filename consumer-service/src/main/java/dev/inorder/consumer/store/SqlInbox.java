@@ -32,7 +32,7 @@ public final class SqlInbox implements Inbox {
   private final Database database;
   private final InboxLimits limits;
   private final InstantSource clock;
-  private final WaitingEvents waiting = new WaitingEvents();
+  private final WaitingEvents waiting;
 
   /**
    * Prepares to receive.
@@ -42,6 +42,7 @@ public final class SqlInbox implements Inbox {
   public SqlInbox(Database database, InboxLimits limits, InstantSource clock) {
     this.database = database;
     this.limits = limits;
+    this.waiting = new WaitingEvents(limits);
     this.clock = clock;
   }
 
@@ -49,11 +50,12 @@ public final class SqlInbox implements Inbox {
   public List<ReceiveOutcome> receive(
       List<Event> events, Map<EventId, TraceParent> traces, Provenance from) {
     return database.write(tx -> {
-      SourceTable.require(tx, from);
+      boolean isSourceKnown = SourceTable.require(tx, from);
       var now = clock.instant();
       var ledger = AcceptedLedger.read(tx, events);
       List<ReceiveOutcome> outcomes = new ArrayList<>();
-      long waiting = database.isShared() ? this.waiting.count(tx) : InboxTable.waiting(tx);
+      long waiting =
+          database.isShared() ? this.waiting.count(tx, events.size()) : InboxTable.waiting(tx);
       for (var event : events) {
         var room = room(tx, ledger, event.flowId(), waiting);
         var recorded = ledger.recorded(tx, event);
@@ -70,7 +72,7 @@ public final class SqlInbox implements Inbox {
       }
       keep(tx, ledger.added());
       from.voided().forEach((event, by) -> markVoided(tx, event, by, now));
-      if (outcomes.stream().anyMatch(SqlInbox::isHere)) {
+      if (!isSourceKnown && outcomes.stream().anyMatch(SqlInbox::isHere)) {
         from.source().ifPresent(source -> SqlOrigin.settle(tx, source, now));
       }
       from.mark().ifPresent(mark -> SourceTable.keep(tx, mark, rowForMark()));
@@ -100,11 +102,6 @@ public final class SqlInbox implements Inbox {
   @Override
   public List<FlowId> flowsToApply(Optional<FlowId> after, int limit) {
     return database.read(view -> InboxTable.flowsToApply(view, after, limit));
-  }
-
-  /** Flows whose next step came before a time, and was not tried. */
-  public List<FlowId> leftToApply(Instant before, int limit) {
-    return database.read(view -> InboxTable.leftToApply(view, before, limit));
   }
 
   private void keep(Transaction tx, List<InboxEntry> accepted) {

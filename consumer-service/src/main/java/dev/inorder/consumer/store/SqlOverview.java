@@ -5,6 +5,7 @@ import dev.inorder.consumer.Overview;
 import dev.inorder.event.Word;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Row;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.types.store.StoredTime;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,21 +16,22 @@ public final class SqlOverview implements Overview {
    * What is to apply is indexed flow by flow, not by its age: an index for that would cost every
    * event something, and looking at each of the first so many costs a millisecond.
    */
-  private static final String TOTALS =
-      """
-      SELECT
-        accepted,
-        applied,
-        (SELECT received_at FROM inbox ORDER BY position LIMIT 1),
-        (SELECT received_at FROM inbox WHERE position = (
-          SELECT min(position) FROM (
-            SELECT position FROM inbox WHERE state <> 'applied' LIMIT ?1
-          ) AS waiting
-        )),
-        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason IS NULL LIMIT ?1) AS gap),
-        (SELECT since FROM stall WHERE reason IS NULL AND schema IS NULL ORDER BY since LIMIT 1)
-      FROM ledgers\
-      """;
+  private static final Sql TOTALS =
+      InboxTable.onPending(
+          """
+          SELECT
+            accepted,
+            applied,
+            (SELECT received_at FROM inbox ORDER BY position LIMIT 1),
+            (SELECT received_at FROM inbox WHERE position = (
+              SELECT min(position) FROM (
+                SELECT position FROM %1$s WHERE state <> 'applied' LIMIT ?1
+              ) AS waiting
+            )),
+            (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason IS NULL LIMIT ?1) AS gap),
+            (SELECT since FROM stall WHERE reason IS NULL AND schema IS NULL ORDER BY since LIMIT 1)
+          FROM ledgers\
+          """);
 
   private static final String COUNT_BLOCKED =
       """
@@ -51,7 +53,7 @@ public final class SqlOverview implements Overview {
       Map<Word, Long> blocked = new HashMap<>();
       view.list(COUNT_BLOCKED, SqlOverview::blocks, COUNTED_UP_TO)
           .forEach(blocks -> blocked.put(blocks.reason(), blocks.flows()));
-      return view.find(TOTALS, row -> totals(row, blocked), COUNTED_UP_TO).orElseThrow();
+      return view.find(TOTALS.in(view), row -> totals(row, blocked), COUNTED_UP_TO).orElseThrow();
     });
   }
 

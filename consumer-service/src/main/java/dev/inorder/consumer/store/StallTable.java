@@ -13,6 +13,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.types.store.StoredTime;
 import java.time.Instant;
@@ -37,7 +38,10 @@ final class StallTable {
   private static final String REMOVE = "DELETE FROM stall WHERE flow_id IN (?)";
 
   /** Also when its row is gone. */
-  private static final String LAST = "SELECT seq FROM sqlite_sequence WHERE name = 'stall'";
+  private static final Sql LAST =
+      new Sql(
+          "SELECT seq FROM sqlite_sequence WHERE name = 'stall'",
+          "SELECT pg_sequence_last_value(pg_get_serial_sequence('stall', 'position')::regclass)");
 
   private static final String COUNT_BLOCKED =
       """
@@ -58,7 +62,7 @@ final class StallTable {
 
   /** The last position that was given; 0 where none was. */
   static long last(Snapshot view) {
-    return view.find(LAST, row -> row.integer(1)).orElse(0L);
+    return view.find(LAST.in(view), row -> row.integer(1)).orElse(0L);
   }
 
   /** How many flows are blocked since a schema is not supported, counted up to a number. */
@@ -70,9 +74,9 @@ final class StallTable {
     // The row that the flow had makes way, so that the new one gets a position of its own.
     remove(tx, List.of(flow));
     switch (step) {
-      case Gap(long seq) -> tx.changeOne(ADD_GAP, flow.value(), seq, since.toString());
+      case Gap(long seq) -> tx.defer(ADD_GAP, flow.value(), seq, since.toString());
       case Blocked(var event, long seq, var reason) ->
-          tx.changeOne(
+          tx.defer(
               ADD_BLOCK,
               flow.value(),
               seq,
@@ -94,7 +98,7 @@ final class StallTable {
   }
 
   static void remove(Transaction tx, List<FlowId> flows) {
-    tx.change(REMOVE, flows.stream().map(FlowId::value).toList());
+    tx.defer(REMOVE, flows.stream().map(FlowId::value).toList());
   }
 
   static Stall stall(Row row) {

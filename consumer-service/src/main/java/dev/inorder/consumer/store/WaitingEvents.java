@@ -1,25 +1,41 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.consumer.InboxLimits;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How many events of an inbox are not yet applied. Where they are many it takes long to count them
- * in a shared database, and an old count will do.
+ * How many events of a shared inbox are not yet applied. Counting reads dead rows too, so a recent
+ * count plus what this process has accepted since will do, unless the limits are small.
  */
 final class WaitingEvents {
   private static final int MANY = 10_000;
   private static final long TRUSTED = TimeUnit.SECONDS.toNanos(1);
 
-  private volatile Count last = new Count(0, 0);
+  /** A slow count is trusted this many times as long as it took. */
+  private static final int REST = 20;
 
-  private record Count(long events, long at) {}
+  private final boolean isAlwaysCounted;
+  private final AtomicLong added = new AtomicLong();
+  private volatile Count last = new Count(0, System.nanoTime());
 
-  long count(Snapshot view) {
+  private record Count(long events, long trustedUntil) {}
+
+  WaitingEvents(InboxLimits limits) {
+    this.isAlwaysCounted = limits.inbox() <= 2 * MANY;
+  }
+
+  /** Reserves nothing: replicas together may exceed the limit by a second's events. */
+  long count(Snapshot view, int incoming) {
     long now = System.nanoTime();
-    if (last.events < MANY || now - last.at > TRUSTED) {
-      last = new Count(InboxTable.waiting(view), now);
+    long before = added.getAndAdd(incoming);
+    if (isAlwaysCounted || before >= MANY || now - last.trustedUntil >= 0) {
+      added.set(incoming);
+      long events = InboxTable.waiting(view);
+      last = new Count(events, now + Math.max(TRUSTED, REST * (System.nanoTime() - now)));
+      return events;
     }
-    return last.events;
+    return last.events + before;
   }
 }

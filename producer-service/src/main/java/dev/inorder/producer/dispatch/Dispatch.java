@@ -22,12 +22,6 @@ public interface Dispatch extends AutoCloseable {
   /** Events of one flow in one claim. */
   int SHARE = Limits.CLAIM_EVENTS_PER_FLOW;
 
-  /** A relay may die of anything once; what it was carrying is suspected from the second time. */
-  int SUSPICIOUS = 2;
-
-  /** The consumer may fail once whatever it is sent; that it is the flow shows the second time. */
-  int FAILURES_OF_ITS_OWN = 2;
-
   Duration FIRST_PAUSE = Duration.ofMillis(200);
   Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 

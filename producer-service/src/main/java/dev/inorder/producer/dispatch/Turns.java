@@ -2,13 +2,16 @@ package dev.inorder.producer.dispatch;
 
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.producer.dispatch.Retries.Queue;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -26,18 +29,17 @@ final class Turns {
 
   private final Map<FlowId, State> states = new HashMap<>();
   private final Set<FlowId> quarantined = new HashSet<>();
-  private final Map<FlowId, Integer> attempts = new HashMap<>();
-  private final Map<FlowId, Integer> lostRelays = new HashMap<>();
+  private final Map<FlowId, Retries> retries = new HashMap<>();
   private final Map<String, Lease> leases = new HashMap<>();
   private final Road road = new Road();
   private final SequencedSet<String> expired = new LinkedHashSet<>();
-  private final SequencedSet<FlowId> ready = new LinkedHashSet<>();
-  private final SequencedSet<FlowId> failing = new LinkedHashSet<>();
-  private final SequencedSet<FlowId> readyAlone = new LinkedHashSet<>();
-  private final Pauses pauses;
+  private final Map<Queue, SequencedSet<FlowId>> ready = new EnumMap<>(Queue.class);
+  private final Pauses pauses = new Pauses();
+  private final RandomGenerator random;
 
   Turns(RandomGenerator random) {
-    this.pauses = new Pauses(random);
+    this.random = random;
+    Stream.of(Queue.values()).forEach(queue -> ready.put(queue, new LinkedHashSet<>()));
   }
 
   private enum State {
@@ -69,29 +71,15 @@ final class Turns {
     return states.get(flow) == State.LEASED_WITH_MORE;
   }
 
-  /** The flow that has been ready for longest. */
-  Optional<FlowId> nextReady() {
-    return first(ready);
-  }
-
-  /** The flow that has been ready for longest of those that failed again and again. */
-  Optional<FlowId> nextFailing() {
-    return first(failing);
-  }
-
-  /**
-   * The flow that has been ready for longest of those that are to be claimed alone, since relays
-   * that had them disappeared.
-   */
-  Optional<FlowId> nextReadyAlone() {
-    return first(readyAlone);
+  /** The flow of a queue that has been ready for longest. */
+  Optional<FlowId> nextReady(Queue queue) {
+    var flows = flowsIn(queue);
+    return flows.isEmpty() ? Optional.empty() : Optional.of(flows.getFirst());
   }
 
   /** Remembers nothing more of a flow's turn. */
   void free(FlowId flow) {
-    ready.remove(flow);
-    failing.remove(flow);
-    readyAlone.remove(flow);
+    ready.values().forEach(flows -> flows.remove(flow));
     states.remove(flow);
   }
 
@@ -99,14 +87,14 @@ final class Turns {
   void lease(String claim, EventId event, FlowId flow, Instant until) {
     if (states.putIfAbsent(flow, State.LEASED) == null) {
       // Now and not at the report: there may be none.
-      attempts.merge(flow, 1, Integer::sum);
+      retries.put(flow, retries(flow).attempted());
     }
     leases.computeIfAbsent(claim, _ -> new Lease(until)).events().put(event, flow);
   }
 
   /** How often a flow was handed out since an event of it was last accepted. */
   int attempts(FlowId flow) {
-    return attempts.getOrDefault(flow, 0);
+    return retries(flow).attempts();
   }
 
   /** Notes that a flow has something to send that nobody will meet again by going forward. */
@@ -172,9 +160,7 @@ final class Turns {
 
   /** Forgets how a flow failed before: an event of it is accepted, or nothing is left of it. */
   void succeed(FlowId flow) {
-    attempts.remove(flow);
-    pauses.forget(flow);
-    lostRelays.remove(flow);
+    retries.remove(flow);
   }
 
   /**
@@ -182,7 +168,7 @@ final class Turns {
    * what is quarantined stays so.
    */
   void release(FlowId flow, End how, Instant now) {
-    lostRelays.remove(flow);
+    retries.computeIfPresent(flow, (_, before) -> before.reported());
     letGo(flow, how, now);
   }
 
@@ -205,7 +191,9 @@ final class Turns {
       case RETURNED -> makeReady(flow);
       case DEFERRED -> {
         states.put(flow, State.WAITING);
-        pauses.begin(flow, now);
+        var failed = retries(flow).failed();
+        retries.put(flow, failed);
+        pauses.begin(flow, now.plus(failed.backoff(random)));
       }
     }
   }
@@ -270,13 +258,13 @@ final class Turns {
    * again and again carries it alone from then on; if that ends in the same way, the flow waits.
    */
   private void loseRelay(FlowId flow, Instant now) {
-    boolean wasAlone = isSuspect(flow);
-    lostRelays.merge(flow, 1, Integer::sum);
-    letGo(flow, wasAlone ? End.DEFERRED : End.RETURNED, now);
+    var before = retries(flow);
+    retries.put(flow, before.expired());
+    letGo(flow, before.onExpiry(), now);
   }
 
-  private boolean isSuspect(FlowId flow) {
-    return lostRelays.getOrDefault(flow, 0) >= Dispatch.SUSPICIOUS;
+  private Retries retries(FlowId flow) {
+    return retries.getOrDefault(flow, Retries.NONE);
   }
 
   /** When a lease or a wait will be over next. */
@@ -288,18 +276,11 @@ final class Turns {
 
   private void makeReady(FlowId flow) {
     if (states.put(flow, State.READY) != State.READY) {
-      queueOf(flow).add(flow);
+      flowsIn(retries(flow).queue()).add(flow);
     }
   }
 
-  private SequencedSet<FlowId> queueOf(FlowId flow) {
-    if (isSuspect(flow)) {
-      return readyAlone;
-    }
-    return pauses.failures(flow) < Dispatch.FAILURES_OF_ITS_OWN ? ready : failing;
-  }
-
-  private static Optional<FlowId> first(SequencedSet<FlowId> flows) {
-    return flows.isEmpty() ? Optional.empty() : Optional.of(flows.getFirst());
+  private SequencedSet<FlowId> flowsIn(Queue queue) {
+    return Objects.requireNonNull(ready.get(queue));
   }
 }

@@ -5,23 +5,15 @@ import static java.util.stream.Collectors.toSet;
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.Outbox;
 import dev.inorder.producer.OutboxEntry;
+import dev.inorder.producer.dispatch.Retries.Queue;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Fills claims. It goes through the outbox once, in the order of the commits. A flow whose turn
  * cannot come when it is met (leased, waiting, or with more than its share) is passed over and
  * looked at by itself later, so that nothing is read twice to be skipped twice.
- *
- * <p>A claim is filled half by such flows, the longest waiting first, and half by going forward, so
- * that neither keeps the other waiting. So a flow that is ready has its turn after at most one
- * claim for each flow that was ready before it, whatever becomes of those.
- *
- * <p>Flows that failed again and again are not mixed with others, and get every other claim at
- * most: together they look as if the consumer failed, and the others would be left for later.
  */
 final class Walk {
   private static final int READ_AHEAD = 1_000;
@@ -34,9 +26,8 @@ final class Walk {
 
   private final Outbox outbox;
   private final Turns turns;
+  private final Fairness fairness = new Fairness();
   private long position;
-  private long claims;
-  private boolean wasApart;
 
   /** Once false, the hold on typed events costs a claim nothing. */
   private boolean mayHold = true;
@@ -58,53 +49,39 @@ final class Walk {
       position = 0;
       mayHold = false;
     }
-    wasApart = !wasApart && takeApart(batch);
-    if (wasApart) {
-      return;
-    }
-    // Both halves have their turn also where a claim is for a single event.
-    boolean isOdd = claims++ % 2 == 1;
-    takeReady(batch, (batch.most() + (isOdd ? 1 : 0)) / 2);
-    takeForward(batch);
-    takeReady(batch, batch.most());
-    if (batch.isEmpty()) {
-      takeApart(batch);
-    }
+    fairness.fill(new Filling(batch));
   }
 
-  /** Takes what would spoil a claim for others, if there is such: failing flows, or one alone. */
-  private boolean takeApart(Batch batch) {
-    boolean isTurnOfFailing = claims % 2 == 0;
-    if (isTurnOfFailing) {
-      takeFrom(turns::nextFailing, batch, batch.most());
-    }
-    takeAlone(batch);
-    if (batch.isEmpty()) {
-      takeFrom(turns::nextFailing, batch, batch.most());
-    }
-    return !batch.isEmpty();
-  }
+  private final class Filling implements Fairness.Filling {
+    private final Batch batch;
 
-  /** Takes one flow, past those of which nothing is left: a late report may have settled many. */
-  private void takeAlone(Batch batch) {
-    for (var flow = turns.nextReadyAlone();
-        batch.isEmpty() && flow.isPresent();
-        flow = turns.nextReadyAlone()) {
-      take(batch, flow.get(), batch.most());
+    Filling(Batch batch) {
+      this.batch = batch;
     }
-  }
 
-  private void takeReady(Batch batch, int upTo) {
-    takeFrom(turns::nextReady, batch, upTo);
-  }
+    @Override
+    public int limit() {
+      return batch.most();
+    }
 
-  private void takeFrom(Supplier<Optional<FlowId>> next, Batch batch, int upTo) {
-    while (batch.roomUpTo(upTo) > 0) {
-      var flow = next.get();
-      if (flow.isEmpty()) {
-        return;
+    @Override
+    public boolean isEmpty() {
+      return batch.isEmpty();
+    }
+
+    /** Passes the flows of which nothing is left: a late report may have settled many. */
+    @Override
+    public void takeReady(Queue queue, int upTo) {
+      for (var flow = turns.nextReady(queue);
+          flow.isPresent() && batch.roomUpTo(upTo) > 0 && (queue != Queue.ALONE || isEmpty());
+          flow = turns.nextReady(queue)) {
+        take(batch, flow.get(), upTo);
       }
-      take(batch, flow.get(), upTo);
+    }
+
+    @Override
+    public void takeForward() {
+      Walk.this.takeForward(batch);
     }
   }
 

@@ -1,11 +1,13 @@
 package dev.inorder.producer.program;
 
+import dev.inorder.kit.program.IdleBackoff;
 import dev.inorder.kit.program.Loop;
 import dev.inorder.kit.program.Rest;
 import dev.inorder.producer.Backlog;
 import dev.inorder.producer.Outbox;
 import dev.inorder.producer.Recovery;
 import dev.inorder.producer.Watches;
+import dev.inorder.producer.store.SharedActivity;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -19,6 +21,8 @@ final class OtherProcesses implements AutoCloseable {
   /** Each flow that somebody watches is read anew, so many of them are less often. */
   private static final Duration FOR_A_FLOW = Duration.ofMillis(5);
 
+  private final IdleBackoff polling = new IdleBackoff(LOOK, Duration.ofSeconds(1));
+  private final SharedActivity activity;
   private final Outbox outbox;
   private final Backlog backlog;
   private final Recovery recovery;
@@ -26,13 +30,18 @@ final class OtherProcesses implements AutoCloseable {
   private final Loop loop;
   private final Rest counting = new Rest(Duration.ofSeconds(1));
   private long nextChange = System.nanoTime();
+  private long polledAt = System.nanoTime();
+  private String seen = "";
+  private String counted = "";
 
   OtherProcesses(
+      SharedActivity activity,
       Outbox outbox,
       Backlog backlog,
       Recovery recovery,
       Watches watches,
       Consumer<Throwable> failures) {
+    this.activity = activity;
     this.outbox = outbox;
     this.backlog = backlog;
     this.recovery = recovery;
@@ -46,13 +55,32 @@ final class OtherProcesses implements AutoCloseable {
   }
 
   private Duration look() {
-    recovery.lookAgain();
     long start = System.nanoTime();
+    if (start - polledAt >= polling.interval().toNanos()) {
+      polledAt = start;
+      poll();
+    }
     if (start - nextChange >= 0) {
       watches.allChanged();
       nextChange = start + Math.max(LOOK.toNanos(), watches.flows() * FOR_A_FLOW.toNanos());
     }
-    counting.workAfter(() -> backlog.recount(outbox.countToSend()));
     return LOOK;
+  }
+
+  private void poll() {
+    var found = activity.fingerprint();
+    boolean isQuiet = found.equals(seen);
+    if (!isQuiet) {
+      polling.reset();
+      recovery.lookAgain();
+      seen = found;
+    }
+    if (!seen.equals(counted)) {
+      counting.workAfter(() -> {
+        backlog.recount(outbox.countToSend());
+        // A count during activity may cross with requests, so another one follows.
+        counted = isQuiet ? seen : "";
+      });
+    }
   }
 }

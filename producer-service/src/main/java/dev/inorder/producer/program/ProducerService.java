@@ -35,8 +35,8 @@ import dev.inorder.producer.http.TimelineRoutes;
 import dev.inorder.producer.store.OutboxArchive;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.producer.store.ServerClock;
+import dev.inorder.producer.store.SharedActivity;
 import dev.inorder.producer.store.SharedDispatch;
-import dev.inorder.producer.store.SharedFlows;
 import dev.inorder.producer.store.SqlAppliedLedger;
 import dev.inorder.producer.store.SqlEpochs;
 import dev.inorder.producer.store.SqlFlows;
@@ -107,7 +107,7 @@ public final class ProducerService implements AutoCloseable {
   private static Dispatch dispatch(
       ProducerSettings settings, InstantSource clock, Database database, Outbox outbox) {
     return database.isShared()
-        ? new SharedDispatch(database, outbox, new ServerClock(database), settings.lease())
+        ? new SharedDispatch(database, new ServerClock(database), settings.lease())
         : new LocalDispatch(outbox, clock, RandomGenerator.getDefault(), settings.lease());
   }
 
@@ -120,8 +120,7 @@ public final class ProducerService implements AutoCloseable {
             clock,
             outcome -> kit.log().info(outcome.detail()));
     FlowFiles.register(settings.flowTypes(), types);
-    var flows =
-        database.isShared() ? new SharedFlows(database, clock) : new SqlFlows(database, clock);
+    var flows = new SqlFlows(database, clock);
     var outbox = new SqlOutbox(database);
     var ledger = new SqlAppliedLedger(database);
     var backlog = new Backlog(settings.backlogLimit(), outbox.countToSend());
@@ -168,7 +167,14 @@ public final class ProducerService implements AutoCloseable {
             .map(age -> Archiving.start(database, OutboxArchive.of(database), age, clock, kit::on));
     Optional<OtherProcesses> others =
         database.isShared()
-            ? Optional.of(new OtherProcesses(outbox, backlog, recovery, watches, telemetry::failed))
+            ? Optional.of(
+                new OtherProcesses(
+                    new SharedActivity(database),
+                    outbox,
+                    backlog,
+                    recovery,
+                    watches,
+                    telemetry::failed))
             : Optional.empty();
     return new ProducerService(database, afterCommit, timeline, server, archiving, others);
   }

@@ -1,15 +1,14 @@
 package dev.inorder.producer.store;
 
-import dev.inorder.event.Event;
-import dev.inorder.event.EventId;
-import dev.inorder.event.FlowId;
-import dev.inorder.kit.database.Snapshot;
-import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Advance;
 import dev.inorder.producer.AdvanceOutcome;
-import dev.inorder.producer.AdvanceOutcome.Committed;
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
 import dev.inorder.producer.Flow;
+import dev.inorder.event.FlowId;
 import dev.inorder.types.store.FlowTypeTable;
+import dev.inorder.kit.database.Transaction;
+import dev.inorder.producer.AdvanceOutcome.Committed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,58 +16,103 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The part of the committed ledger that some requests are about. It is read at once and written at
- * once, since the way to a server takes longer than what is done there.
- */
+/** Decides the advances of one transaction in memory, and then writes them together. */
 final class CommittedLedger {
+  /** The flows, and a row of nulls if any of the ids may be taken. Most are new. */
+  private static final String PREFETCH =
+      """
+      SELECT flow_id, seq, state, amount, history, type FROM flow_state
+      WHERE flow_id = ANY (?1::text[])
+      UNION ALL SELECT NULL, NULL, NULL, NULL, NULL, NULL
+      WHERE (SELECT count(*) FROM outbox_log WHERE event_id = ANY (?2::text[]))
+        + (SELECT count(*) FROM typed_archive WHERE event_id = ANY (?2::text[]))
+        + (SELECT count(*) FROM archive WHERE flow_id = ANY (?1::text[])) > 0\
+      """;
+
+  private final Transaction tx;
+  private final FlowTypeTable.Lookup types;
   private final Map<FlowId, Flow> flows = new HashMap<>();
   private final Map<EventId, RecordedEvent> events = new HashMap<>();
-  private final List<RecordedEvent> archived;
-  private final Snapshot view;
-  private final FlowTypeTable.Lookup types;
   private final List<Committed> added = new ArrayList<>();
+  private List<RecordedEvent> archived = List.of();
+  private boolean isPrefetched;
 
-  CommittedLedger(Snapshot view, FlowTypeTable.Lookup types, List<Event> requested) {
-    var flowIds = requested.stream().map(Event::flowId).distinct().toList();
-    var eventIds = requested.stream().map(Event::eventId).toList();
-    this.view = view;
+  CommittedLedger(Transaction tx, FlowTypeTable.Lookup types) {
+    this.tx = tx;
     this.types = types;
-    FlowTable.findAll(view, flowIds).forEach(flow -> flows.put(flow.id(), flow));
-    RecordedEvent.findAll(view, eventIds).forEach(event -> events.put(event.id(), event));
-    this.archived = OutboxArchive.findEvents(view, flowIds, eventIds);
   }
 
-  /** Decides on a request, and has what follows see its step where it is committed. */
-  AdvanceOutcome decide(Advance request, int room) {
-    var id = request.event().flowId();
-    var flow = flows.getOrDefault(id, Flow.unknown(id));
+  /** Reads at once what would otherwise be looked up per event, which saves round trips. */
+  void prefetch(List<Event> requested) {
+    var flowIds = requested.stream().map(Event::flowId).distinct().toList();
+    var eventIds = requested.stream().map(Event::eventId).toList();
+    var found =
+        tx.list(
+            PREFETCH,
+            row -> row.optionalText(1).map(_ -> FlowTable.flow(row)),
+            flowIds.stream().map(FlowId::value).toArray(String[]::new),
+            eventIds.stream().map(EventId::value).toArray(String[]::new));
+    found.forEach(each -> each.ifPresent(flow -> flows.put(flow.id(), flow)));
+    if (found.contains(Optional.<Flow>empty())) {
+      RecordedEvent.findAll(tx, eventIds).forEach(event -> events.put(event.id(), event));
+      archived = OutboxArchive.findEvents(tx, flowIds, eventIds);
+    }
+    isPrefetched = true;
+  }
+
+  /** Decides on each in turn; up to {@code room} of them may be committed. */
+  List<AdvanceOutcome> decide(List<Advance> requests, int room) {
+    List<AdvanceOutcome> outcomes = new ArrayList<>(requests.size());
+    int limit = added.size() + room;
+    for (var request : requests) {
+      outcomes.add(decide(request, limit - added.size()));
+    }
+    return outcomes;
+  }
+
+  private AdvanceOutcome decide(Advance request, int room) {
+    var event = request.event();
+    var flow = flow(event.flowId());
     var outcome =
         RecordedEvent.decide(
-            recorded(request.event()),
-            known -> flow.decide(request, types.of(request.event().kind()), known, room));
+            recorded(event), known -> flow.decide(request, types.of(event.kind()), known, room));
     if (outcome instanceof Committed committed) {
-      flows.put(id, committed.flow());
-      events.put(committed.event().eventId(), RecordedEvent.of(committed.event()));
+      flows.put(flow.id(), committed.flow());
+      events.put(event.eventId(), RecordedEvent.of(committed.event()));
       added.add(committed);
     }
     return outcome;
   }
 
   /** Moves the flows and appends to the outbox. */
-  void write(Transaction tx, Instant now) {
-    added.forEach(step -> types.markUsed(step.event().kind()));
-    FlowTable.move(tx, added.stream().map(Committed::flow).toList());
-    OutboxTable.append(tx, added, now);
+  void write(Instant now) {
+    if (!added.isEmpty()) {
+      added.forEach(step -> types.markUsed(step.event().kind()));
+      FlowTable.move(tx, added);
+      OutboxTable.append(tx, added, now);
+    }
   }
 
-  /** The archive first: since then another flow may have used the id. */
+  private Flow flow(FlowId id) {
+    return Optional.ofNullable(flows.get(id))
+        .or(() -> isPrefetched ? Optional.empty() : FlowTable.find(tx, id))
+        .orElseGet(() -> Flow.unknown(id));
+  }
+
+  /**
+   * What is stored comes first: it may be archived, and another flow may have used the id since.
+   */
   private Optional<RecordedEvent> recorded(Event requested) {
+    var stored = isPrefetched ? archived(requested) : RecordedEvent.find(tx, requested);
+    return stored.or(() ->
+        Optional.ofNullable(events.get(requested.eventId()))
+            .map(recorded -> recorded.loadFor(tx, requested)));
+  }
+
+  private Optional<RecordedEvent> archived(Event requested) {
     return archived.stream()
         .filter(event -> event.id().equals(requested.eventId()))
         .filter(event -> event.flow().equals(requested.flowId()))
-        .findFirst()
-        .or(() -> Optional.ofNullable(events.get(requested.eventId())))
-        .map(recorded -> recorded.loadFor(view, requested));
+        .findFirst();
   }
 }

@@ -37,7 +37,7 @@ final class ConsumerPositionTable {
   }
 
   static void move(Transaction tx, String next) {
-    tx.changeOne(MOVE, next);
+    tx.defer(MOVE, next);
   }
 
   /** The consumer tells everything once more. */

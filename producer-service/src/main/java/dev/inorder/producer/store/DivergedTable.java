@@ -3,6 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Changes.Applied;
 import dev.inorder.producer.FlowReport.Diverged;
@@ -21,27 +22,31 @@ final class DivergedTable {
    * Finds flows only where this table has to change. A typed flow that has moved on is compared by
    * the digest in its outbox row; a built-in one when the consumer has caught up.
    */
-  private static final String COMPARE =
-      """
-      SELECT flow_id, seq, differs FROM (
-        SELECT flow_id, seq, (
-          SELECT told.history <> CASE
-            WHEN flow.seq = told.seq THEN flow.history
-            WHEN flow.type IS NOT NULL THEN
-              (SELECT history FROM outbox WHERE flow_id = told.flow_id AND seq = told.seq)
-          END
-          FROM flow WHERE flow.flow_id = told.flow_id
-        ) AS differs
-        FROM (
-          SELECT json_extract(value, '$[0]') AS flow_id,
-            CAST(json_extract(value, '$[1]') AS bigint) AS seq,
-            json_extract(value, '$[2]') AS history
-          FROM json_each(?)
-        ) AS told
-      ) AS compared
-      WHERE differs <> EXISTS (SELECT 1 FROM diverged WHERE diverged.flow_id = compared.flow_id)
-        AND NOT EXISTS (SELECT 1 FROM acknowledged WHERE acknowledged.flow_id = compared.flow_id)\
-      """;
+  private static final Sql COMPARE =
+      Sql.on(
+          """
+          SELECT flow_id, seq, differs FROM (
+            SELECT flow_id, seq, (
+              SELECT told.history <> CASE
+                WHEN flow.seq = told.seq THEN flow.history
+                WHEN flow.type IS NOT NULL THEN
+                  (SELECT history FROM outbox WHERE flow_id = told.flow_id AND seq = told.seq)
+              END
+              FROM flow WHERE flow.flow_id = told.flow_id
+            ) AS differs
+            FROM %1$s
+          ) AS compared
+          WHERE differs <> EXISTS (SELECT 1 FROM diverged WHERE diverged.flow_id = compared.flow_id)
+            AND NOT EXISTS (SELECT 1 FROM acknowledged WHERE acknowledged.flow_id = compared.flow_id)\
+          """,
+          """
+          (SELECT value ->> 0 AS flow_id, value ->> 1 AS seq, value ->> 2 AS history
+            FROM json_each(?)) AS told\
+          """,
+          """
+          (SELECT value ->> 0 AS flow_id, CAST(value ->> 1 AS bigint) AS seq, value ->> 2 AS history
+            FROM jsonb_array_elements(CAST((SELECT ?) AS jsonb))) AS told\
+          """);
 
   private static final String ADD = "INSERT INTO diverged (flow_id, seq, since) VALUES (?, ?, ?)";
   private static final String REMOVE = "DELETE FROM diverged WHERE flow_id = ?";
@@ -57,7 +62,7 @@ final class DivergedTable {
   /** Compares what the consumer has applied with what is committed; the flows that differ anew. */
   static Set<FlowId> compare(Transaction tx, Map<FlowId, Applied> told, Instant now) {
     Set<FlowId> diverged = new HashSet<>();
-    for (var flow : tx.list(COMPARE, Compared::read, rows(told))) {
+    for (var flow : tx.list(COMPARE.in(tx), Compared::read, rows(told))) {
       if (flow.differs) {
         tx.changeOne(ADD, flow.id.value(), flow.seq, now.toEpochMilli());
         diverged.add(flow.id);

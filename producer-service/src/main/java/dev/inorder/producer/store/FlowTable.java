@@ -6,26 +6,25 @@ import static java.util.stream.Collectors.toMap;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
+import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.Flow;
 import dev.inorder.producer.Flows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The table {@code flow}. */
 final class FlowTable {
   private static final String FIND =
       "SELECT flow_id, seq, state, amount, history, type FROM flow WHERE flow_id = ?";
-  private static final String FIND_ALL =
-      """
-      SELECT flow_id, seq, state, amount, history, type FROM flow
-      WHERE flow_id IN (?)\
-      """;
   private static final String LIST =
       """
       SELECT flow_id, seq, state, amount, history, type FROM flow
@@ -41,13 +40,30 @@ final class FlowTable {
 SELECT flow_id, seq, state, amount, history, type FROM flow
 WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id LIMIT ?\
 """;
-  private static final String MOVE =
-      """
-      INSERT INTO flow (flow_id, seq, state, amount, history, type) VALUES (?, ?, ?, ?, ?, ?)
-      ON CONFLICT (flow_id) DO UPDATE
-      SET seq = excluded.seq, state = excluded.state, history = excluded.history
-      WHERE flow.seq = excluded.seq - 1\
-      """;
+
+  /**
+   * The last argument is the seq that the flow must be at. PostgreSQL needs no check for that: it
+   * rejects the transaction if the row has changed since it was read.
+   */
+  private static final Sql MOVE =
+      new Sql(
+          """
+          INSERT INTO flow (flow_id, seq, state, amount, history, type) VALUES (?, ?, ?, ?, ?, ?)
+          ON CONFLICT (flow_id) DO UPDATE
+          SET seq = excluded.seq, state = excluded.state, history = excluded.history
+          WHERE flow.seq = ?\
+          """,
+          """
+          WITH changed AS (
+            INSERT INTO flow_state (flow_id, seq, state, amount, history, type)
+            SELECT * FROM unnest(
+              ?1::text[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::text[], ?6::text[])
+            ON CONFLICT (flow_id) DO UPDATE
+            SET seq = excluded.seq, state = excluded.state, history = excluded.history
+            WHERE flow_state.seq < excluded.seq
+            RETURNING 1
+          )\
+          """);
 
   private static final String FIND_APPLIED =
       "SELECT applied, applied_at FROM flow WHERE flow_id = ?";
@@ -56,8 +72,26 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
       UPDATE flow SET applied = ?1, applied_at = ?2
       WHERE flow_id = ?3 AND applied < ?1 AND seq >= ?1\
       """;
-  private static final String FORGET_APPLIED =
-      "UPDATE flow SET applied = 0, applied_at = NULL WHERE applied > 0";
+
+  /** Returns the flows that are reported beyond what is committed. */
+  private static final String APPLY_ALL =
+      """
+      WITH told AS MATERIALIZED (
+        SELECT id, applied,
+          applied <= coalesce((SELECT seq FROM flow_state WHERE flow_id = id), 0) AS is_committed
+        FROM unnest(?1::text[], ?2::bigint[]) AS told (id, applied)
+      ), kept AS (
+        INSERT INTO flow_applied SELECT id, applied, ?3 FROM told WHERE is_committed AND applied > 0
+        ON CONFLICT (flow_id) DO UPDATE SET applied = excluded.applied, applied_at = excluded.applied_at
+        WHERE flow_applied.applied < excluded.applied
+      )
+      SELECT id, applied FROM told WHERE NOT is_committed\
+      """;
+
+  private static final Sql FORGET_APPLIED =
+      new Sql(
+          "UPDATE flow SET applied = 0, applied_at = NULL WHERE applied > 0",
+          "DELETE FROM flow_applied");
 
   /** Of the next flows those that are not applied to their end. */
   private static final String LIST_UNFINISHED =
@@ -85,10 +119,6 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
     return view.find(FIND, FlowTable::flow, flow.value());
   }
 
-  static List<Flow> findAll(Snapshot view, List<FlowId> flows) {
-    return view.list(FIND_ALL, FlowTable::flow, flows.stream().map(FlowId::value).toList());
-  }
-
   static List<Flow> list(Snapshot view, Flows.Filter filter, String after, int limit) {
     var state = filter.state();
     if (filter.type().isPresent()) {
@@ -99,18 +129,19 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
         : view.list(LIST, FlowTable::flow, after, limit);
   }
 
-  /** Moves a flow by one step. */
-  static void move(Transaction tx, Flow step) {
-    tx.changeOne(MOVE, row(step).toArray());
-  }
-
   /**
-   * Moves flows by one step each, or one of them several times. They go in the order of their ids,
-   * so that two who move the same ones do not each wait for the other.
+   * Writes each flow once, as its last event leaves it. They go in the order of their ids, so that
+   * two who move the same ones do not each wait for the other.
    */
-  static void move(Transaction tx, List<Flow> steps) {
-    var rows = steps.stream().sorted(comparing(flow -> flow.id().value())).map(FlowTable::row);
-    tx.changeOneEach(MOVE, rows.toList());
+  static void move(Transaction tx, List<Committed> steps) {
+    Map<String, List<?>> rows = new TreeMap<>();
+    for (var step : steps) {
+      var flow = step.flow();
+      rows.compute(
+          flow.id().value(),
+          (_, earlier) -> row(flow, earlier == null ? flow.seq() - 1 : (Long) earlier.getLast()));
+    }
+    tx.changeOneEach(MOVE, List.copyOf(rows.values()));
   }
 
   static Applied applied(Snapshot view, FlowId flow) {
@@ -119,11 +150,22 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
   }
 
   /**
-   * Notes up to which steps the consumer has applied flows; those of which that is not new, or not
-   * committed here.
+   * Notes up to which steps the consumer has applied flows; returns at least those of which that is
+   * not committed here.
    */
   static Map<FlowId, Long> apply(Transaction tx, Map<FlowId, Long> last, Instant now) {
     var flows = last.entrySet().stream().sorted(comparing(flow -> flow.getKey().value())).toList();
+    if (tx.dialect() == Dialect.POSTGRES) {
+      return tx
+          .list(
+              APPLY_ALL,
+              row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
+              flows.stream().map(flow -> flow.getKey().value()).toArray(String[]::new),
+              flows.stream().mapToLong(Map.Entry::getValue).toArray(),
+              now.toEpochMilli())
+          .stream()
+          .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
     var rows =
         flows.stream()
             .map(flow -> List.of(flow.getValue(), now.toEpochMilli(), flow.getKey().value()));
@@ -150,10 +192,10 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
 
   /** Takes back all that the consumer ever told. */
   static void forgetApplied(Transaction tx) {
-    tx.change(FORGET_APPLIED);
+    tx.change(FORGET_APPLIED.in(tx));
   }
 
-  private static List<?> row(Flow flow) {
+  private static List<?> row(Flow flow, long fromSeq) {
     var standing = flow.standing();
     return List.of(
         flow.id().value(),
@@ -161,10 +203,11 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
         standing.state(),
         standing.amount(),
         flow.history().digest(),
-        flow.type());
+        flow.type(),
+        fromSeq);
   }
 
-  private static Flow flow(Row row) {
+  static Flow flow(Row row) {
     return new Flow(
         new FlowId(row.text(1)),
         row.integer(2),

@@ -10,7 +10,7 @@ record LeaseId(String text, Instant until) {
   private static final Pattern TEXT = Pattern.compile("(\\d{1,15})-[0-9a-f-]{36}");
 
   static LeaseId until(Instant until) {
-    return new LeaseId(until.toEpochMilli() + "-" + UUID.randomUUID(), until);
+    return parse(until.toEpochMilli() + "-" + UUID.randomUUID()).orElseThrow();
   }
 
   /** The id that a relay names, if it was given here. */

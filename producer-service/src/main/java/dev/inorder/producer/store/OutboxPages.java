@@ -3,6 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.PageKey;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.producer.Outbox.Filter;
 import dev.inorder.producer.Outbox.Which;
 import dev.inorder.producer.OutboxEntry;
@@ -25,11 +26,13 @@ final class OutboxPages {
       SELECT position, event_id, octet_length(body) FROM outbox
       WHERE accepted = 1 AND position > ? ORDER BY position LIMIT ?\
       """;
-  private static final String TO_SEND =
-      """
-      SELECT position, event_id, octet_length(body) FROM outbox
-      WHERE accepted = 0 AND position > ? ORDER BY position LIMIT ?\
-      """;
+  private static final Sql TO_SEND =
+      Sql.on(
+          """
+          SELECT position, event_id, octet_length(body) FROM %1$s
+          WHERE accepted = 0 AND position > ? ORDER BY position LIMIT ?\
+          """,
+          "outbox", "outbox_unaccepted");
   private static final String QUARANTINED =
       """
       SELECT position, event_id, octet_length(body) FROM outbox
@@ -48,17 +51,27 @@ final class OutboxPages {
       WHERE flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 ORDER BY seq LIMIT (SELECT ?4)\
       """;
 
-  /** The first 16 events, then a range of the index {@code outbox_page}. */
-  private static final String BY_ACCEPTED_OF_FLOW =
-      """
-      SELECT position, event_id, octet_length(body) FROM outbox
-      WHERE flow_id = ?1 AND seq <= 16 AND accepted + 0 = ?5 AND position + 0 > ?3
-      UNION ALL SELECT * FROM (
-        SELECT position, event_id, octet_length(body) FROM outbox
-        WHERE flow_id = ?1 AND accepted + 0 = ?5 AND seq + 0 > ?2 + 0 AND seq + 0 > 16
-        AND position + 0 > ?3 ORDER BY seq + 0 LIMIT (SELECT ?4)
-      ) AS later\
-      """;
+  /** SQLite reads the first 16 events, then a range of the index {@code outbox_page}. */
+  private static final Sql BY_ACCEPTED_OF_FLOW =
+      new Sql(
+          """
+          SELECT position, event_id, octet_length(body) FROM outbox
+          WHERE flow_id = ?1 AND seq <= 16 AND accepted + 0 = ?5 AND position + 0 > ?3
+          UNION ALL SELECT * FROM (
+            SELECT position, event_id, octet_length(body) FROM outbox
+            WHERE flow_id = ?1 AND accepted + 0 = ?5 AND seq + 0 > ?2 + 0 AND seq + 0 > 16
+            AND position + 0 > ?3 ORDER BY seq + 0 LIMIT (SELECT ?4)
+          ) AS later\
+          """,
+          """
+          (SELECT position, event_id, octet_length(body) FROM outbox_unaccepted
+            WHERE ?5 = 0 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3
+            ORDER BY seq LIMIT (SELECT ?4))
+          UNION ALL
+          (SELECT position, event_id, octet_length(body) FROM outbox
+            WHERE ?5 = 1 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 AND accepted = 1
+            ORDER BY seq LIMIT (SELECT ?4))\
+          """);
 
   private static final String QUARANTINED_OF_FLOW =
       """
@@ -105,7 +118,7 @@ final class OutboxPages {
     var keys =
         filter.flow().isPresent()
             ? keysOfFlow(view, filter, after, limit)
-            : view.list(query(filter.which()), PageKey::read, after, limit);
+            : view.list(query(view, filter.which()), PageKey::read, after, limit);
     var flow = filter.flow().map(FlowId::value).orElse("");
     return view.list(ENTRIES, OutboxTable::entry, PageKey.firstIds(keys, limit), flow).stream()
         // Another flow may have reused the id of an archived built-in event.
@@ -129,25 +142,25 @@ final class OutboxPages {
     long seq =
         view.find(CURSOR, row -> row.text(1).equals(flow) ? row.integer(2) : 0, after).orElse(0L);
     boolean accepted = filter.which() == Which.ACCEPTED;
-    return queriesOfFlow(filter.which()).stream()
+    return queriesOfFlow(view, filter.which()).stream()
         .flatMap(sql -> view.list(sql, PageKey::read, flow, seq, after, limit, accepted).stream())
         .toList();
   }
 
-  private static String query(Which which) {
+  private static String query(Snapshot view, Which which) {
     return switch (which) {
       case ALL -> ALL;
       case ACCEPTED -> ACCEPTED;
-      case TO_SEND -> TO_SEND;
+      case TO_SEND -> TO_SEND.in(view);
       case QUARANTINED -> QUARANTINED;
     };
   }
 
-  private static List<String> queriesOfFlow(Which which) {
+  private static List<String> queriesOfFlow(Snapshot view, Which which) {
     return switch (which) {
       case ALL -> List.of(ALL_OF_FLOW, ARCHIVED_OF_FLOW);
-      case ACCEPTED -> List.of(BY_ACCEPTED_OF_FLOW, ARCHIVED_OF_FLOW);
-      case TO_SEND -> List.of(BY_ACCEPTED_OF_FLOW);
+      case ACCEPTED -> List.of(BY_ACCEPTED_OF_FLOW.in(view), ARCHIVED_OF_FLOW);
+      case TO_SEND -> List.of(BY_ACCEPTED_OF_FLOW.in(view));
       case QUARANTINED -> List.of(QUARANTINED_OF_FLOW);
     };
   }

@@ -9,6 +9,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.OutboxEntry;
@@ -21,18 +22,51 @@ import java.util.Set;
 
 /** The table {@code outbox}. */
 final class OutboxTable {
-  private static final String APPEND =
-      """
-      INSERT INTO outbox (event_id, flow_id, seq, body, traceparent, committed_at, history)
-      VALUES (?, ?, ?, ?, ?, ?, ?)\
-      """;
-  private static final String ACCEPT =
-      "UPDATE outbox SET accepted = 1, accepted_at = ? WHERE position = ?";
-  private static final String SEND_AGAIN =
-      """
-      UPDATE outbox SET accepted = 0, accepted_at = NULL
-      WHERE flow_id = ? AND seq BETWEEN ? AND ? AND accepted = 1\
-      """;
+  private static final Sql APPEND =
+      new Sql(
+          """
+          INSERT INTO outbox (event_id, flow_id, seq, body, traceparent, committed_at, history)
+          VALUES (?, ?, ?, ?, ?, ?, ?)\
+          """,
+          """
+          WITH changed AS (
+            INSERT INTO outbox_log (event_id, flow_id, seq, body, traceparent, committed_at, history)
+            SELECT * FROM unnest(?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::text[],
+              ?6::bigint[], ?7::text[])
+            RETURNING position, seq, flow_id
+          ), queued AS (INSERT INTO outbox_pending (position, seq, flow_id) SELECT * FROM changed)\
+          """);
+
+  /** Consecutive positions have the same difference to their row numbers. */
+  private static final Sql ACCEPT =
+      new Sql(
+          "UPDATE outbox SET accepted = 1, accepted_at = ? WHERE position = ?",
+          """
+          WITH changed AS (
+            DELETE FROM outbox_pending WHERE position = ANY (?2::bigint[]) RETURNING position, is_resent
+          ), resent AS (
+            UPDATE outbox_log SET accepted_at = (?1::bigint[])[1]
+            WHERE position = ANY (ARRAY(SELECT position FROM changed WHERE is_resent))
+          ), runs AS (
+            INSERT INTO outbox_acceptance SELECT max(position), min(position), (?1::bigint[])[1] FROM (
+              SELECT position, position - row_number() OVER (ORDER BY position) AS run
+              FROM changed WHERE NOT is_resent
+            ) AS numbered GROUP BY run
+          )\
+          """);
+
+  private static final Sql SEND_AGAIN =
+      new Sql(
+          """
+          UPDATE outbox SET accepted = 0, accepted_at = NULL
+          WHERE flow_id = ? AND seq BETWEEN ? AND ? AND accepted = 1\
+          """,
+          """
+          INSERT INTO outbox_pending (position, seq, flow_id, is_resent)
+          SELECT position, seq, flow_id, true FROM outbox
+          WHERE flow_id = ? AND seq BETWEEN ? AND ? AND accepted = 1\
+          """);
+
   private static final String COUNT_TO_SEND = "SELECT count(*) FROM unsent";
   private static final String FIND_STEP =
       """
@@ -100,10 +134,6 @@ final class OutboxTable {
         .collect(toMap(OutboxEntry::eventId, identity()));
   }
 
-  static void append(Transaction tx, Committed step, Instant now) {
-    tx.changeOne(APPEND, row(step, now).toArray());
-  }
-
   static void append(Transaction tx, List<Committed> steps, Instant now) {
     tx.changeOneEach(APPEND, steps.stream().map(step -> row(step, now)).toList());
   }
@@ -135,7 +165,7 @@ final class OutboxTable {
   /** Has the accepted events of a part of a flow sent again; how many those are. */
   static int sendAgain(Transaction tx, FlowId flow, long fromSeq, long toSeq) {
     OutboxArchive.bringBack(tx, flow, fromSeq, toSeq);
-    return tx.change(SEND_AGAIN, flow.value(), fromSeq, toSeq);
+    return tx.change(SEND_AGAIN.in(tx), flow.value(), fromSeq, toSeq);
   }
 
   static long countToSend(Snapshot view) {

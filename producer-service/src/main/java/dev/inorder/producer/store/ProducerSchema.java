@@ -36,7 +36,9 @@ public final class ProducerSchema {
               "postgres/002-flow-types.sql",
               "postgres/003-typed-delivery.sql",
               "postgres/004-typed-archive.sql",
-              "postgres/005-interventions.sql"));
+              "postgres/005-interventions.sql",
+              "postgres/006-narrow-queue.sql",
+              "postgres/007-drop-moved-columns.sql"));
 
   private ProducerSchema() {}
 }

@@ -5,6 +5,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.FlowReport.Quarantined;
 import dev.inorder.producer.OutboxInterventions;
@@ -27,8 +28,13 @@ final class QuarantineTable {
       """;
 
   /** So that who reports it as accepted at the same moment is in the way, and looks again. */
-  private static final String KEEP_TO_SEND =
-      "UPDATE outbox SET accepted = 0 WHERE event_id = ? AND accepted = 0";
+  private static final Sql KEEP_TO_SEND =
+      new Sql(
+          "UPDATE outbox SET accepted = 0 WHERE event_id = ? AND accepted = 0",
+          """
+          UPDATE outbox_pending SET seq = seq
+          WHERE position = (SELECT position FROM outbox_log WHERE event_id = ?)\
+          """);
 
   private static final String RELEASE = "UPDATE quarantine SET holds = 0 WHERE event_id = ?";
   private static final String REMOVE = "DELETE FROM quarantine WHERE event_id IN (?)";
@@ -69,15 +75,14 @@ final class QuarantineTable {
         limit);
   }
 
-  /** Adds an event that is still to send, or counts its next refusal. */
+  /** Adds an event that is {@linkplain #lockUnaccepted locked}, or counts its next refusal. */
   static void add(Transaction tx, EventId event, ReceiveWord reason, Instant now) {
-    lockUnaccepted(tx, event);
     tx.changeOne(ADD, reason.word(), now.toString(), event.value());
   }
 
   /** Makes a concurrent receipt for the event conflict with this transaction. */
   static void lockUnaccepted(Transaction tx, EventId event) {
-    tx.changeOne(KEEP_TO_SEND, event.value());
+    tx.changeOne(KEEP_TO_SEND.in(tx), event.value());
   }
 
   /** Lets the event's flow go on until the event is refused again. */
@@ -86,7 +91,7 @@ final class QuarantineTable {
   }
 
   static void remove(Transaction tx, List<EventId> events) {
-    tx.change(REMOVE, events.stream().map(EventId::value).toList());
+    tx.defer(REMOVE, events.stream().map(EventId::value).toList());
   }
 
   static Optional<Quarantined> find(Snapshot view, EventId event) {

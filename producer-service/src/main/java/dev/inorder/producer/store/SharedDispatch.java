@@ -1,68 +1,69 @@
 package dev.inorder.producer.store;
 
-import static java.util.stream.Collectors.toSet;
-
-import dev.inorder.event.EventId;
-import dev.inorder.event.FlowId;
-import dev.inorder.kit.database.Database;
-import dev.inorder.kit.database.Transaction;
-import dev.inorder.kit.program.Signal;
-import dev.inorder.producer.Delivery;
-import dev.inorder.producer.Outbox;
-import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.dispatch.Claim;
+import dev.inorder.kit.database.Database;
+import dev.inorder.producer.Delivery;
 import dev.inorder.producer.dispatch.Dispatch;
-import dev.inorder.producer.dispatch.End;
+import dev.inorder.event.FlowId;
+import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.dispatch.Report;
 import dev.inorder.producer.dispatch.Reported;
-import dev.inorder.producer.store.LeaseColumns.Queue;
+import dev.inorder.kit.program.Signal;
+import dev.inorder.kit.program.IdleBackoff;
+import dev.inorder.producer.dispatch.Fairness;
+import dev.inorder.producer.dispatch.Retries;
+import dev.inorder.producer.store.Schedule.Seen;
+import dev.inorder.producer.store.TurnTable.Turn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 
 /**
- * The dispatch of an outbox that several processes have, each for the relays that come to it. Whose
- * turn it is stands in the rows of what is to be sent.
+ * Dispatch on PostgreSQL. Any replica may serve any claim or report: each is one transaction on the
+ * {@link Schedule}.
  */
 public final class SharedDispatch implements Dispatch {
-  /** How soon a relay that waits sees what another process has committed. */
-  private static final Duration LOOK = Duration.ofMillis(50);
-
-  /** How often it is written down that relays ask. */
-  private static final Duration NOTE = Duration.ofSeconds(5);
+  private static final String QUARANTINED_FLOWS =
+      "SELECT count(DISTINCT flow_id) FROM quarantine WHERE holds = 1";
 
   private final Database database;
-  private final Outbox outbox;
   private final InstantSource clock;
   private final Duration lease;
   private final Signal happened = new Signal();
-  private final AtomicLong claims = new AtomicLong();
-  private final FlowHeads ordinary = new FlowHeads(Queue.ORDINARY);
-  private final FlowHeads failing = new FlowHeads(Queue.FAILING);
-  private final FlowHeads alone = new FlowHeads(Queue.ALONE);
-  private volatile Instant noted = Instant.MIN;
+
+  /** How often a waiting claim checks for what other processes have committed. */
+  private final IdleBackoff polling =
+      new IdleBackoff(Duration.ofMillis(20), Duration.ofMillis(500));
+
+  /** Used only under the schedule's lock. */
+  private final Fairness fairness = new Fairness();
+
   private volatile boolean closed;
 
   /**
    * Starts to dispatch.
    *
-   * @param clock that of the database, by which its rows become ready
+   * @param clock the server's, so that all replicas agree when a lease expires
    * @param lease how long a claim holds that is not reported
    */
-  public SharedDispatch(Database database, Outbox outbox, InstantSource clock, Duration lease) {
+  public SharedDispatch(Database database, InstantSource clock, Duration lease) {
     this.database = database;
-    this.outbox = outbox;
     this.clock = clock;
     this.lease = lease;
-    note();
+    var _ =
+        change(schedule -> {
+          schedule.noteAsked();
+          return schedule.close();
+        });
   }
+
+  private record Claimed(LeaseId id, List<OutboxEntry> entries, Seen seen) {}
 
   @Override
   public void committed() {
@@ -76,49 +77,50 @@ public final class SharedDispatch implements Dispatch {
 
   @Override
   public Claim claim(int most, Duration patience) throws InterruptedException {
-    note();
-    long seen = happened.last();
-    var id = LeaseId.until(clock.instant().plus(lease));
-    var entries = take(id, most);
-    if (entries.isEmpty()) {
-      awaitReady(seen, patience);
-      note();
+    long last = happened.last();
+    var claimed = change(schedule -> claim(schedule, most));
+    if (claimed.entries.isEmpty()) {
+      awaitNews(last, claimed.seen, patience);
+    } else {
+      polling.reset();
     }
-    return new Claim(id.text(), lease, entries, !closed);
+    return new Claim(claimed.id.text(), lease, claimed.entries, !closed);
+  }
+
+  private Claimed claim(Schedule schedule, int limit) {
+    var id = LeaseId.until(schedule.now.plus(lease));
+    var claim = new SharedClaim(schedule, id, limit);
+    settlement(schedule).expireLeases();
+    if (schedule.prepareClaim(database.incarnation())) {
+      fairness.fill(claim);
+    }
+    var entries = claim.finish();
+    schedule.noteAsked();
+    return new Claimed(id, entries, schedule.close());
   }
 
   @Override
   public Reported report(Report report) {
-    var now = clock.instant();
-    var kept = outbox.keep(report.receipts(), now);
-    var claim = report.claim().flatMap(LeaseId::parse);
-    var ends = End.of(report, kept);
-    var delivered = kept.delivered().stream().map(OutboxEntry::flowId).collect(toSet());
-    var _ =
-        database.write(tx -> {
-          LeaseColumns.followIndexes(tx);
-          if (report.claim().isPresent()) {
-            claim.ifPresent(ended -> release(tx, ended, ends, delivered, now));
-          } else {
-            hear(tx, ends, delivered, now);
-          }
-          if (report.isOfTheConsumer()) {
-            RelayTable.keepFailure(tx, report.failure());
-          }
-          return report;
+    var reported =
+        change(schedule -> {
+          var kept = SqlOutbox.keep(schedule.tx, report.receipts(), schedule.now);
+          settlement(schedule).expireLeases();
+          settlement(schedule).report(report, kept);
+          schedule.noteReport(report);
+          schedule.close();
+          var claim = report.claim().flatMap(LeaseId::parse);
+          return new Reported(claim.filter(id -> id.isOver(schedule.now)).isPresent(), kept);
         });
     happened.raise();
-    return new Reported(claim.filter(ended -> ended.isOver(now)).isPresent(), kept);
+    return reported;
   }
 
   @Override
   public void sendAgain(Set<FlowId> flows) {
-    var now = clock.instant();
     var _ =
-        database.write(tx -> {
-          LeaseColumns.followIndexes(tx);
-          LeaseColumns.recall(tx, flows, now);
-          return flows;
+        change(schedule -> {
+          settlement(schedule).recall(flows);
+          return schedule.close();
         });
     happened.raise();
   }
@@ -127,12 +129,13 @@ public final class SharedDispatch implements Dispatch {
   public Delivery delivery(FlowId flow) {
     var now = clock.instant();
     return database.read(view -> {
-      LeaseColumns.followIndexes(view);
+      var state = DispatchState.find(view);
+      var turn = TurnTable.find(view, flow).orElseGet(() -> new Turn(flow, now, Retries.NONE));
       return new Delivery(
-          LeaseColumns.attempts(view, flow),
-          LeaseColumns.isOnTheRoad(view, flow, now),
-          RelayTable.askedAt(view).filter(this::isSilent),
-          RelayTable.failure(view),
+          turn.retries().attempts() + (LeaseTable.hasFlow(view, state.leases(), flow) ? 1 : 0),
+          turn.inFlight() > 0 && turn.readyAt().isAfter(now),
+          silentSince(state, now),
+          state.failure(),
           TypedEventHold.isOn(view)
               && TypedEventHold.typedFlows(view, List.of(flow)).contains(flow));
     });
@@ -140,17 +143,19 @@ public final class SharedDispatch implements Dispatch {
 
   @Override
   public Optional<String> failure() {
-    return database.read(RelayTable::failure);
+    return database.read(DispatchState::find).failure();
   }
 
   @Override
   public Optional<Instant> silentSince() {
-    return database.read(RelayTable::askedAt).filter(this::isSilent);
+    return silentSince(database.read(DispatchState::find), clock.instant());
   }
 
   @Override
   public int quarantinedFlows() {
-    return outbox.quarantinedFlows().size();
+    return database
+        .read(view -> view.find(QUARANTINED_FLOWS, row -> Math.toIntExact(row.integer(1))))
+        .orElseThrow();
   }
 
   @Override
@@ -159,98 +164,35 @@ public final class SharedDispatch implements Dispatch {
     happened.raise();
   }
 
-  private boolean isSilent(Instant lastAsked) {
-    return Duration.between(lastAsked, clock.instant()).compareTo(SILENCE) > 0;
+  private static Optional<Instant> silentSince(DispatchState state, Instant now) {
+    return Optional.of(state.askedAt()).filter(asked -> asked.plus(SILENCE).isBefore(now));
   }
 
-  private void note() {
+  private static Settlement settlement(Schedule schedule) {
+    return new Settlement(schedule, ThreadLocalRandom.current());
+  }
+
+  private <T> T change(Function<Schedule, T> work) {
     var now = clock.instant();
-    if (noted.plus(NOTE).isBefore(now)) {
-      noted = now;
-      var _ =
-          database.write(tx -> {
-            RelayTable.asked(tx, now);
-            return now;
-          });
-    }
+    return database.writeReadCommitted(tx -> work.apply(new Schedule(tx, now)));
   }
 
-  /** What is claimed apart gets every other claim at most. */
-  private List<OutboxEntry> take(LeaseId id, int most) {
-    var now = clock.instant();
-    var order =
-        switch (Math.floorMod(claims.getAndIncrement(), 4)) {
-          case 0 -> List.of(failing, alone, ordinary);
-          case 2 -> List.of(alone, failing, ordinary);
-          default -> List.of(ordinary, failing, alone);
-        };
-    return database.writeReadCommitted(tx -> {
-      LeaseColumns.followIndexes(tx);
-      if (LeaseColumns.isRoadFull(tx, now)) {
-        return List.of();
-      }
-      return order.stream()
-          .map(queue -> queue.take(tx, now, id, most))
-          .filter(entries -> !entries.isEmpty())
-          .findFirst()
-          .orElseGet(List::of);
-    });
-  }
-
-  /**
-   * Waits until something was committed here, or is ready that was committed elsewhere. It waits
-   * first: a moment ago nothing was ready.
-   */
-  private void awaitReady(long seen, Duration patience) throws InterruptedException {
+  /** Waits until something happens here or in another process, or a lease or a backoff ends. */
+  private void awaitNews(long last, Seen seen, Duration patience) throws InterruptedException {
     long end = System.nanoTime() + patience.toNanos();
     var left = patience;
-    do {
-      happened.awaitAfter(seen, left.compareTo(LOOK) < 0 ? left : LOOK);
-      left = Duration.ofNanos(end - System.nanoTime());
-    } while (!closed && left.isPositive() && happened.last() == seen && !isAnyReady());
-  }
-
-  private boolean isAnyReady() {
-    var now = clock.instant();
-    return database.poll(
-        view -> {
-          LeaseColumns.followIndexes(view);
-          return !LeaseColumns.isRoadFull(view, now)
-              && Stream.of(ordinary, failing, alone).anyMatch(queue -> queue.isAnyReady(view, now));
-        },
-        _ -> false);
-  }
-
-  /** Ends the lease of what is left of a claim. */
-  private void release(
-      Transaction tx, LeaseId id, Map<EventId, End> ends, Set<FlowId> delivered, Instant now) {
-    var left = LeaseColumns.left(tx, id);
-    if (left.isEmpty()) {
-      return;
-    }
-    Map<FlowId, End> worst = new HashMap<>();
-    left.forEach(
-        (event, flow) -> worst.merge(flow, ends.getOrDefault(event, End.RETURNED), End::and));
-    LeaseColumns.forget(tx, delivered);
-    for (var end : Set.copyOf(worst.values())) {
-      var events =
-          left.keySet().stream().filter(event -> worst.get(left.get(event)) == end).toList();
-      switch (end) {
-        case SENT -> LeaseColumns.send(tx, events, now.plus(ON_THE_ROAD));
-        case DEFERRED -> LeaseColumns.defer(tx, events, now);
-        case DELIVERED, RETURNED -> LeaseColumns.giveBack(tx, events, now);
+    while (!closed && left.isPositive() && happened.last() == last) {
+      var now = clock.instant();
+      var untilDue = seen.next().map(next -> Duration.between(now, next)).orElse(left);
+      if (!untilDue.isPositive()) {
+        return;
       }
-    }
-  }
-
-  /** Takes what the consumer said of events for which nobody names a claim. */
-  private static void hear(
-      Transaction tx, Map<EventId, End> ends, Set<FlowId> delivered, Instant now) {
-    LeaseColumns.forget(tx, delivered);
-    var notTaken = ends.keySet().stream().filter(event -> ends.get(event) == End.DEFERRED).toList();
-    if (!notTaken.isEmpty()) {
-      var flows = LeaseColumns.flows(tx, notTaken);
-      LeaseColumns.defer(tx, LeaseColumns.handedOut(tx, flows), now);
+      happened.awaitAfter(last, Collections.min(List.of(left, untilDue, polling.interval())));
+      if (happened.last() == last && seen.hasNews(database)) {
+        polling.reset();
+        return;
+      }
+      left = Duration.ofNanos(end - System.nanoTime());
     }
   }
 }

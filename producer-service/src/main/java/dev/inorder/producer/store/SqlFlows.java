@@ -4,38 +4,47 @@ import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.kit.database.Database;
+import dev.inorder.kit.database.GroupCommit;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Advance;
 import dev.inorder.producer.AdvanceOutcome;
-import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.Flow;
 import dev.inorder.producer.FlowReport;
 import dev.inorder.producer.Flows;
 import dev.inorder.producer.Situation;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.store.FlowTypeTable;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
-/** The flows in producer.db. */
+/** The flows in the producer's database. */
 public final class SqlFlows implements Flows {
+  /** A flow that another transaction has locked must not hold up the rest of a group. */
+  private static final String DO_NOT_WAIT_LONG = "SET LOCAL lock_timeout = '100ms'";
+
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
   private final InstantSource clock;
+  private final GroupCommit<Request, List<AdvanceOutcome>> group =
+      new GroupCommit<>(this::advanceTogether, this::advanceAlone);
 
   public SqlFlows(Database database, InstantSource clock) {
     this.database = database;
     this.clock = clock;
   }
 
+  private record Request(List<Advance> advances, int room) {}
+
+  /** SQLite's writer groups commits itself, and a batch is a group already. */
   @Override
   public List<AdvanceOutcome> advance(List<Advance> requests, int room) {
-    return database.write(tx -> advance(tx, requests, room));
+    var request = new Request(requests, room);
+    return database.isShared() && requests.size() == 1
+        ? group.commit(request)
+        : advanceAlone(request);
   }
 
   @Override
@@ -57,39 +66,29 @@ public final class SqlFlows implements Flows {
             .toList());
   }
 
-  private List<AdvanceOutcome> advance(Transaction tx, List<Advance> requests, int room) {
-    var now = clock.instant();
-    var lookup = types.in(tx);
-    return inTurn(requests, room, (request, left) -> advance(tx, lookup, request, left, now));
+  private List<AdvanceOutcome> advanceAlone(Request request) {
+    return database.write(tx -> advance(tx, List.of(request))).getFirst();
   }
 
-  /** Decides on each with the room that those before it have left. */
-  static List<AdvanceOutcome> inTurn(
-      List<Advance> requests, int room, BiFunction<Advance, Integer, AdvanceOutcome> decide) {
-    List<AdvanceOutcome> outcomes = new ArrayList<>(requests.size());
-    int left = room;
+  private List<List<AdvanceOutcome>> advanceTogether(List<Request> requests) {
+    return database.write(tx -> {
+      tx.defer(DO_NOT_WAIT_LONG);
+      return advance(tx, requests);
+    });
+  }
+
+  private List<List<AdvanceOutcome>> advance(Transaction tx, List<Request> requests) {
+    var ledger = new CommittedLedger(tx, types.in(tx));
+    if (database.isShared()) {
+      var advances = requests.stream().flatMap(request -> request.advances.stream());
+      ledger.prefetch(advances.map(Advance::event).toList());
+    }
+    List<List<AdvanceOutcome>> outcomes = new ArrayList<>(requests.size());
     for (var request : requests) {
-      var outcome = decide.apply(request, left);
-      left -= outcome instanceof Committed ? 1 : 0;
-      outcomes.add(outcome);
+      outcomes.add(ledger.decide(request.advances, request.room));
     }
+    ledger.write(clock.instant());
     return outcomes;
-  }
-
-  private static AdvanceOutcome advance(
-      Transaction tx, FlowTypeTable.Lookup types, Advance request, int room, Instant now) {
-    var event = request.event();
-    var recorded = RecordedEvent.find(tx, event);
-    var flow = FlowTable.find(tx, event.flowId()).orElseGet(() -> Flow.unknown(event.flowId()));
-    var outcome =
-        RecordedEvent.decide(
-            recorded, known -> flow.decide(request, types.of(event.kind()), known, room));
-    if (outcome instanceof Committed step) {
-      types.markUsed(event.kind());
-      FlowTable.move(tx, step.flow());
-      OutboxTable.append(tx, step, now);
-    }
-    return outcome;
   }
 
   /** A flow, unless neither side is known to have anything of it. */

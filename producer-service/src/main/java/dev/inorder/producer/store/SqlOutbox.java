@@ -100,7 +100,7 @@ public final class SqlOutbox implements Outbox {
     return database.read(view -> RedeliveryTable.list(view, flow, before, limit));
   }
 
-  private static Kept keep(Transaction tx, List<Receipt> receipts, Instant now) {
+  static Kept keep(Transaction tx, List<Receipt> receipts, Instant now) {
     var committed = OutboxTable.findAll(tx, receipts.stream().map(Receipt::eventId).toList());
     List<Receipt> leftOut = new ArrayList<>();
     List<OutboxEntry> delivered = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class SqlOutbox implements Outbox {
             when entry != null
                 && !entry.accepted()
                 && !delivered.contains(entry)
-                && !AcknowledgedTable.has(tx, entry) -> {
+                && lockUnlessAcknowledged(tx, entry) -> {
           QuarantineTable.add(tx, event, reason, now);
           VoidedTable.removeRivals(tx, entry.flowId(), entry.seq());
           refused.add(new Refused(entry, reason));
@@ -126,6 +126,12 @@ public final class SqlOutbox implements Outbox {
     }
     QuarantineTable.remove(tx, delivered.stream().map(OutboxEntry::eventId).toList());
     return new Kept(leftOut, OutboxTable.accept(tx, delivered, now), delivered, refused);
+  }
+
+  /** Locks first, so that a concurrent acknowledgement is either seen or has to run again. */
+  private static boolean lockUnlessAcknowledged(Transaction tx, OutboxEntry entry) {
+    QuarantineTable.lockUnaccepted(tx, entry.eventId());
+    return !AcknowledgedTable.has(tx, entry);
   }
 
   private static List<OutboxEntry> shown(Snapshot view, List<OutboxEntry> entries) {

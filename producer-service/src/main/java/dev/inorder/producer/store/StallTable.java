@@ -4,6 +4,7 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Stall;
 import dev.inorder.types.store.StoredTime;
@@ -22,7 +23,13 @@ final class StallTable {
       SET seq = excluded.seq, since = excluded.since, lost = excluded.lost,
         event_id = excluded.event_id, reason = excluded.reason\
       """;
-  private static final String END = "DELETE FROM stall WHERE flow_id = ? AND seq <= ?";
+  private static final Sql END =
+      new Sql(
+          "DELETE FROM stall WHERE flow_id = ? AND seq <= ?",
+          """
+          DELETE FROM stall WHERE flow_id = ANY (?1::text[])
+          AND seq <= (?2::bigint[])[array_position(?1::text[], flow_id)]\
+          """);
   private static final String END_ALL = "DELETE FROM stall";
 
   private StallTable() {}
@@ -45,7 +52,7 @@ final class StallTable {
   static void end(Transaction tx, Map<FlowId, Long> applied) {
     var rows =
         applied.entrySet().stream().map(flow -> List.of(flow.getKey().value(), flow.getValue()));
-    var _ = tx.changeEach(END, rows.toList());
+    tx.changeEach(END, rows.toList());
   }
 
   static void endAll(Transaction tx) {

@@ -3,6 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
+import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Changes;
@@ -56,6 +57,10 @@ final class VoidedTable {
 
   static List<Long> seqs(Snapshot view, FlowId flow) {
     return view.list(SEQS, row -> row.integer(1), flow.value());
+  }
+
+  static boolean hasAny(Database database) {
+    return database.peek(ANY, _ -> true).isPresent();
   }
 
   /** Who voided which of the events. */

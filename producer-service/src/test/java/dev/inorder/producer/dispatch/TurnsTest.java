@@ -30,7 +30,7 @@ class TurnsTest {
   void aFlowThatNothingIsKnownOfIsFree() {
     assertThat(turns.isFree(A)).isTrue();
     assertThat(turns.hasMore(A)).isFalse();
-    assertThat(turns.nextReady()).isEmpty();
+    assertThat(turns.nextReady(Retries.Queue.ORDINARY)).isEmpty();
     assertThat(turns.next()).isEmpty();
   }
 
@@ -58,7 +58,7 @@ class TurnsTest {
     lease("claim", A);
     lease("claim", B);
     turns.passTo(LATER.minusMillis(1));
-    assertThat(turns.nextReady()).isEmpty();
+    assertThat(turns.nextReady(Retries.Queue.ORDINARY)).isEmpty();
     turns.passTo(LATER);
     assertThat(ready()).containsExactlyInAnyOrder(A, B);
     assertThat(turns.end("claim")).isEmpty();
@@ -130,7 +130,7 @@ class TurnsTest {
     assertThat(turns.isFree(A)).isFalse();
     turns.passOver(A);
     turns.passTo(turns.next().orElseThrow().minusMillis(1));
-    assertThat(turns.nextReady()).isEmpty();
+    assertThat(turns.nextReady(Retries.Queue.ORDINARY)).isEmpty();
   }
 
   @Test
@@ -151,7 +151,7 @@ class TurnsTest {
     turns.release(A, how, NOW);
     turns.passTo(LATER.plusSeconds(60));
     assertThat(turns.isFree(A)).isFalse();
-    assertThat(turns.nextReady()).isEmpty();
+    assertThat(turns.nextReady(Retries.Queue.ORDINARY)).isEmpty();
   }
 
   @Test
@@ -163,7 +163,7 @@ class TurnsTest {
     turns.release(B, End.DEFERRED, NOW);
     turns.quarantine(Set.of(A, B));
     turns.passTo(LATER);
-    assertThat(turns.nextReady()).isEmpty();
+    assertThat(turns.nextReady(Retries.Queue.ORDINARY)).isEmpty();
   }
 
   @Test
@@ -219,6 +219,6 @@ class TurnsTest {
   }
 
   private Optional<FlowId> next() {
-    return turns.nextReady().or(turns::nextFailing);
+    return turns.nextReady(Retries.Queue.ORDINARY).or(() -> turns.nextReady(Retries.Queue.FAILING));
   }
 }

@@ -41,6 +41,14 @@ public interface Database extends AutoCloseable {
   }
 
   /**
+   * The first row of a query, as a hint that something is worth reading. This is the cheapest way
+   * to poll. The row may not have reached a standby, so it must not be reported to a client.
+   */
+  default <T> Optional<T> peek(String sql, Row.Reader<T> reader, Object... arguments) {
+    return read(view -> view.find(sql, reader, arguments));
+  }
+
+  /**
    * Runs a hook after each restart, failover or restore of the server, before any other
    * transaction. The hook must be quick and repeatable, and use only the given READ COMMITTED
    * transaction.

@@ -14,6 +14,8 @@ public enum Dialect {
 
   private static final Pattern IN_LIST = Pattern.compile("IN \\((\\?\\d*)\\)");
 
+  private static final Pattern ARRAY = Pattern.compile("(\\?\\d*)(::\\w+\\[])");
+
   private final String inList;
   private final String updateOrFail;
 
@@ -22,8 +24,23 @@ public enum Dialect {
     this.updateOrFail = updateOrFail;
   }
 
-  /** A statement as the database takes it. */
+  /**
+   * A statement as the database takes it. An array is hidden in a subquery, or PostgreSQL would
+   * plan the statement again for each length.
+   */
   String spell(String sql) {
-    return IN_LIST.matcher(sql).replaceAll(inList).replace("UPDATE OR FAIL", updateOrFail);
+    var spelled = IN_LIST.matcher(sql).replaceAll(inList).replace("UPDATE OR FAIL", updateOrFail);
+    return ARRAY.matcher(spelled).replaceAll("(SELECT $1)$2");
+  }
+
+  /**
+   * Completes a WITH clause so that it fails unless {@code changed} has as many rows as a parameter
+   * says. The server must raise the error, because the commit may be right behind. SQL has no
+   * RAISE, so this is a failing cast.
+   */
+  static String requireCount(String with, int parameter) {
+    return with
+        + " SELECT CAST('unexpected row count ' || count(*) AS integer) FROM changed HAVING count(*) <> ?"
+        + parameter;
   }
 }

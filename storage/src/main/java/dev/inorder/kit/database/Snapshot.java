@@ -9,12 +9,13 @@ import java.util.Optional;
  * <p>A parameter of a statement is {@code ?}, or {@code ?1} where one argument is needed several
  * times. Arguments are texts, integers and flags; an optional one is null where it is empty. A
  * collection of texts is for {@code IN (?)}; as any other it becomes a JSON array, for {@code
- * json_each}.
+ * json_each}. On PostgreSQL, {@code ?1::text[]} and {@code ?1::bigint[]} take a Java array.
  *
  * <p>{@code LIMIT (SELECT ?)} hides a limit from PostgreSQL, which then reads an index in order. If
  * it expected fewer rows than a visible limit, it would read and sort all that match.
  */
 public interface Snapshot {
+  Dialect dialect();
 
   /** The first row of a query, if it has one. */
   <T> Optional<T> find(String sql, Row.Reader<T> reader, Object... arguments);

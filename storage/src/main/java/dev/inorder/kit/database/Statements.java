@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -21,6 +23,9 @@ import java.util.stream.IntStream;
 public final class Statements implements Transaction {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern PARAMETER = Pattern.compile("\\?(\\d*)");
+
+  /** PostgreSQL's statements are prepared again in each transaction, but parsed only once. */
+  private static final Map<String, Parsed> PARSED = new ConcurrentHashMap<>();
 
   private final Connection connection;
   private final Dialect dialect;
@@ -43,6 +48,68 @@ public final class Statements implements Transaction {
         index++;
         Statements.bind(statement, index, arguments[argument]);
       }
+    }
+  }
+
+  /** A text with plain parameters, and the argument that each stands for. */
+  private record Parsed(String sql, List<Integer> parameters) {
+    static Parsed of(String sql) {
+      List<Integer> parameters = new ArrayList<>();
+      var plain =
+          PARAMETER
+              .matcher(Dialect.POSTGRES.spell(sql))
+              .replaceAll(found -> {
+                var number = found.group(1);
+                parameters.add(number.isEmpty() ? parameters.size() : Integer.parseInt(number) - 1);
+                return "?";
+              });
+      return new Parsed(plain, parameters);
+    }
+  }
+
+  @Override
+  public Dialect dialect() {
+    return dialect;
+  }
+
+  @Override
+  public void defer(String sql, Object... arguments) {
+    if (dialect == Dialect.SQLITE) {
+      change(sql, arguments);
+    } else {
+      send(List.of(Call.of(sql, arguments)));
+    }
+  }
+
+  /** Sends statements to PostgreSQL in one round trip. None runs after one has failed. */
+  public void send(List<Call> calls) {
+    var sql = new StringJoiner(";");
+    calls.forEach(call -> sql.add(PARSED.computeIfAbsent(call.sql(), Parsed::of).sql()));
+    try (var statement = connection.prepareStatement(sql.toString())) {
+      int index = 0;
+      for (var call : calls) {
+        for (int argument : PARSED.computeIfAbsent(call.sql(), Parsed::of).parameters()) {
+          bind(statement, ++index, call.arguments().get(argument));
+        }
+      }
+      statement.execute();
+      for (var call : calls) {
+        receive(statement, call);
+        statement.getMoreResults();
+      }
+    } catch (SQLException e) {
+      throw new SqlFailure(calls.getLast().sql(), e);
+    }
+  }
+
+  private static void receive(PreparedStatement statement, Call call) throws SQLException {
+    var result = statement.getResultSet();
+    if (result == null) {
+      call.count().accept(statement.getUpdateCount());
+      return;
+    }
+    for (var row = new Row(result); result.next(); ) {
+      call.rows().accept(row);
     }
   }
 
@@ -143,16 +210,8 @@ public final class Statements implements Transaction {
       int count = statement.getParameterMetaData().getParameterCount();
       return new Compiled(statement, IntStream.range(0, count).boxed().toList());
     }
-    List<Integer> parameters = new ArrayList<>();
-    var plain =
-        PARAMETER
-            .matcher(dialect.spell(sql))
-            .replaceAll(found -> {
-              var number = found.group(1);
-              parameters.add(number.isEmpty() ? parameters.size() : Integer.parseInt(number) - 1);
-              return "?";
-            });
-    return new Compiled(connection.prepareStatement(plain), parameters);
+    var parsed = PARSED.computeIfAbsent(sql, Parsed::of);
+    return new Compiled(connection.prepareStatement(parsed.sql()), parsed.parameters());
   }
 
   /** The failure of a statement, which the driver may have closed. */
@@ -180,6 +239,7 @@ public final class Statements implements Transaction {
       case Long number -> statement.setLong(index, number);
       case Integer number -> statement.setInt(index, number);
       case Boolean flag -> statement.setInt(index, flag ? 1 : 0);
+      case String[] _, long[] _ -> statement.setObject(index, argument);
       case Optional<?> value when value.isPresent() -> bind(statement, index, value.get());
       case Optional<?> _ -> statement.setNull(index, Types.NULL);
       case Collection<?> values -> statement.setString(index, JSON.valueToTree(values).toString());

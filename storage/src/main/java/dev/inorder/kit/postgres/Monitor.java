@@ -114,6 +114,9 @@ final class Monitor implements AutoCloseable {
     }
     boolean isReused = connection != null;
     try {
+      if (waiting.isEmpty() && isUnchanged()) {
+        return;
+      }
       var stamp =
           check(
               waiting.isEmpty()
@@ -130,6 +133,17 @@ final class Monitor implements AutoCloseable {
       } else {
         waiting.forEach(request -> request.completeExceptionally(e));
       }
+    }
+  }
+
+  /** The routine check, in one statement. */
+  private boolean isUnchanged() {
+    if (connection == null) {
+      return false;
+    }
+    try (var tx =
+        new OpenTransaction(connection, OpenTransaction.Mode.SINGLE_QUERY, Optional.of(home))) {
+      return tx.stamp().equals(continuity.verified().stamp()) && !tx.isReadOnly();
     }
   }
 

@@ -5,6 +5,7 @@ import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.DiskUse;
+import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.RowsLocked;
 import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.database.Snapshot;
@@ -196,6 +197,11 @@ public final class PostgresDatabase implements Database {
     } catch (CommitUnknown e) {
       throw new StorageUnavailable("the database cannot be read: " + Diagnosis.of(e), e);
     }
+  }
+
+  @Override
+  public <T> Optional<T> peek(String sql, Row.Reader<T> reader, Object... arguments) {
+    return transactions.run(Mode.SINGLE_QUERY, tx -> tx.find(sql, reader, arguments)).result();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.database.Snapshot;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +28,7 @@ final class Requirements {
       """;
   private static final Pattern TABLE_DDL =
       Pattern.compile(
-          "(?m)^(?:CREATE TABLE (\\w+) \\(|(?:DROP|ALTER) TABLE (\\w+)(?:;| CASCADE| RENAME TO))");
+          "(?m)^(?:CREATE TABLE (\\w+) \\(|DROP TABLE (\\w+)|ALTER TABLE (\\w+) RENAME TO (\\w+))");
 
   private Requirements() {}
 
@@ -65,13 +66,20 @@ final class Requirements {
 
   /** The tables that the migrations leave, oldest first. The schema may have users' tables, too. */
   static Set<String> tables(Schema schema) {
-    var tables = new LinkedHashSet<>(Set.of("identity"));
+    return new LinkedHashSet<>(tablesByFirstName(schema).values());
+  }
+
+  /** The same, by the name that each was created with. A renamed one has a view of that name. */
+  static Map<String, String> tablesByFirstName(Schema schema) {
+    var tables = new LinkedHashMap<>(Map.of("identity", "identity"));
     for (int version = 1; version <= schema.version(); version++) {
       for (var ddl = TABLE_DDL.matcher(schema.script(version)); ddl.find(); ) {
         if (ddl.group(1) != null) {
-          tables.add(ddl.group(1));
-        } else {
+          tables.put(ddl.group(1), ddl.group(1));
+        } else if (ddl.group(2) != null) {
           tables.remove(ddl.group(2));
+        } else {
+          tables.put(ddl.group(3), ddl.group(4));
         }
       }
     }

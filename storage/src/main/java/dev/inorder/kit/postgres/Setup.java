@@ -200,6 +200,7 @@ final class Setup {
     for (int attempt = 1; ; attempt++) {
       try {
         tx.runScript(script);
+        Renames.moveDependents(tx, script);
         return;
       } catch (SqlFailure e) {
         if (!SqlState.of(e).isDeadlock() || attempt == DEADLOCK_ATTEMPTS) {

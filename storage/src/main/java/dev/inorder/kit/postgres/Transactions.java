@@ -3,8 +3,8 @@ package dev.inorder.kit.postgres;
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.RowsLocked;
 import dev.inorder.kit.database.SqlFailure;
-import dev.inorder.kit.database.Statements;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.database.Transaction;
 import dev.inorder.kit.postgres.OpenTransaction.Mode;
 import java.sql.Connection;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class Transactions {
   /** A committed transaction, and how long its commit took. */
   record Done<T>(T result, Duration commit, Stamp stamp, boolean mayBeUnreplicated) {}
 
-  <T> Done<T> run(Mode mode, Function<? super Statements, T> work) {
+  <T> Done<T> run(Mode mode, Function<? super Transaction, T> work) {
     var incarnation = continuity.verified().identity().incarnation();
     for (int attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
       var verified = continuity.verified();
@@ -82,18 +82,32 @@ final class Transactions {
 
   /** Nothing if the connection leads to another database than the expected one. */
   private <T> Optional<Done<T>> attempt(
-      Connection connection, Mode mode, Stamp expected, Function<? super Statements, T> work) {
-    try (var tx = new OpenTransaction(connection, mode, Optional.of(home))) {
-      if (!tx.stamp().equals(expected)) {
-        pool.retire();
-        return Optional.empty();
-      }
-      T result = work.apply(tx.statements());
+      Connection connection, Mode mode, Stamp expected, Function<? super Transaction, T> work) {
+    var tx = new OpenTransaction(connection, mode, Optional.of(home));
+    try (tx) {
+      T result = work.apply(tx.expecting(expected));
       long start = System.nanoTime();
       boolean mayBeUnreplicated = tx.commit();
       return Optional.of(
           new Done<>(
               result, Duration.ofNanos(System.nanoTime() - start), expected, mayBeUnreplicated));
+    } catch (OpenTransaction.WrongDatabase _) {
+      pool.retire();
+      return Optional.empty();
+    } catch (SqlFailure e) {
+      // A first statement that fails takes the stamp with it, and the stamp may explain the
+      // failure.
+      if (tx.hasBegun() || SqlState.of(e).isOfTheServer() || stampOf(connection).equals(expected)) {
+        throw e;
+      }
+      pool.retire();
+      return Optional.empty();
+    }
+  }
+
+  private Stamp stampOf(Connection connection) {
+    try (var tx = new OpenTransaction(connection, Mode.SINGLE_QUERY, Optional.of(home))) {
+      return tx.stamp();
     }
   }
 

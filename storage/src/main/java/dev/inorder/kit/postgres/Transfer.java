@@ -25,6 +25,16 @@ public final class Transfer {
       WHERE table_schema = current_schema() AND table_name = ? AND is_generated = 'NEVER'
       ORDER BY ordinal_position\
       """;
+
+  /** A table, or the tables that a view reads. */
+  private static final String STORAGE =
+      """
+      SELECT relname FROM pg_class WHERE relkind = 'r' AND (oid = to_regclass(?1) OR oid IN (
+        SELECT refobjid FROM pg_depend JOIN pg_rewrite ON pg_rewrite.oid = objid
+        WHERE classid = 'pg_rewrite'::regclass AND ev_class = to_regclass(?1)
+      ))\
+      """;
+
   private static final String HAS_COLUMN = "SELECT 1 FROM pragma_table_info(?) WHERE name = ?";
   private static final String KEYS = "SELECT name, type FROM pragma_table_info(?) WHERE pk > 0";
   private static final String PAGE = "SELECT json_group_array(json_object(%s)) FROM (%s)";
@@ -103,10 +113,11 @@ public final class Transfer {
   /**
    * Copies every table of the server's schema that the file also has, in order of creation, so that
    * referenced rows come first. Each needs a single-column primary key; a key named {@code one}
-   * marks a single-row table.
+   * marks a single-row table. A table that was replaced by a view is filled through the view.
    */
   public void copy(Schema ofServer) {
-    for (var table : Requirements.tables(ofServer)) {
+    for (var names : Requirements.tablesByFirstName(ofServer).entrySet()) {
+      var table = names.getKey();
       if (table.equals("identity")) {
         continue; // Setup writes the new database's own.
       }
@@ -114,6 +125,9 @@ public final class Transfer {
           from.read(view -> view.list(KEYS, row -> new Key(row.text(1), row.text(2)), table));
       if (keys.size() == 1) {
         copy(table, keys.getFirst());
+        if (keys.getFirst().name().equals("position")) {
+          goOnCounting(names.getValue());
+        }
       } else if (!columns(table, table).isEmpty()) {
         throw new IllegalStateException(table + " has no single-column primary key");
       }
@@ -146,15 +160,13 @@ public final class Transfer {
     boolean hasIncarnation = columns.contains("incarnation");
     if (beginning == Beginning.ANEW || hasIncarnation) {
       // With all that refers to it, which comes behind it.
-      var _ = to.write(tx -> tx.change("TRUNCATE %s CASCADE".formatted(table.into)));
+      var tables = to.read(view -> view.list(STORAGE, row -> row.text(1), table.into));
+      var _ = to.write(tx -> tx.change("TRUNCATE %s CASCADE".formatted(String.join(",", tables))));
     }
     var write = WRITE.formatted(table.into, String.join(", ", columns));
     for (var page = page(table, columns); !page.equals("[]"); page = page(table, columns)) {
       var rows = page;
       var _ = to.write(tx -> tx.change(write, rows));
-    }
-    if (columns.contains("position")) {
-      goOnCounting(table.into);
     }
     if (hasIncarnation) {
       takeIncarnation(table.into);
