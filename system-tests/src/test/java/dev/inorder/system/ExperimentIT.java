@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.launcher.Service;
+import dev.inorder.scratch.PostgresServer;
 import dev.inorder.system.experiment.Disk;
 import dev.inorder.system.experiment.Exit;
 import dev.inorder.system.experiment.ExitTrial;
 import dev.inorder.system.experiment.Experiment;
+import dev.inorder.system.experiment.Trial;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,7 +58,31 @@ class ExperimentIT {
   @EnumSource
   void anExitLeavesAWholeStepOrNoneAndTheStepTakesEffectOnce(Exit exit) throws Exception {
     var name = "exit-" + exit.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    var seen = MAPPER.treeToValue(live(name), ExitTrial.class);
+    assertRecovered(exit, MAPPER.treeToValue(live(name), ExitTrial.class));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+  void crashOnPostgresLeavesTheSameRowsAndOneEffect(Exit exit) throws IOException {
+    var urls =
+        Map.of(
+            Service.PRODUCER,
+            PostgresServer.newPlace(),
+            Service.CONSUMER,
+            PostgresServer.newPlace());
+    var trial = Trial.prepare(StackTest.HOME, System.out, urls);
+    try (trial) {
+      try {
+        assertRecovered(exit, ExitTrial.run(exit, trial));
+      } catch (RuntimeException | AssertionError e) {
+        trial.log().forEach(System.out::println);
+        throw e;
+      }
+    }
+  }
+
+  private static void assertRecovered(Exit exit, ExitTrial seen) {
     assertThat(seen.code()).isEqualTo(Exit.CODE);
     assertThat(seen.before()).isEqualTo(survivors(exit));
     assertThat(seen.again())

@@ -21,7 +21,7 @@ public record Disk(
         producer.rows("SELECT event_id, accepted FROM outbox ORDER BY flow_id, seq"),
         consumer.rows(
             """
-            SELECT event_id, state || iif(reason IS NULL, '', ' ' || reason) FROM inbox
+            SELECT event_id, state || coalesce(' ' || reason, '') FROM inbox
             ORDER BY flow_id, seq\
             """),
         consumer.rows("SELECT flow_id, last_seq, state, held FROM projection ORDER BY flow_id"),

@@ -11,72 +11,81 @@ import java.util.Map;
  */
 public enum Exit {
   /** The flow has moved; its event is not yet in the outbox. */
-  FLOW_MOVED(
-      Service.PRODUCER,
-      "producer.store.FlowTable.move"
-          + "(dev.inorder.kit.database.Transaction,dev.inorder.producer.Flow)",
-      "$2.id().value().equals(\"A\")"),
+  FLOW_MOVED(Operation.ADVANCE, "producer.store.FlowTable.move"),
   /** The event is in the outbox; nothing is committed. */
-  OUTBOX_WRITTEN(
-      Service.PRODUCER,
-      "producer.store.OutboxTable.append(dev.inorder.kit.database.Transaction,"
-          + "dev.inorder.producer.AdvanceOutcome$Committed,java.time.Instant)",
-      "$2.event().eventId().value().equals(\"A1\")"),
+  OUTBOX_WRITTEN(Operation.ADVANCE, "producer.store.OutboxTable.append"),
   /** The step is committed; nobody is told. */
-  ADVANCE_COMMITTED(
-      Service.PRODUCER,
-      "producer.store.SqlFlows.advance(java.util.List,int)",
-      "$1.toString().contains(\"A1\")"),
+  ADVANCE_COMMITTED(Operation.ADVANCE),
   /** The event is in the inbox; nothing is committed. */
-  INBOX_WRITTEN(
-      Service.CONSUMER, "consumer.store.InboxTable.keep", "$2.toString().contains(\"A1\")"),
+  INBOX_WRITTEN(Operation.RECEIVE, "consumer.store.InboxTable.keep"),
   /** The receipt is committed; nobody is told. */
-  RECEIPT_COMMITTED(
-      Service.CONSUMER, "consumer.store.SqlInbox.receive", "$1.toString().contains(\"A1\")"),
+  RECEIPT_COMMITTED(Operation.RECEIVE),
   /** The outbox row is marked as accepted; nothing is committed. */
-  ACCEPTED_WRITTEN(
-      Service.PRODUCER, "producer.store.OutboxTable.accept", "$2.toString().contains(\"A1\")"),
+  ACCEPTED_WRITTEN(Operation.ACCEPT, "producer.store.OutboxTable.accept"),
   /** The mark is committed; the relay is not told. */
-  ACCEPTED_COMMITTED(
-      Service.PRODUCER,
-      "producer.store.SqlOutbox.keep(java.util.List,java.time.Instant)",
-      "$1.toString().contains(\"A1\")"),
+  ACCEPTED_COMMITTED(Operation.ACCEPT),
   /** The projection has moved; the effect is not written. */
-  PROJECTION_MOVED(
-      Service.CONSUMER,
-      "consumer.store.ProjectionTable.move",
-      "$2.toString().contains(\"flowId=A,\")"),
+  PROJECTION_MOVED(Operation.APPLY, "consumer.store.ProjectionTable.move"),
   /** Effect and applied mark are written; nothing is committed. */
-  EFFECT_WRITTEN(
-      Service.CONSUMER, "consumer.store.InboxTable.markApplied", "$2.toString().contains(\"A1\")"),
+  EFFECT_WRITTEN(Operation.APPLY, "consumer.store.InboxTable.markApplied"),
   /** The step is applied and committed; nobody is told. */
-  APPLY_COMMITTED(
-      Service.CONSUMER,
-      "consumer.store.SqlApplier.apply(dev.inorder.event.FlowId,int)",
-      "$1.value().equals(\"A\")"),
+  APPLY_COMMITTED(Operation.APPLY),
   /** The relay has a claim; nothing is delivered. */
-  CLAIMED(Service.RELAY, "relay.http.HttpOutbox.claim", "$!.toString().contains(\"A1\")"),
+  CLAIMED(Operation.CLAIM),
   /** The event is delivered; the producer is not told. */
-  DELIVERED(Service.RELAY, "relay.http.HttpInbox.deliver", "$1.toString().contains(\"A1\")"),
+  DELIVERED(Operation.DELIVER),
   /** The producer is told. */
-  REPORTED(Service.RELAY, "relay.http.HttpOutbox.report", "$1.toString().contains(\"A1\")");
+  REPORTED(Operation.REPORT);
 
   /** The exit code of a program that ended at such a place. */
   public static final int CODE = 73;
 
-  private final Service victim;
-  private final String method;
-  private final String condition;
+  private static final String HAS_EVENT = "$1.toString().contains(\"A1\")";
 
-  Exit(Service victim, String method, String condition) {
-    this.victim = victim;
+  private final Operation operation;
+  private final String method;
+
+  /** A call that is the same on both engines, and the condition that it is for event A1. */
+  enum Operation {
+    ADVANCE(Service.PRODUCER, "producer.Flows.advance(java.util.List,int)", HAS_EVENT),
+    RECEIVE(Service.CONSUMER, "consumer.store.SqlInbox.receive", HAS_EVENT),
+    ACCEPT(
+        Service.PRODUCER,
+        "producer.dispatch.Dispatch.report(dev.inorder.producer.dispatch.Report)",
+        HAS_EVENT),
+    APPLY(
+        Service.CONSUMER,
+        "consumer.store.SqlApplier.apply(dev.inorder.event.FlowId,int)",
+        "$1.value().equals(\"A\")"),
+    CLAIM(Service.RELAY, "relay.http.HttpOutbox.claim", "$!.toString().contains(\"A1\")"),
+    DELIVER(Service.RELAY, "relay.http.HttpInbox.deliver", HAS_EVENT),
+    REPORT(Service.RELAY, "relay.http.HttpOutbox.report", HAS_EVENT);
+
+    private final Service service;
+    private final String method;
+    private final String condition;
+
+    Operation(Service service, String method, String condition) {
+      this.service = service;
+      this.method = method;
+      this.condition = condition;
+    }
+  }
+
+  /** Halts when the operation returns. */
+  Exit(Operation operation) {
+    this(operation, operation.method);
+  }
+
+  /** Halts when the method returns during the operation, on any thread and with any parameters. */
+  Exit(Operation operation, String method) {
+    this.operation = operation;
     this.method = method;
-    this.condition = condition;
   }
 
   /** Which program ends. */
   public Service victim() {
-    return victim;
+    return operation.service;
   }
 
   /**
@@ -86,41 +95,37 @@ public enum Exit {
     return method;
   }
 
-  /** Whether it is a place on the way of applying. */
-  boolean isInApplying() {
-    return switch (this) {
-      case PROJECTION_MOVED, EFFECT_WRITTEN, APPLY_COMMITTED -> true;
-      case FLOW_MOVED,
-          OUTBOX_WRITTEN,
-          ADVANCE_COMMITTED,
-          INBOX_WRITTEN,
-          RECEIPT_COMMITTED,
-          ACCEPTED_WRITTEN,
-          ACCEPTED_COMMITTED,
-          CLAIMED,
-          DELIVERED,
-          REPORTED ->
-          false;
-    };
+  Operation operation() {
+    return operation;
   }
 
   /** The settings with which a program ends here; of the others, none. */
   Map<String, String> settings(Service service, Path folder) {
-    return service == victim ? new OutsideRule(rule()).settings(folder) : Map.of();
+    return service == victim() ? new OutsideRule(rules()).settings(folder) : Map.of();
   }
 
-  private String rule() {
+  private String rules() {
+    var halt = "killJVM(%d)".formatted(CODE);
+    return method.equals(operation.method)
+        ? rule(method, "EXIT", operation.condition, halt)
+        : rule(operation.method, "ENTRY", operation.condition, "flag(\"armed\")")
+            + rule(method, "EXIT", "flagged(\"armed\")", halt);
+  }
+
+  private static String rule(String method, String location, String condition, String action) {
     int parameters = method.indexOf('(') < 0 ? method.length() : method.indexOf('(');
     int name = method.lastIndexOf('.', parameters);
+    var type = "dev.inorder." + method.substring(0, name);
+    var kind = Class.forName(Exit.class.getModule(), type).isInterface() ? "INTERFACE" : "CLASS";
     return """
-    RULE exit
-    CLASS dev.inorder.%s
+    RULE %s
+    %s %s
     METHOD %s
-    AT EXIT
+    AT %s
     IF %s
-    DO killJVM(%d)
+    DO %s
     ENDRULE
     """
-        .formatted(method.substring(0, name), method.substring(name + 1), condition, CODE);
+        .formatted(method, kind, type, method.substring(name + 1), location, condition, action);
   }
 }

@@ -3,7 +3,7 @@ package dev.inorder.system.experiment;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Step;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 
 /**
  * What an exit leaves behind and what becomes of it.
@@ -18,15 +18,26 @@ public record ExitTrial(int code, Disk before, String again, Disk after) impleme
   /** Drives the first step of flow A into an exit, looks, and starts again what ended. */
   public static ExitTrial run(Exit exit, Trial trial) {
     var step = Step.of("A", Trial.AMOUNT).getFirst();
-    start(exit, trial);
+    start(Service.PRODUCER, exit, trial);
+    start(Service.CONSUMER, exit, trial);
+    // On PostgreSQL a relay could claim the event between its commit and the halt.
+    boolean startsRelayLate = exit.operation() == Exit.Operation.ADVANCE;
+    if (!startsRelayLate) {
+      start(Service.RELAY, exit, trial);
+    }
     Trial.withoutAnswer(() -> trial.advance(step));
-    if (exit.isInApplying()) {
+    if (exit.operation() == Exit.Operation.APPLY) {
       trial.awaitAccepted(1);
       Trial.withoutAnswer(() -> applyOnRequest(trial.consumer()));
     }
-    int code = trial.stack().process(exit.victim()).ended().orTimeout(30, TimeUnit.SECONDS).join();
+    var victim = trial.stack().process(exit.victim());
+    Trial.await("crash point " + exit, () -> !victim.isAlive());
+    int code = victim.ended().join();
     var before = trial.disk();
-    trial.stack().start(exit.victim());
+    trial.start(exit.victim(), Map.of());
+    if (startsRelayLate) {
+      start(Service.RELAY, exit, trial);
+    }
     var again = trial.advance(step);
     trial.restartApplying();
     trial.awaitEffects(1);
@@ -38,11 +49,8 @@ public record ExitTrial(int code, Disk before, String again, Disk after) impleme
     return "exit %d, then %s, effects %d".formatted(code, again, after.effect().size());
   }
 
-  private static void start(Exit exit, Trial trial) {
-    var folder = trial.folder();
-    trial.stack().start(Service.PRODUCER, exit.settings(Service.PRODUCER, folder));
-    trial.stack().start(Service.CONSUMER, exit.settings(Service.CONSUMER, folder));
-    trial.stack().start(Service.RELAY, exit.settings(Service.RELAY, folder));
+  private static void start(Service service, Exit exit, Trial trial) {
+    trial.start(service, exit.settings(service, trial.folder()));
   }
 
   private static void applyOnRequest(Client consumer) {

@@ -22,12 +22,16 @@ public interface Programs {
     return stack().client(Service.CONSUMER);
   }
 
+  default Tables tables(Service service) {
+    return new Tables(stack().database(service));
+  }
+
   default Tables producerTables() {
-    return new Tables(stack().database(Service.PRODUCER));
+    return tables(Service.PRODUCER);
   }
 
   default Tables consumerTables() {
-    return new Tables(stack().database(Service.CONSUMER));
+    return tables(Service.CONSUMER);
   }
 
   /** What is not in order in the two databases. */

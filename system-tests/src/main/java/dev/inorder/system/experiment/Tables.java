@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.sqlite.SQLiteConfig;
 
-/** Looks into a database file as support people do: with nothing but SQL, read-only. */
-public record Tables(Path file) {
+/** Looks into a database as support people do: with nothing but SQL, read-only. */
+public record Tables(String url) {
+
+  public Tables(Path file) {
+    this("jdbc:sqlite:" + file);
+  }
 
   /** Every row of a query, its columns joined by blanks. */
   public List<String> rows(String sql) {
     var config = new SQLiteConfig();
-    config.setReadOnly(true);
-    try (var connection =
-            DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
+    config.setReadOnly(true); // The PostgreSQL driver ignores these properties.
+    try (var connection = DriverManager.getConnection(url, config.toProperties());
         var statement = connection.createStatement();
         var result = statement.executeQuery(sql)) {
       List<String> rows = new ArrayList<>();

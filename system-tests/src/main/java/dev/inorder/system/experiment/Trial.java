@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -31,9 +32,11 @@ public final class Trial implements Programs, AutoCloseable {
   private final ScratchFolder folder;
   private final Stack stack;
   private final List<String> log = Collections.synchronizedList(new ArrayList<>());
+  private final Map<Service, String> postgresUrls;
   private boolean isClosed;
 
-  private Trial(Path home, ScratchFolder folder) {
+  private Trial(Path home, ScratchFolder folder, Map<Service, String> postgresUrls) {
+    this.postgresUrls = postgresUrls;
     this.folder = folder;
     var surroundings =
         Surroundings.closed(home, folder.path())
@@ -44,7 +47,13 @@ public final class Trial implements Programs, AutoCloseable {
 
   /** Prepares a trial on a scratch folder; nothing runs yet. */
   static Trial prepare(Path home, PrintStream out) throws IOException {
-    return new Trial(home, ScratchFolder.make("trial", out));
+    return prepare(home, out, Map.of());
+  }
+
+  /** Prepares a trial in which {@link #start} runs the given services on PostgreSQL. */
+  public static Trial prepare(Path home, PrintStream out, Map<Service, String> postgresUrls)
+      throws IOException {
+    return new Trial(home, ScratchFolder.make("trial", out), postgresUrls);
   }
 
   /** Where the databases are, and whatever else a scenario keeps in files. */
@@ -55,6 +64,21 @@ public final class Trial implements Programs, AutoCloseable {
   @Override
   public Stack stack() {
     return stack;
+  }
+
+  @Override
+  public Tables tables(Service service) {
+    var url = postgresUrls.get(service);
+    return url == null ? Programs.super.tables(service) : new Tables(url);
+  }
+
+  /** Starts a service on this trial's database, with additional settings. */
+  void start(Service service, Map<String, String> settings) {
+    var all = new HashMap<>(settings);
+    if (postgresUrls.containsKey(service)) {
+      all.put(service.prefix() + "DB", postgresUrls.get(service));
+    }
+    stack.start(service, all);
   }
 
   /** What the programs have written so far, line by line. */
@@ -79,8 +103,8 @@ public final class Trial implements Programs, AutoCloseable {
 
   /** Starts producer and consumer and waits until they serve. */
   public void startServices() {
-    stack.start(Service.PRODUCER);
-    stack.start(Service.CONSUMER);
+    start(Service.PRODUCER, Map.of());
+    start(Service.CONSUMER, Map.of());
     producer();
     consumer();
   }
@@ -88,7 +112,7 @@ public final class Trial implements Programs, AutoCloseable {
   /** Starts the consumer once more, so that it applies by itself. */
   public void restartApplying() {
     stack.process(Service.CONSUMER).stop();
-    stack.start(Service.CONSUMER, Map.of("CONSUMER_APPLY", "auto"));
+    start(Service.CONSUMER, Map.of("CONSUMER_APPLY", "auto"));
     consumer();
   }
 
