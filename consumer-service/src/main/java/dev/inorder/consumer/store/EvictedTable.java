@@ -8,7 +8,6 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.ByteBudget;
-import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.PageKey;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
@@ -63,9 +62,6 @@ final class EvictedTable {
     ActTable.addOnEvent(tx, Acts.What.EVICT, entry, by, now);
     tx.changeOne(ADD, entry.position(), entry.state().word(), entry.body());
     if (entry.state() != InboxState.APPLIED) {
-      if (tx.dialect() == Dialect.POSTGRES) {
-        InboxTable.removePending(tx, List.of(entry));
-      }
       tx.changeOne(REMOVE, entry.position());
     }
   }

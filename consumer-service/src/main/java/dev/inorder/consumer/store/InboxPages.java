@@ -7,15 +7,15 @@ import dev.inorder.event.InboxState;
 import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.PageKey;
 import dev.inorder.kit.database.Snapshot;
-import dev.inorder.kit.database.Sql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The queries behind {@code GET /inbox}. A flow's events can arrive in any order, so its page is
- * merged from its first 16 events and one range of a paging index for each state. The expressions
- * with {@code + 0} are those of the indexes.
+ * merged from its first 16 events and a range of a paging index, on SQLite one for each state. The
+ * expressions with {@code + 0} are those of the indexes.
  */
 final class InboxPages {
   private static final String ALL =
@@ -23,31 +23,23 @@ final class InboxPages {
       SELECT position, event_id, octet_length(body) FROM inbox
       WHERE position > ? ORDER BY position LIMIT ?\
       """;
-  private static final Sql IN_STATE =
-      Sql.on(
+  private static final Query IN_STATE =
+      new Query(
           """
           SELECT position, event_id, octet_length(body) FROM %1$s
-          WHERE state = ? AND position > ? ORDER BY position LIMIT ?\
-          """,
-          "inbox", "inbox_unapplied");
-  private static final String OF_FLOW_WHERE =
-      """
-      SELECT position, event_id, octet_length(body) FROM %1$s
-      WHERE flow_id = ?1 AND seq <= 16 AND %2$s AND position + 0 > ?3
-      UNION ALL SELECT * FROM (
-        SELECT position, event_id, octet_length(body) FROM %1$s
-        WHERE flow_id = ?1 AND seq + 0 > 16 AND %2$s AND position + 0 > ?3
-        ORDER BY position + 0 LIMIT (SELECT ?4)
-      ) AS later\
-      """;
-
-  private static final Sql OF_FLOW =
-      new Sql(
-          OF_FLOW_WHERE.formatted("inbox", "state = ?2"),
-          OF_FLOW_WHERE.formatted("inbox_unapplied", "state = ?2"));
-
-  /** PostgreSQL's index of all events does not have their states. */
-  private static final String OF_FLOW_IN_ANY_STATE = OF_FLOW_WHERE.formatted("inbox", "true");
+          WHERE %2$s AND position > ?3 ORDER BY position LIMIT ?4\
+          """);
+  private static final Query OF_FLOW =
+      new Query(
+          """
+          SELECT position, event_id, octet_length(body) FROM %1$s
+          WHERE flow_id = ?1 AND seq <= 16 AND %2$s AND position + 0 > ?3
+          UNION ALL SELECT * FROM (
+            SELECT position, event_id, octet_length(body) FROM %1$s
+            WHERE flow_id = ?1 AND seq + 0 > 16 AND %2$s AND position + 0 > ?3
+            ORDER BY position + 0 LIMIT (SELECT ?4)
+          ) AS later\
+          """);
 
   private static final String ARCHIVED_OF_FLOW =
       """
@@ -83,6 +75,28 @@ final class InboxPages {
 
   private InboxPages() {}
 
+  /** A query whose table and condition depend on the engine and the state. */
+  private record Query(String template) {
+    List<PageKey> list(
+        Snapshot view, String flow, Optional<InboxState> state, long after, int limit) {
+      var word = state.map(InboxState::word).orElse("");
+      return view.list(sql(view.dialect(), state), PageKey::read, flow, word, after, limit);
+    }
+
+    /** With {@code = 'applied'}, PostgreSQL would expect few rows and sort them all. */
+    private String sql(Dialect dialect, Optional<InboxState> state) {
+      if (state.isEmpty()) {
+        return template.formatted("inbox", "true");
+      }
+      if (dialect == Dialect.SQLITE) {
+        return template.formatted("inbox", "state = ?2");
+      }
+      return state.get() == InboxState.APPLIED
+          ? template.formatted("inbox", "state NOT IN ('pending', 'blocked')")
+          : template.formatted("inbox_unapplied", "state = ?2");
+    }
+  }
+
   static List<InboxEntry> list(Snapshot view, Filter filter, long after, int limit) {
     var ids = PageKey.firstIds(keys(view, filter, after, limit), limit);
     var flow = filter.flow().map(FlowId::value).orElse("");
@@ -106,33 +120,21 @@ final class InboxPages {
   private static List<PageKey> keys(Snapshot view, Filter filter, long after, int limit) {
     if (filter.flow().isEmpty()) {
       return filter.state().isPresent()
-          ? view.list(
-              forState(view, IN_STATE, filter.state().get()),
-              PageKey::read,
-              filter.state().get().word(),
-              after,
-              limit)
+          ? IN_STATE.list(view, "", filter.state(), after, limit)
           : view.list(ALL, PageKey::read, after, limit);
     }
     var flow = filter.flow().get().value();
     var states = filter.state().map(List::of).orElseGet(() -> List.of(InboxState.values()));
     List<PageKey> keys = new ArrayList<>();
-    if (filter.state().isEmpty() && view.dialect() == Dialect.POSTGRES) {
-      keys.addAll(view.list(OF_FLOW_IN_ANY_STATE, PageKey::read, flow, "", after, limit));
+    if (view.dialect() == Dialect.POSTGRES) {
+      keys.addAll(OF_FLOW.list(view, flow, filter.state(), after, limit));
     } else {
-      for (var state : states) {
-        var sql = forState(view, OF_FLOW, state);
-        keys.addAll(view.list(sql, PageKey::read, flow, state.word(), after, limit));
-      }
+      states.forEach(
+          state -> keys.addAll(OF_FLOW.list(view, flow, Optional.of(state), after, limit)));
     }
     if (states.contains(InboxState.APPLIED)) {
       keys.addAll(view.list(ARCHIVED_OF_FLOW, PageKey::read, flow, after, limit));
     }
     return keys;
-  }
-
-  /** Applied events are read from {@code inbox} on both engines. */
-  private static String forState(Snapshot view, Sql sql, InboxState state) {
-    return state == InboxState.APPLIED ? sql.sqlite() : sql.in(view);
   }
 }

@@ -289,7 +289,9 @@ final class InboxTable {
 
   static void markApplied(Transaction tx, List<InboxEntry> entries) {
     if (tx.dialect() == Dialect.POSTGRES) {
-      removePending(tx, entries);
+      tx.deferCounted(
+          REMOVE_PENDING,
+          entries.stream().map(entry -> List.of(entry.flowId().value(), entry.seq())).toList());
       return;
     }
     var positions = entries.stream().mapToLong(InboxEntry::position).sorted().toArray();
@@ -298,13 +300,6 @@ final class InboxTable {
       throw new IllegalStateException(
           "marked " + changed + " of " + positions.length + " events as applied");
     }
-  }
-
-  /** For PostgreSQL. */
-  static void removePending(Transaction tx, List<InboxEntry> entries) {
-    tx.deferCounted(
-        REMOVE_PENDING,
-        entries.stream().map(entry -> List.of(entry.flowId().value(), entry.seq())).toList());
   }
 
   private static List<List<Long>> consecutiveRanges(long[] sorted) {

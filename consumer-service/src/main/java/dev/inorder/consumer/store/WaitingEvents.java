@@ -1,7 +1,7 @@
 package dev.inorder.consumer.store;
 
-import dev.inorder.kit.database.Snapshot;
 import dev.inorder.consumer.InboxLimits;
+import dev.inorder.kit.database.Snapshot;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -4,6 +4,7 @@ import static dev.inorder.consumer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inorder.consumer.ChangePage;
 import dev.inorder.consumer.ChangesContract;
 import dev.inorder.consumer.InboxLimits;
 import dev.inorder.consumer.Store;
@@ -11,28 +12,19 @@ import dev.inorder.event.FlowId;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.HeldCommit;
 import dev.inorder.scratch.PostgresServer;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** On a server of its own: what is open anywhere on a server holds back what comes behind it. */
 @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
 class SharedChangesTest extends ChangesContract {
-  private static final PostgresServer SERVER = PostgresServer.with("fsync=off", "autovacuum=off");
-
-  private final String place = SERVER.place();
+  private final String place = PostgresServer.newPlace();
   private final SqlStores stores = new SqlStores(Engine.POSTGRES, place);
-
-  @AfterAll
-  static void stopServer() {
-    SERVER.close();
-  }
 
   @Override
   protected Store open(InstantSource clock, InboxLimits limits) {
@@ -45,57 +37,75 @@ class SharedChangesTest extends ChangesContract {
     given(step("B", 1));
     var start = changes().read("", MANY);
     CompletableFuture<Void> late;
+    CompletableFuture<Void> next;
     try (var held = new HeldCommit(place, "effect", "A")) {
       late = CompletableFuture.runAsync(() -> applyAll("A"));
       await().until(held::isHolding);
-      applyAll("B");
+      next = CompletableFuture.runAsync(() -> applyAll("B"), Thread::startVirtualThread);
+      await().until(this::isWaitingToNumberEffects);
       assertThat(changes().read(start.next(), MANY).applied()).isEmpty();
     }
     late.join();
+    next.join();
     assertThat(changes().read(start.next(), MANY).applied().sequencedKeySet())
         .containsExactly(new FlowId("A"), new FlowId("B"));
   }
 
-  /** The numbers of transactions soon have one more digit. */
   @Test
-  @Tag("proof")
-  void changesComeInTheirOrderHoweverManyTransactionsThereWere() {
-    List<String> flows = new ArrayList<>();
-    List<String> told = new ArrayList<>();
-    var next = "";
-    for (int i = 0; i < 500; i++) {
-      flows.add("F" + i);
-      givenApplied(step("F" + i, 1));
+  void anOpenWritingTransactionOfAnotherClientDelaysNothing() throws SQLException {
+    try (var other = DriverManager.getConnection(place);
+        var statement = other.createStatement()) {
+      statement.execute("CREATE TABLE own (n integer)");
+      statement.execute("BEGIN; INSERT INTO own VALUES (1)");
+
+      givenApplied(step("A", 1), step("B", 2));
+
+      var page = changes().read("", MANY);
+      assertThat(page.applied()).containsOnlyKeys(new FlowId("A"));
+      assertThat(page.stalls()).hasSize(1);
     }
-    for (var page = changes().read(next, 7);
-        !page.applied().isEmpty();
-        page = changes().read(next, 7)) {
-      page.applied().keySet().forEach(flow -> told.add(flow.value()));
-      next = page.next();
-    }
-    assertThat(told).isEqualTo(flows);
   }
 
+  /** The release read by transaction: here it had read A and C, but not B. */
   @Test
-  void whatWasBroughtHereFromAnotherServerIsToldAsWell() {
-    givenApplied(step("A", 1), step("B", 2));
+  void aPositionOfTheReleaseGoesOnWithoutRestartingOrSkipping() {
+    for (var flow : List.of("A", "B", "C", "D")) {
+      givenApplied(step(flow, 1));
+    }
     try (var database = stores.database()) {
       var _ =
           database.write(tx ->
-              tx.change("UPDATE effect SET transaction = '123456789'")
-                  + tx.change("UPDATE stall SET transaction = '123456789'"));
+              tx.change(
+                  "UPDATE effect SET transaction = translate(flow_id, 'ABC', '798')::xid8 WHERE flow_id < 'D'"));
+      BiFunction<String, String, ChangePage> after =
+          (place, event) ->
+              changes()
+                  .read(
+                      "%s.%s.%s.0-0"
+                          .formatted(database.incarnation(), place, EffectTable.markOf(event)),
+                      MANY);
+      var ids =
+          database.read(view ->
+              view.list("SELECT event_id FROM effect ORDER BY position", row -> row.text(1)));
+
+      assertThat(after.apply("8-3", ids.get(2)).applied().keySet())
+          .map(FlowId::value)
+          .containsExactly("B", "C", "D");
+      assertThat(after.apply("9-2", ids.get(1)).applied().keySet())
+          .map(FlowId::value)
+          .containsExactly("D");
+      assertThat(after.apply("9-2", ids.get(1)).isFromStart()).isFalse();
+      assertThat(after.apply("9-2", "another").isFromStart()).isTrue();
     }
-    reopen();
-    var page = changes().read("", MANY);
-    assertThat(page.applied()).containsOnlyKeys(new FlowId("A"));
-    assertThat(page.stalls()).hasSize(1);
+  }
 
-    givenApplied(step("C", 1));
-    reopen();
-    givenApplied(step("D", 1));
-
-    assertThat(changes().read(page.next(), MANY).applied())
-        .containsOnlyKeys(new FlowId("C"), new FlowId("D"));
-    assertThat(page.next()).as("restored rows are not rewritten").contains(".123456789-");
+  private boolean isWaitingToNumberEffects() throws SQLException {
+    try (var other = DriverManager.getConnection(place);
+        var statement = other.createStatement();
+        var waiting =
+            statement.executeQuery(
+                "SELECT 1 FROM pg_locks WHERE objid = 'effect'::regclass AND NOT granted")) {
+      return waiting.next();
+    }
   }
 }

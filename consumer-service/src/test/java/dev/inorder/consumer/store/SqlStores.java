@@ -1,6 +1,5 @@
 package dev.inorder.consumer.store;
 
-import dev.inorder.consumer.Changes;
 import dev.inorder.consumer.InboxLimits;
 import dev.inorder.consumer.Store;
 import dev.inorder.kit.database.Database;
@@ -36,7 +35,7 @@ final class SqlStores {
         new SqlInbox(database, limits, clock),
         new SqlApplier(database, clock, _ -> {}),
         new SqlProjections(database),
-        changes(database),
+        new SqlChanges(database),
         new SqlSchemas(database),
         new SqlOverview(database),
         new SqlActs(database),
@@ -49,9 +48,5 @@ final class SqlStores {
       case SQLITE -> SqliteDatabase.open(Path.of(place), ConsumerSchema.SQLITE, clock, _ -> {});
       case POSTGRES -> PostgresDatabase.open(place, ConsumerSchema.POSTGRES, clock, _ -> {});
     };
-  }
-
-  private static Changes changes(Database database) {
-    return database.isShared() ? SharedChanges.of(database) : new SqlChanges(database);
   }
 }

@@ -13,7 +13,6 @@ import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
 class TwoProcessesTest {
   private static final InstantSource CLOCK = InstantSource.system();
-  private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
 
   private final SqlStores stores = new SqlStores(Engine.POSTGRES, PostgresServer.newPlace());
   private final Database one = stores.database();
@@ -56,17 +54,25 @@ class TwoProcessesTest {
       var first = receiving(other, step(flow, 1));
       CompletableFuture.allOf(first, second).join();
     }
-    inbox(one).leftToApply(LATER, 1_000).forEach(flow -> applier(one).apply(flow, 9));
+    new SharedActivity(one)
+        .readyFlows(0, Long.MAX_VALUE)
+        .forEach(flow -> applier(one).apply(flow, 9));
     List<Stall> stalls = one.read(view -> StallTable.list(view, 0, 1_000));
     assertThat(stalls).isEmpty();
   }
 
   @Test
-  void whatWaitedForASchemaIsLeftToAnybodyOnceItIsSupported() {
-    receiving(one, stepOfSchema2("A", 1)).join();
-    assertThat(inbox(other).leftToApply(LATER, 9)).isEmpty();
+  void anotherReplicaSeesWhatWasAcceptedAndNotApplied() {
+    var activity = new SharedActivity(other);
+    receiving(one, step("applied", 1)).join();
+    receiving(one, stepOfSchema2("blocked", 1)).join();
+    inbox(one).receive(List.of(step("gap", 2), step("left", 1)), Map.of(), Provenance.UNKNOWN);
+    var marks = activity.marks();
+
+    assertThat(activity.readyFlows(0, marks.inbox())).containsExactly(new FlowId("left"));
+
     new SqlSchemas(one).supportUndecided(Set.of(2));
-    assertThat(inbox(other).leftToApply(LATER, 9)).containsExactly(new FlowId("A"));
+    assertThat(activity.marks().decisions()).isNotEqualTo(marks.decisions());
   }
 
   private static CompletableFuture<Void> receiving(Database database, Event event) {

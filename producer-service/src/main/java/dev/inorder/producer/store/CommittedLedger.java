@@ -1,14 +1,14 @@
 package dev.inorder.producer.store;
 
-import dev.inorder.producer.Advance;
-import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
-import dev.inorder.producer.Flow;
 import dev.inorder.event.FlowId;
-import dev.inorder.types.store.FlowTypeTable;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.producer.Advance;
+import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.AdvanceOutcome.Committed;
+import dev.inorder.producer.Flow;
+import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

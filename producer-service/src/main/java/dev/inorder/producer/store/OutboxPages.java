@@ -13,7 +13,8 @@ import java.util.List;
 /**
  * The queries behind {@code GET /outbox}. Within a flow positions rise with seq, so a cursor is
  * translated to a seq and each query reads one index range. {@code position + 0} keeps the planner
- * from scanning the primary key instead.
+ * from scanning the primary key instead, and {@code accepted <> 0} from expecting so few rows that
+ * it sorts them all.
  */
 final class OutboxPages {
   private static final String ALL =
@@ -24,7 +25,7 @@ final class OutboxPages {
   private static final String ACCEPTED =
       """
       SELECT position, event_id, octet_length(body) FROM outbox
-      WHERE accepted = 1 AND position > ? ORDER BY position LIMIT ?\
+      WHERE accepted <> 0 AND position > ? ORDER BY position LIMIT ?\
       """;
   private static final Sql TO_SEND =
       Sql.on(
@@ -69,7 +70,7 @@ final class OutboxPages {
             ORDER BY seq LIMIT (SELECT ?4))
           UNION ALL
           (SELECT position, event_id, octet_length(body) FROM outbox
-            WHERE ?5 = 1 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 AND accepted = 1
+            WHERE ?5 = 1 AND flow_id = ?1 AND seq > ?2 AND position + 0 > ?3 AND accepted <> 0
             ORDER BY seq LIMIT (SELECT ?4))\
           """);
 

@@ -1,16 +1,16 @@
 package dev.inorder.producer.store;
 
-import dev.inorder.producer.dispatch.Claim;
-import dev.inorder.kit.database.Database;
-import dev.inorder.producer.Delivery;
-import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.Database;
+import dev.inorder.kit.program.IdleBackoff;
+import dev.inorder.kit.program.Signal;
+import dev.inorder.producer.Delivery;
 import dev.inorder.producer.OutboxEntry;
+import dev.inorder.producer.dispatch.Claim;
+import dev.inorder.producer.dispatch.Dispatch;
+import dev.inorder.producer.dispatch.Fairness;
 import dev.inorder.producer.dispatch.Report;
 import dev.inorder.producer.dispatch.Reported;
-import dev.inorder.kit.program.Signal;
-import dev.inorder.kit.program.IdleBackoff;
-import dev.inorder.producer.dispatch.Fairness;
 import dev.inorder.producer.dispatch.Retries;
 import dev.inorder.producer.store.Schedule.Seen;
 import dev.inorder.producer.store.TurnTable.Turn;

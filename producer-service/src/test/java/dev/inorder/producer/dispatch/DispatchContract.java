@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +42,10 @@ public abstract class DispatchContract {
   protected abstract Outbox outbox();
 
   protected abstract void commit(Event event);
+
+  protected void commitAll(List<Event> events) {
+    events.forEach(this::commit);
+  }
 
   @BeforeEach
   void start() {
@@ -463,9 +468,10 @@ public abstract class DispatchContract {
 
   @Test
   protected void aFullRoadGetsNoMore() {
-    for (int i = 0; i < Dispatch.MOST_ON_THE_ROAD; i++) {
-      commit("A" + i / Dispatch.SHARE, 1 + i % Dispatch.SHARE);
-    }
+    commitAll(
+        IntStream.range(0, Dispatch.MOST_ON_THE_ROAD)
+            .mapToObj(i -> step("A" + i / Dispatch.SHARE, 1 + i % Dispatch.SHARE))
+            .toList());
     var last = claim(MANY);
     for (var claim = last; !claim.entries().isEmpty(); claim = claim(MANY)) {
       report(claim, DispatchContract::sent);

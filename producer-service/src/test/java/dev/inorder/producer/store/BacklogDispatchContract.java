@@ -41,16 +41,14 @@ abstract class BacklogDispatchContract {
   private final Database database;
   final Outbox outbox;
   private final Dispatch dispatch;
-  final RowCounter counter;
 
   BacklogDispatchContract(Database database) {
     var lease = Duration.ofSeconds(10);
     this.database = database;
-    this.counter = new RowCounter(database);
     this.outbox = new SqlOutbox(database);
     this.dispatch =
         database.isShared()
-            ? new SharedDispatch(counter.database(), outbox, clock, lease)
+            ? new SharedDispatch(database, clock, lease)
             : new LocalDispatch(outbox, clock, new Random(1), lease);
   }
 
@@ -129,7 +127,7 @@ abstract class BacklogDispatchContract {
     assertThat(deliverClaims(1, 500)).hasSize(Dispatch.SHARE);
   }
 
-  private List<String> deliverClaims(int claims, int limit) throws InterruptedException {
+  List<String> deliverClaims(int claims, int limit) throws InterruptedException {
     List<String> delivered = new ArrayList<>();
     for (int i = 0; i < claims; i++) {
       var claim = claim(limit);

@@ -38,7 +38,7 @@ public final class PostgresDispatchFixture implements DispatchFixture {
                 Database.class.getClassLoader(),
                 new Class<?>[] {Database.class},
                 (_, method, arguments) -> invoke(method, arguments));
-    return new SharedDispatch(failing, outbox(), clock, lease);
+    return new SharedDispatch(failing, clock, lease);
   }
 
   @Override

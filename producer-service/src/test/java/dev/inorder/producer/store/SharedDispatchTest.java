@@ -1,6 +1,5 @@
 package dev.inorder.producer.store;
 
-import static dev.inorder.producer.Samples.committed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import dev.inorder.event.Event;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.producer.Outbox;
+import dev.inorder.producer.Samples;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.DispatchContract;
 import dev.inorder.scratch.HeldCommit;
@@ -34,7 +34,7 @@ class SharedDispatchTest extends DispatchContract {
 
   @Override
   protected Dispatch start(Duration lease) {
-    return new SharedDispatch(database, outbox(), clock, lease);
+    return new SharedDispatch(database, clock, lease);
   }
 
   @Override
@@ -44,10 +44,15 @@ class SharedDispatchTest extends DispatchContract {
 
   @Override
   protected void commit(Event event) {
+    commitAll(List.of(event));
+  }
+
+  @Override
+  protected void commitAll(List<Event> events) {
     var _ =
         database.write(tx -> {
-          OutboxTable.append(tx, List.of(committed(event)), clock.instant());
-          return event;
+          OutboxTable.append(tx, events.stream().map(Samples::committed).toList(), clock.instant());
+          return events;
         });
   }
 
@@ -55,7 +60,7 @@ class SharedDispatchTest extends DispatchContract {
   @Test
   void whatIsCommittedLateIsHandedOutAllTheSame() throws SQLException {
     CompletableFuture<Void> late;
-    try (var held = new HeldCommit(place, "outbox", "A")) {
+    try (var held = new HeldCommit(place, "outbox_log", "A")) {
       late = CompletableFuture.runAsync(() -> commit("A", 1));
       await().until(held::isHolding);
       commit("B", 1);

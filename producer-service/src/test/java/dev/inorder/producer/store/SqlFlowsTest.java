@@ -43,9 +43,7 @@ class SqlFlowsTest extends FlowsContract {
   }
 
   private static Flows flows(Database database) {
-    return database.isShared()
-        ? new SharedFlows(database, InstantSource.system())
-        : new SqlFlows(database, InstantSource.system());
+    return new SqlFlows(database, InstantSource.system());
   }
 
   @Override

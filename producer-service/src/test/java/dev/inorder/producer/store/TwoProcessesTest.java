@@ -9,10 +9,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.Mark;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.Database;
+import dev.inorder.kit.database.Schema;
 import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.Flows;
@@ -20,11 +22,13 @@ import dev.inorder.producer.Receipt;
 import dev.inorder.producer.Recovery;
 import dev.inorder.scratch.HeldCommit;
 import dev.inorder.scratch.PostgresServer;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -75,9 +79,9 @@ class TwoProcessesTest {
 
   @Test
   void aFlowThatHasToWaitHoldsUpNoneOfThoseThatCameWithIt() throws SQLException {
-    var flows = new SharedFlows(one, CLOCK);
+    var flows = new SqlFlows(one, CLOCK);
     List<CompletableFuture<AdvanceOutcome>> late = new ArrayList<>();
-    try (var held = new HeldCommit(place, "outbox", "A")) {
+    try (var held = new HeldCommit(place, "outbox_log", "A")) {
       late.add(advancing(flows, "A"));
       await().until(held::isHolding);
       late.add(advancing(flows, "A"));
@@ -88,6 +92,62 @@ class TwoProcessesTest {
     }
     assertThat(late.stream().map(CompletableFuture::join).map(AdvanceOutcome::word))
         .containsExactlyInAnyOrder(AdvanceWord.COMMITTED, AdvanceWord.EXISTING);
+  }
+
+  @Test
+  void progressIsStoredWhileAnotherTransactionHoldsTheFlow() {
+    var flows = new SqlFlows(one, CLOCK);
+    var id = new FlowId("A");
+    flows.advance(advance(step("A", 1)));
+
+    long applied =
+        one.write(tx -> {
+          tx.change("UPDATE flow SET seq = 2");
+          return other.write(progress -> {
+            FlowTable.apply(progress, Map.of(id, 1L), Instant.EPOCH);
+            return FlowTable.applied(progress, id).seq();
+          });
+        });
+
+    assertThat(applied).isEqualTo(1);
+  }
+
+  @Test
+  void usersViewsAndGrantsSurviveTheMoveToNarrowTables() throws SQLException {
+    var upgraded = PostgresServer.newPlace();
+    var current = ProducerSchema.POSTGRES;
+    var released =
+        new Schema(current.applicationId(), current.owner(), current.scripts().subList(0, 1));
+    PostgresDatabase.open(upgraded, released, CLOCK, _ -> {}).close();
+    try (var user = DriverManager.getConnection(upgraded);
+        var statement = user.createStatement()) {
+      statement.execute(
+          """
+          INSERT INTO outbox (event_id, flow_id, seq, body, accepted) VALUES ('A1', 'A', 1, '{}', 0), ('B1', 'B', 1, '{}', 1);
+          CREATE VIEW "My backlog?" WITH (security_barrier) AS SELECT event_id FROM outbox WHERE outbox.accepted = 0;
+          GRANT SELECT ON outbox TO pg_monitor;
+          GRANT SELECT (flow_id) ON flow TO PUBLIC\
+          """);
+    }
+
+    try (var database = PostgresDatabase.open(upgraded, current, CLOCK, _ -> {})) {
+      new SqlFlows(database, CLOCK).advance(advance(event("C1", "C", 1, "reserved")));
+      try (var user = DriverManager.getConnection(upgraded);
+          var statement = user.createStatement();
+          var row =
+              statement.executeQuery(
+                  """
+                  SELECT concat_ws(' ', string_agg(event_id, ' ' ORDER BY event_id),
+                    (SELECT reloptions FROM pg_class WHERE oid = '"My backlog?"'::regclass),
+                    has_table_privilege('pg_monitor', 'outbox', 'SELECT'),
+                    has_column_privilege('pg_monitor', 'flow', 'flow_id', 'SELECT'),
+                    has_column_privilege('pg_monitor', 'flow', 'state', 'SELECT'))
+                  FROM "My backlog?"\
+                  """)) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getString(1)).isEqualTo("A1 C1 {security_barrier=true} t t f");
+      }
+    }
   }
 
   private static CompletableFuture<AdvanceOutcome> advancing(Flows flows, String flow) {

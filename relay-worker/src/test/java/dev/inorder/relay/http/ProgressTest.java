@@ -114,6 +114,25 @@ class ProgressTest {
   }
 
   @Test
+  void standsByWithoutReadingTheFeedWhileAnotherRelayMovesThePosition() {
+    carrier.step();
+    kept = "p5";
+    changed = "p2";
+    carrier.step();
+    consumer.asked.clear();
+
+    for (var position : List.of("p6", "p7")) {
+      kept = position;
+      assertThat(carrier.step()).isEqualTo(Duration.ofMillis(500));
+    }
+    assertThat(consumer.asked).isEmpty();
+
+    changed = "p8";
+    carrier.step();
+    assertThat(kept).isEqualTo("p8");
+  }
+
+  @Test
   void aProducerThatWasRestoredIsToldAgain() {
     carrier.step();
     carrier.step();

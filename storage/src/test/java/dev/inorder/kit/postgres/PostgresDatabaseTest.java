@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,32 @@ class PostgresDatabaseTest {
           .isInstanceOf(SqlFailure.class);
       assertThat(count(database)).isZero();
       await().until(() -> database.fault().isEmpty());
+    }
+  }
+
+  @Test
+  void aDeferredWriteWithTheWrongRowCountRollsEverythingBack() {
+    var add =
+        """
+        WITH changed AS (
+          INSERT INTO note (text, size) SELECT * FROM unnest(?1::text[], ?2::bigint[]) AS given (text, size)
+          WHERE size > 0 RETURNING 1
+        )\
+        """;
+    try (var database = open(PostgresServer.newPlace(), FIRST)) {
+      Function<Integer, Integer> write =
+          size ->
+              database.write(tx -> {
+                tx.deferCounted(
+                    add, List.of(List.of("a{\"?" + size, 1), List.of("b" + size, size)));
+                return size;
+              });
+
+      assertThatThrownBy(() -> write.apply(0)).hasMessageContaining("unexpected row count 1");
+      assertThat(count(database)).isZero();
+      assertThat(write.apply(2)).isEqualTo(2);
+      assertThat(database.peek("SELECT min(text) FROM note", row -> row.text(1)))
+          .contains("a{\"?2");
     }
   }
 

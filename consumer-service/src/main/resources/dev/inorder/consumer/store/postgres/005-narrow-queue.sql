@@ -52,6 +52,15 @@ BEGIN
 END $$;
 CREATE TRIGGER inbox_insert INSTEAD OF INSERT ON inbox FOR EACH ROW EXECUTE FUNCTION inbox_insert();
 
+-- Like a foreign key with ON DELETE CASCADE, but without a check for every insert.
+CREATE FUNCTION inbox_delete() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  EXECUTE format(
+    'DELETE FROM %I.inbox_pending WHERE (flow_id, seq) IN (SELECT flow_id, seq FROM gone)', TG_TABLE_SCHEMA);
+  RETURN NULL;
+END $$;
+CREATE TRIGGER inbox_delete AFTER DELETE ON inbox_log REFERENCING OLD TABLE AS gone EXECUTE FUNCTION inbox_delete();
+
 -- Leaves space for HOT updates, which write no index entries.
 ALTER TABLE projection SET (fillfactor = 80);
 

@@ -97,6 +97,14 @@ BEGIN
 END $$;
 CREATE TRIGGER outbox_insert INSTEAD OF INSERT ON outbox FOR EACH ROW EXECUTE FUNCTION outbox_insert();
 
+-- Like a foreign key with ON DELETE CASCADE, but without a check for every insert.
+CREATE FUNCTION outbox_delete() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  EXECUTE format('DELETE FROM %I.outbox_pending WHERE position IN (SELECT position FROM gone)', TG_TABLE_SCHEMA);
+  RETURN NULL;
+END $$;
+CREATE TRIGGER outbox_delete AFTER DELETE ON outbox_log REFERENCING OLD TABLE AS gone EXECUTE FUNCTION outbox_delete();
+
 -- One row, which claims and reports change under an advisory lock. Each change raises the version, so the live row is
 -- the last index entry however many dead ones an old snapshot keeps. DispatchState describes the columns.
 CREATE TABLE dispatch_state (
