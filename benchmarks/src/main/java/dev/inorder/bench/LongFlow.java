@@ -3,8 +3,6 @@ package dev.inorder.bench;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.launcher.Service;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,27 +60,17 @@ final class LongFlow {
   /** The relay is suspended during the append: a restarted one would have to warm up again. */
   private Figures run() {
     var figures = new Figures();
-    signalRelay("STOP");
+    var relay = List.of(stand.process(Service.RELAY).pid());
+    Signals.suspend(relay);
     try {
       figures.put("append", microsPerEvent(this::append));
     } finally {
-      signalRelay("CONT");
+      Signals.resume(relay);
     }
     return figures
         .put("claim", microsPerEvent(this::awaitAccepted))
         .put("apply", microsPerEvent(this::apply))
         .put("page", microsPerEvent(this::page));
-  }
-
-  private void signalRelay(String signal) {
-    var command = "kill -%s %d".formatted(signal, stand.process(Service.RELAY).pid());
-    try {
-      if (new ProcessBuilder("sh", "-c", command).start().onExit().join().exitValue() != 0) {
-        throw new IllegalStateException(command + " failed");
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private double microsPerEvent(Runnable stage) {

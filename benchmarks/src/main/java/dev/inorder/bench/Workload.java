@@ -136,17 +136,24 @@ record Workload(String name, boolean isQuick, BiFunction<Stand, Double, Figures>
     return new Workload(
         DRAIN.formatted(steps),
         steps == 10_000,
-        (stand, scale) -> drain(stand, flows(steps, Math.max(scale, 10_000.0 / steps))));
+        (stand, scale) -> {
+          warmUp(stand, scale);
+          var _ = drain(stand, flows(100_000, scale), "v"); // warms up delivery in full batches
+          return drain(stand, flows(steps, Math.max(scale, 10_000.0 / steps)), "d");
+        });
   }
 
-  /** The consumer is down while the steps are committed. */
-  private static Figures drain(Stand stand, long flows) {
-    stand.stop(Service.CONSUMER);
-    new Clients(stand.url(Service.PRODUCER), 64, FlowIds.ordered("d")).advance(flows);
-    stand.start(Service.CONSUMER);
-    stand.awaitApplied(1);
+  /** The relay is suspended while the events are committed: a restart would undo the warm-up. */
+  private static Figures drain(Stand stand, long flows, String prefix) {
     long applied = stand.applied();
-    return Observation.untilApplied(stand, applied, steps(flows) - applied, () -> {});
+    var relay = List.of(stand.process(Service.RELAY).pid());
+    Signals.suspend(relay);
+    try {
+      new Clients(stand.url(Service.PRODUCER), 64, FlowIds.ordered(prefix)).advance(flows);
+      return Observation.untilApplied(stand, applied, steps(flows), () -> Signals.resume(relay));
+    } finally {
+      Signals.resume(relay);
+    }
   }
 
   /** More requests at a time than may wait. */
