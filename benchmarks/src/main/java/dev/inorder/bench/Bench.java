@@ -75,7 +75,7 @@ final class Bench {
 
   private void keep(Result result, String name, Figures figures) {
     out.println(name);
-    figures.values().forEach((figure, value) -> out.printf("  %-32s %,14.3f%n", figure, value));
+    figures.print(out);
     result.workloads().put(name, figures);
   }
 }

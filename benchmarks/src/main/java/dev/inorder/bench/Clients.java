@@ -4,6 +4,7 @@ import dev.inorder.launcher.Step;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -82,7 +84,7 @@ final class Clients {
     return answers.getIntervalHistogram();
   }
 
-  private void advanceWhile(BooleanSupplier isGoingOn) {
+  void advanceWhile(BooleanSupplier isGoingOn) {
     each(
         isGoingOn,
         client -> {
@@ -98,12 +100,13 @@ final class Clients {
   void advanceInBatches(long flows) {
     each(
         times(flows / FLOWS_IN_A_BATCH),
-        client -> {
-          var answer = client.post("/flows/advance", batch()).require(200);
-          if (answer.split("\"status\":201", -1).length != FLOWS_IN_A_BATCH * STEPS_OF_A_FLOW + 1) {
-            throw new IllegalStateException("a batch was not fully committed: " + answer);
-          }
-        });
+        client ->
+            commitBatch(
+                client,
+                Stream.generate(ids::next)
+                    .limit(FLOWS_IN_A_BATCH)
+                    .flatMap(flow -> Step.of(flow, AMOUNT).stream())
+                    .toList()));
   }
 
   /** How long single advances waited for their answers, since this was last asked. */
@@ -111,21 +114,18 @@ final class Clients {
     return Figures.percentiles("answer", answers.getIntervalHistogram());
   }
 
-  private String batch() {
-    var batch = new StringBuilder("{\"advances\":[");
-    char separator = ' ';
-    for (int i = 0; i < FLOWS_IN_A_BATCH; i++) {
-      for (var step : Step.of(ids.next(), AMOUNT)) {
-        var advance = step.advance();
-        batch.append(separator).append("{\"flow_id\":\"").append(step.flow()).append("\",");
-        batch.append(advance, 1, advance.length());
-        separator = ',';
-      }
+  static void commitBatch(Connection producer, List<Step> steps) {
+    var batch = new StringJoiner(",", "{\"advances\":[", "]}");
+    for (var step : steps) {
+      batch.add("{\"flow_id\":\"" + step.flow() + "\"," + step.advance().substring(1));
     }
-    return batch.append("]}").toString();
+    var response = producer.post("/flows/advance", batch.toString()).require(200);
+    if (response.split("\"status\":201", -1).length != steps.size() + 1) {
+      throw new IllegalStateException("a batch was not fully committed: " + response);
+    }
   }
 
-  private static BooleanSupplier times(long howMany) {
+  static BooleanSupplier times(long howMany) {
     var left = new AtomicLong(howMany);
     return () -> left.getAndDecrement() > 0;
   }

@@ -3,10 +3,7 @@ package dev.inorder.bench;
 import dev.inorder.launcher.Service;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.DoubleStream;
 
 /**
  * Compares the throughput of single advances: another build's built-in flow, this build's, and
@@ -23,65 +20,41 @@ final class Comparison {
 
   private Comparison() {}
 
-  private record Contender(Stand stand, Clients clients) {
-    static Contender builtIn(Stand stand) {
-      return new Contender(
-          stand, new Clients(stand.url(Service.PRODUCER), CONNECTIONS, FlowIds.ordered("m")));
+  private record Build(String name, Stand stand, Clients clients) {
+    static Build builtIn(String name, Stand stand) {
+      return new Build(
+          name, stand, new Clients(stand.url(Service.PRODUCER), CONNECTIONS, FlowIds.ordered("m")));
     }
 
     double eventsPerSecond(double events) {
       return TypedWorkloads.advance(stand, clients, events).get("events_per_s");
     }
+
+    @Override
+    public String toString() {
+      return name;
+    }
   }
 
-  static void run(Path home, Path baseline, double scale, PrintStream out) {
-    try (var other = Stand.start(baseline, List.of());
-        var builtIn = Stand.start(home, List.of());
-        var typed = Stand.start(home, List.of())) {
-      var clients = TypedWorkloads.clients(typed, CONNECTIONS, TypedWorkloads.BUILT_IN_BYTES);
+  static void run(Path home, Path checkout, double scale, PrintStream out) {
+    try (var first = Stand.start(checkout, List.of());
+        var second = Stand.start(home, List.of());
+        var third = Stand.start(home, List.of())) {
+      var baseline = Build.builtIn("baseline", first);
+      var builtIn = Build.builtIn("built-in", second);
+      var typed =
+          new Build(
+              "typed",
+              third,
+              TypedWorkloads.clients(third, CONNECTIONS, TypedWorkloads.BUILT_IN_BYTES));
+      var all = List.of(baseline, builtIn, typed);
+      all.forEach(each -> each.eventsPerSecond(WARM_UP_EVENTS * scale));
       var rounds =
-          alternate(
-              List.of(
-                  Contender.builtIn(other),
-                  Contender.builtIn(builtIn),
-                  new Contender(typed, clients)),
-              scale,
-              out);
+          new Rounds<>(all, ROUNDS, each -> each.eventsPerSecond(TURN_EVENTS * scale), out);
       // The baseline's databases may have a schema that this build's checker does not read.
-      List.of(builtIn, typed).forEach(Stand::finish);
-      out.println(
-          "built-in / baseline: "
-              + summary(rounds.stream().mapToDouble(round -> round[1] / round[0])));
-      out.println(
-          "typed / built-in:    "
-              + summary(rounds.stream().mapToDouble(round -> round[2] / round[1])));
+      List.of(second, third).forEach(Stand::finish);
+      out.println(rounds.ratio(builtIn, baseline));
+      out.println(rounds.ratio(typed, builtIn));
     }
-  }
-
-  private static List<double[]> alternate(
-      List<Contender> contenders, double scale, PrintStream out) {
-    contenders.forEach(each -> each.eventsPerSecond(WARM_UP_EVENTS * scale));
-    out.println("  baseline  built-in     typed  (events/s)");
-    List<double[]> rounds = new ArrayList<>();
-    for (int round = 0; round < ROUNDS; round++) {
-      var rates = new double[contenders.size()];
-      for (int turn = 0; turn < rates.length; turn++) {
-        int next = (round + turn) % rates.length;
-        rates[next] = contenders.get(next).eventsPerSecond(TURN_EVENTS * scale);
-      }
-      out.printf(Locale.ROOT, "%,10.0f%,10.0f%,10.0f%n", rates[0], rates[1], rates[2]);
-      rounds.add(rates);
-    }
-    return rounds;
-  }
-
-  private static String summary(DoubleStream ratios) {
-    var sorted = ratios.sorted().toArray();
-    return String.format(
-        Locale.ROOT,
-        "median %.3f, range %.3f to %.3f",
-        sorted[ROUNDS / 2],
-        sorted[0],
-        sorted[ROUNDS - 1]);
   }
 }

@@ -2,6 +2,7 @@ package dev.inorder.bench;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.HdrHistogram.Histogram;
@@ -48,6 +49,10 @@ final class Figures {
       throw new IllegalArgumentException("unknown measurement: " + name);
     }
     return value;
+  }
+
+  void print(PrintStream out) {
+    values.forEach((name, value) -> out.printf("  %-40s %,14.3f%n", name, value));
   }
 
   @JsonValue

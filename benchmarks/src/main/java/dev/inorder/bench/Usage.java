@@ -9,11 +9,18 @@ import java.nio.file.Path;
  * What a process has used since it began, as Linux counts it.
  *
  * @param cpuSeconds of all its threads, in the program and in the system for it
+ * @param exitedChildrenCpuSeconds of its child processes that have exited
+ * @param residentBytes the memory that it has now
  * @param peakBytes the most memory that it had at a time
  * @param writtenBytes what it had written to disk, or has still to be
  */
-record Usage(double cpuSeconds, long peakBytes, long writtenBytes) {
-  static final Usage NOTHING = new Usage(0, 0, 0);
+record Usage(
+    double cpuSeconds,
+    double exitedChildrenCpuSeconds,
+    long residentBytes,
+    long peakBytes,
+    long writtenBytes) {
+  static final Usage NOTHING = new Usage(0, 0, 0, 0, 0);
 
   private static final double TICKS_IN_A_SECOND = 100;
 
@@ -23,9 +30,13 @@ record Usage(double cpuSeconds, long peakBytes, long writtenBytes) {
     var stat = read(process.resolve("stat"));
     var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     double ticks = Double.parseDouble(fields[11]) + Double.parseDouble(fields[12]);
+    double childTicks = Double.parseDouble(fields[13]) + Double.parseDouble(fields[14]);
+    var status = read(process.resolve("status"));
     return new Usage(
         ticks / TICKS_IN_A_SECOND,
-        1024 * number(read(process.resolve("status")), "VmHWM:"),
+        childTicks / TICKS_IN_A_SECOND,
+        1024 * number(status, "VmRSS:"),
+        1024 * number(status, "VmHWM:"),
         number(read(process.resolve("io")), "\nwrite_bytes:"));
   }
 

@@ -1,0 +1,59 @@
+package dev.inorder.bench;
+
+import java.io.PrintStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** Throughput measured in alternating turns, so that drift in the machine's speed affects all. */
+final class Rounds<T> {
+  private final List<T> contenders;
+
+  /** Events/s by contender and round. */
+  private final double[][] rates;
+
+  /** Runs and prints the rounds; each starts with the next contender. */
+  Rounds(List<T> contenders, int rounds, ToDoubleFunction<T> turn, PrintStream out) {
+    this.contenders = contenders;
+    this.rates = new double[contenders.size()][rounds];
+    contenders.forEach(contender -> out.printf("%24s", contender));
+    out.println("  (events/s)");
+    for (int round = 0; round < rounds; round++) {
+      for (int i = 0; i < rates.length; i++) {
+        int next = (round + i) % rates.length;
+        rates[next][round] = turn.applyAsDouble(contenders.get(next));
+      }
+      for (var ofContender : rates) {
+        out.printf(Locale.ROOT, "%,24.0f", ofContender[round]);
+      }
+      out.println();
+    }
+  }
+
+  double medianRate(T contender) {
+    return median(rates[contenders.indexOf(contender)]);
+  }
+
+  /** The median and range of the per-round ratios. */
+  String ratio(T numerator, T denominator) {
+    var above = rates[contenders.indexOf(numerator)];
+    var below = rates[contenders.indexOf(denominator)];
+    var ratios =
+        IntStream.range(0, above.length).mapToDouble(i -> above[i] / below[i]).sorted().toArray();
+    return String.format(
+        Locale.ROOT,
+        "%s / %s: median %.2f, range %.2f to %.2f",
+        numerator,
+        denominator,
+        median(ratios),
+        ratios[0],
+        ratios[ratios.length - 1]);
+  }
+
+  static double median(double[] values) {
+    var sorted = Arrays.stream(values).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+}
