@@ -36,11 +36,12 @@ bench: ## measure throughput and latency on an idle machine (up to an hour)
 microbench: ## measure parsing, serialising and deciding one event (three minutes)
 	./inorder microbench
 
-peers: ## benchmark other outbox libraries on a temporary PostgreSQL server (minutes)
-	benchmarks/peers/run
+peers: ## compare with other outbox libraries on PostgreSQL (ten minutes); SCALE=0.1, GRUELBOX=version
+	mvn -q -f benchmarks/peers/pom.xml compile $(if $(GRUELBOX),-Dgruelbox.version=$(GRUELBOX))
+	./inorder bench peers $(if $(SCALE),--scale $(SCALE))
 
-many: ## benchmark 1, 2 and 4 instances of each service on PostgreSQL (ten minutes)
-	benchmarks/many/run
+many: ## compare two instances of each service with one on PostgreSQL (five minutes); SCALE=0.1
+	./inorder bench postgres --only replicas $(if $(SCALE),--scale $(SCALE))
 
 screenshots: ## retake the console screenshots in docs/images; needs pngquant
 	mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test=Screenshots

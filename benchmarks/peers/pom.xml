@@ -17,6 +17,9 @@
     <!-- The peer runs with the versions that it chose. -->
     <enforcer.skip>true</enforcer.skip>
     <namastack.version>1.6.0</namastack.version>
+    <!-- Ordered topics need 5.5.444 or newer, which CI's repository does not serve. This version
+         only compiles the adapter; measure with, for example, `make peers GRUELBOX=7.0.707`. -->
+    <gruelbox.version>4.2.268</gruelbox.version>
     <!-- The versions that this one of the peer was built with. -->
     <spring-boot.version>4.0.6</spring-boot.version>
     <kotlin.version>2.3.21</kotlin.version>
@@ -42,6 +45,11 @@
       <version>${namastack.version}</version>
     </dependency>
     <dependency>
+      <groupId>com.gruelbox</groupId>
+      <artifactId>transactionoutbox-core</artifactId>
+      <version>${gruelbox.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jdbc</artifactId>
     </dependency>
@@ -54,18 +62,22 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <executable>java</executable>
-          <arguments>
-            <argument>-Xmx2g</argument>
-            <argument>-Dpeer.version=${namastack.version}</argument>
-            <argument>--class-path</argument>
-            <classpath />
-            <argument>dev.inorder.peers.Peers</argument>
-          </arguments>
-        </configuration>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Read by `./inorder bench peers`. -->
+            <id>classpath</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

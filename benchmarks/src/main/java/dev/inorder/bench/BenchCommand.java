@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** {@code ./inorder bench} and {@code ./inorder load}. */
 @Command(name = "inorder", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND")
@@ -43,6 +45,14 @@ public final class BenchCommand {
         "fails the run. Use an otherwise idle machine. Linux only."
       })
   int bench(
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "SUITE",
+              description = {
+                "postgres: WAL, CPU, memory, idle statements, claim pages, old snapshot and replicas on PostgreSQL.",
+                "peers: compare with other outbox libraries; make peers compiles them first."
+              })
+          Optional<String> suite,
       @Option(names = "--quick", description = "Run a few short workloads (about a minute).")
           boolean isQuick,
       @Option(
@@ -60,7 +70,8 @@ public final class BenchCommand {
       @Option(
               names = "--against",
               paramLabel = "FOLDER",
-              description = "Only compare throughput with another built checkout, in turns.")
+              description =
+                  "Only compare throughput with another built checkout, in turns. With a SUITE, measure that checkout instead of this one.")
           Optional<Path> baseline,
       @Option(
               names = "--scale",
@@ -79,6 +90,22 @@ public final class BenchCommand {
       throw new ParameterException(
           new CommandLine(this), "--scale must be 0.001 to 10, but is " + scale);
     }
+    Predicate<String> isSelected = only.map(Pattern::asPredicate).orElse(_ -> true);
+    if (suite.isPresent()) {
+      if (json.isPresent() || isProfiled) {
+        throw new ParameterException(
+            new CommandLine(this), "--json and --profile do not apply to " + suite.get());
+      }
+      var checkout = baseline.orElse(home).toAbsolutePath();
+      switch (suite.get()) {
+        case "postgres" -> new PostgresCosts(checkout, scale, System.out).run(isSelected);
+        case "peers" -> PeerComparison.run(home, checkout, scale, System.out);
+        default ->
+            throw new ParameterException(
+                new CommandLine(this), "SUITE must be postgres or peers, but is " + suite.get());
+      }
+      return 0;
+    }
     if (baseline.isPresent()) {
       Comparison.run(home, baseline.get().toAbsolutePath(), scale, System.out);
       return 0;
@@ -86,8 +113,7 @@ public final class BenchCommand {
     var chosen =
         Stream.concat(Workload.ALL.stream(), TypedWorkloads.ALL.stream())
             .filter(workload -> workload.isQuick() || !isQuick)
-            .filter(
-                workload -> only.map(wanted -> wanted.matcher(workload.name()).find()).orElse(true))
+            .filter(workload -> isSelected.test(workload.name()))
             .filter(TypedWorkloads::canRun)
             .toList();
     var bench = new Bench(home, scale, isProfiled, System.out);

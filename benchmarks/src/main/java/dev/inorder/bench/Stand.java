@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The three programs on a scratch folder, as a workload meets them. */
 final class Stand implements AutoCloseable {
@@ -33,11 +35,13 @@ final class Stand implements AutoCloseable {
   private final Stack stack;
   private final Deque<String> log = new ArrayDeque<>();
   private Optional<PostgresServer> postgres = Optional.empty();
+  private Function<Service, String> databases;
   private boolean isClosed;
 
   private Stand(ScratchFolder folder, Surroundings surroundings) {
     this.folder = folder;
     this.stack = new Stack(surroundings, (_, line) -> keep(line));
+    this.databases = service -> stack.database(service).toString();
   }
 
   /**
@@ -57,6 +61,13 @@ final class Stand implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Prepares services that use existing PostgreSQL databases; nothing runs yet. */
+  static Stand prepare(Path home, Databases databases) {
+    var stand = prepare(home, List.of());
+    stand.databases = databases::url;
+    return stand;
   }
 
   /** Prepares a folder and starts all three. */
@@ -95,14 +106,14 @@ final class Stand implements AutoCloseable {
   /** Restarts the services on empty databases of a scratch PostgreSQL server. */
   void switchToPostgres() {
     List.of(Service.RELAY, Service.CONSUMER, Service.PRODUCER).forEach(this::stop);
-    postgres = Optional.of(PostgresServer.with());
+    var server = PostgresServer.with();
+    postgres = Optional.of(server);
+    databases = service -> server.url() + "&currentSchema=" + service.word();
     List.of(Service.PRODUCER, Service.CONSUMER, Service.RELAY).forEach(this::start);
   }
 
   private String database(Service service) {
-    return postgres
-        .map(server -> server.url() + "&currentSchema=" + service.word())
-        .orElseGet(() -> stack.database(service).toString());
+    return databases.apply(service);
   }
 
   void start(Service service, Map<String, String> settings) {
@@ -163,6 +174,10 @@ final class Stand implements AutoCloseable {
 
   /** Polls a count until it reaches a target; fails if it does not change for a minute. */
   void await(LongSupplier count, long target, long intervalNanos) {
+    await(count, target, intervalNanos, this::log);
+  }
+
+  static void await(LongSupplier count, long target, long intervalNanos, Supplier<String> context) {
     long last = -1;
     long lastChange = System.nanoTime();
     for (long now = count.getAsLong(); now < target; now = count.getAsLong()) {
@@ -171,7 +186,7 @@ final class Stand implements AutoCloseable {
         lastChange = System.nanoTime();
       } else if (System.nanoTime() - lastChange > LONGEST_SILENCE_NANOS) {
         throw new IllegalStateException(
-            "stalled at %d of %d events; %s".formatted(now, target, log()));
+            "stalled at %d of %d events; %s".formatted(now, target, context.get()));
       }
       LockSupport.parkNanos(intervalNanos);
     }

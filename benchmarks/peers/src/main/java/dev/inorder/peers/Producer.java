@@ -1,13 +1,12 @@
 package dev.inorder.peers;
 
-import io.namastack.outbox.Outbox;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionTemplate;
 
-/** The first database: a step is committed there together with its record in the outbox. */
-@Component
-class Producer {
+/** The application's own table, which it writes in the same transaction as the outbox. */
+final class Producer {
   private static final String SCHEMA =
       """
       CREATE TABLE flow (
@@ -22,22 +21,17 @@ class Producer {
       ON CONFLICT (flow_id) DO UPDATE SET seq = excluded.seq, state = excluded.state
       """;
 
-  private final JdbcTemplate database;
-  private final TransactionTemplate transaction;
-  private final Outbox outbox;
-
-  Producer(JdbcTemplate database, TransactionTemplate transaction, Outbox outbox) {
-    this.database = database;
-    this.transaction = transaction;
-    this.outbox = outbox;
-    database.execute(SCHEMA);
+  Producer(DataSource connections) {
+    new JdbcTemplate(connections).execute(SCHEMA);
   }
 
-  /** Returns once the step is committed. */
-  void advance(Step step) {
-    transaction.executeWithoutResult(_ -> {
-      database.update(ADVANCE, step.flow(), step.seq(), step.kind(), step.amount());
-      outbox.schedule(step, step.flow());
-    });
+  int write(Connection transaction, Step step) throws SQLException {
+    try (var statement = transaction.prepareStatement(ADVANCE)) {
+      statement.setString(1, step.flow());
+      statement.setInt(2, step.seq());
+      statement.setString(3, step.kind());
+      statement.setInt(4, step.amount());
+      return statement.executeUpdate();
+    }
   }
 }

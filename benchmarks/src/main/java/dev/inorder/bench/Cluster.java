@@ -1,0 +1,95 @@
+package dev.inorder.bench;
+
+import dev.inorder.scratch.PostgresServer;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A fully durable scratch PostgreSQL server, and its statistics over all databases. */
+final class Cluster implements AutoCloseable {
+  /** Needed by {@link #statistics}. It costs CPU time, so throughput is measured without it. */
+  static final List<String> STATISTICS =
+      List.of(
+          "shared_preload_libraries=pg_stat_statements", "pg_stat_statements.track_planning=on");
+
+  private final PostgresServer server;
+  private final Session session;
+  private int pairs;
+  private boolean isClosed;
+
+  /** Commit timestamps give the time of each effect without a poller that competes for CPU. */
+  Cluster(List<String> settings) {
+    if (!PostgresServer.isInstalled()) {
+      throw new IllegalStateException("this benchmark needs PostgreSQL");
+    }
+    server =
+        PostgresServer.with(
+            Stream.concat(Stream.of("track_commit_timestamp=on"), settings.stream())
+                .toArray(String[]::new));
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::close));
+    session = new Session(server.url());
+  }
+
+  /** Totals of pg_stat_statements, utility statements included. Pages are shared hits and reads. */
+  record Statistics(long statements, long pages) {}
+
+  String describe() {
+    return server.query(
+        """
+        SELECT format('PostgreSQL %s, fsync=%s, synchronous_commit=%s', current_setting('server_version'),
+          current_setting('fsync'), current_setting('synchronous_commit'))
+        """);
+  }
+
+  Databases createDatabases() {
+    pairs++;
+    return new Databases(create("producer" + pairs), create("consumer" + pairs));
+  }
+
+  private String create(String database) {
+    session.execute("CREATE DATABASE " + database);
+    return server.url().replace("/postgres?", "/" + database + "?");
+  }
+
+  /** What all other clients execute during the work. */
+  Statistics statistics(Runnable work) {
+    session.execute("CREATE EXTENSION IF NOT EXISTS pg_stat_statements");
+    session.execute("SELECT pg_stat_statements_reset()");
+    work.run();
+    return new Statistics(
+        session.number("SELECT sum(calls) FROM pg_stat_statements"),
+        session.number("SELECT sum(shared_blks_hit + shared_blks_read) FROM pg_stat_statements"));
+  }
+
+  long walBytes() {
+    return session.number("SELECT pg_current_wal_insert_lsn() - '0/0'");
+  }
+
+  /** Of all server processes, including those that have exited. */
+  double cpuSeconds() {
+    var postmaster =
+        ProcessHandle.of(session.number("SELECT pg_backend_pid()"))
+            .flatMap(ProcessHandle::parent)
+            .orElseThrow();
+    double running = postmaster.children().mapToDouble(Cluster::cpuSeconds).sum();
+    var usage = Usage.of(postmaster.pid());
+    return running + usage.cpuSeconds() + usage.exitedChildrenCpuSeconds();
+  }
+
+  private static double cpuSeconds(ProcessHandle process) {
+    try {
+      return Usage.of(process.pid()).cpuSeconds();
+    } catch (UncheckedIOException _) {
+      return 0; // It has just exited, so the postmaster accounts for it.
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (!isClosed) {
+      isClosed = true;
+      server.close();
+      session.close();
+    }
+  }
+}
