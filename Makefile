@@ -5,6 +5,7 @@
 SHELL := bash
 ROUNDS := 200
 EVENTS := 100000
+GRUELBOX := 7.0.707
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -37,7 +38,8 @@ microbench: ## measure parsing, serialising and deciding one event (three minute
 	./inorder microbench
 
 peers: ## compare with other outbox libraries on PostgreSQL (ten minutes); SCALE=0.1, GRUELBOX=version
-	mvn -q -f benchmarks/peers/pom.xml compile $(if $(GRUELBOX),-Dgruelbox.version=$(GRUELBOX))
+	mvn -q -f benchmarks/peers/pom.xml compile -Dgruelbox.version=$(GRUELBOX) || \
+	  mvn -q -f benchmarks/peers/pom.xml compile
 	./inorder bench peers $(if $(SCALE),--scale $(SCALE))
 
 many: ## compare two instances of each service with one on PostgreSQL (five minutes); SCALE=0.1

@@ -17,8 +17,8 @@
     <!-- The peer runs with the versions that it chose. -->
     <enforcer.skip>true</enforcer.skip>
     <namastack.version>1.6.0</namastack.version>
-    <!-- Ordered topics need 5.5.444 or newer, which CI's repository does not serve. This version
-         only compiles the adapter; measure with, for example, `make peers GRUELBOX=7.0.707`. -->
+    <!-- Ordered topics need 5.5.444 or newer, which `make peers` asks for. Not every Maven mirror
+         has one; with this version the adapter compiles, but is not measured. -->
     <gruelbox.version>4.2.268</gruelbox.version>
     <!-- The versions that this one of the peer was built with. -->
     <spring-boot.version>4.0.6</spring-boot.version>

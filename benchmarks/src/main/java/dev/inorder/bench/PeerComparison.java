@@ -28,7 +28,7 @@ final class PeerComparison {
     libraries.add(List.of("namastack-tuned", "namastack-recommended"));
     if (gruelbox.startsWith("4.")) {
       out.println(
-          "Skipping gruelbox: this version has no ordered topics. Try make peers GRUELBOX=7.0.707");
+          "Skipping gruelbox: ordered topics need 5.5.444 or newer; set GRUELBOX to such a version");
     } else {
       libraries.add(List.of("gruelbox"));
     }
