@@ -88,6 +88,7 @@ public final class SqlApplier implements Applier {
 
   /** All flows are read and written at once where that can be, since a server is far. */
   Round apply(Transaction tx, List<FlowId> flows, int most) {
+    tx.reusePlans();
     var now = clock.instant();
     var lookup = types.in(tx);
     var turns = turns(tx, flows, most, lookup);

@@ -50,6 +50,7 @@ public final class SqlInbox implements Inbox {
   public List<ReceiveOutcome> receive(
       List<Event> events, Map<EventId, TraceParent> traces, Provenance from) {
     return database.write(tx -> {
+      tx.reusePlans();
       boolean isSourceKnown = SourceTable.require(tx, from);
       var now = clock.instant();
       var ledger = AcceptedLedger.read(tx, events);

@@ -31,15 +31,9 @@ final class Schedule {
   private static final int WAKEUPS = 1_000;
   private static final int RENUMBERED = 10_000;
 
-  /**
-   * A backlog outgrows the statistics, and the planner would sort all of it to find 100 rows. It
-   * would also plan every execution again once the tables have grown.
-   */
+  /** A backlog outgrows the statistics, and the planner would sort all of it to find 100 rows. */
   private static final String FOLLOW_INDEXES =
-      """
-      SELECT set_config('enable_sort', 'off', true), set_config('enable_bitmapscan', 'off', true),
-        set_config('plan_cache_mode', 'force_generic_plan', true)\
-      """;
+      "SELECT set_config('enable_sort', 'off', true), set_config('enable_bitmapscan', 'off', true)";
 
   private static final String OPEN =
       DispatchState.SELECT.formatted(
@@ -115,6 +109,7 @@ final class Schedule {
   Schedule(Transaction tx, Instant now) {
     this.tx = tx;
     this.now = now;
+    tx.reusePlans();
     tx.defer(FOLLOW_INDEXES);
     tx.lock("dispatch_state");
     this.opened = tx.find(OPEN, Opened::read, now.toEpochMilli()).orElseThrow();

@@ -78,6 +78,7 @@ public final class SqlFlows implements Flows {
   }
 
   private List<List<AdvanceOutcome>> advance(Transaction tx, List<Request> requests) {
+    tx.reusePlans();
     var ledger = new CommittedLedger(tx, types.in(tx));
     if (database.isShared()) {
       var advances = requests.stream().flatMap(request -> request.advances.stream());

@@ -6,13 +6,20 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets those who write at the same time share a transaction: who comes while one is under way is in
  * the next one. A server has less to do for that than for a transaction each.
+ *
+ * <p>Callers tend to return as soon as they have their response. So the next transaction lingers
+ * until as many are waiting as were there during the last one, but for no longer than that one
+ * took. A lone caller never waits.
  *
  * @param <Q> what one of them wants
  * @param <A> what one of them is answered
@@ -23,11 +30,16 @@ public final class GroupCommit<Q, A> {
   /** Who waits for somebody else keeps a connection meanwhile, and others need some. */
   private static final int MOST_PATIENT = 8;
 
+  private static final long LONGEST_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
   private final Function<List<Q>, List<A>> together;
   private final Function<Q, A> patiently;
   private final Queue<Member<Q, A>> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger unanswered = new AtomicInteger();
   private final Semaphore patient = new Semaphore(MOST_PATIENT);
+  private volatile int expected;
+  private volatile long lingerUntil = System.nanoTime();
+  private volatile @Nullable Thread lingering;
 
   /**
    * Nobody waits yet.
@@ -47,8 +59,11 @@ public final class GroupCommit<Q, A> {
   public A commit(Q wish) {
     var mine = new Member<>(wish, new CompletableFuture<Supplier<A>>());
     waiting.add(mine);
-    if (unanswered.getAndIncrement() == 0) {
+    int present = unanswered.incrementAndGet();
+    if (present == 1) {
       Thread.startVirtualThread(this::commitUntilNobodyWaits);
+    } else if (present == expected) {
+      LockSupport.unpark(lingering);
     }
     return mine.answer.join().get();
   }
@@ -56,8 +71,19 @@ public final class GroupCommit<Q, A> {
   private void commitUntilNobodyWaits() {
     int answered;
     do {
+      linger();
       answered = commit(next(LARGEST_GROUP));
     } while (unanswered.addAndGet(-answered) > 0);
+  }
+
+  private void linger() {
+    lingering = Thread.currentThread();
+    for (long left = lingerUntil - System.nanoTime();
+        left > 0 && unanswered.get() < expected;
+        left = lingerUntil - System.nanoTime()) {
+      LockSupport.parkNanos(left);
+    }
+    lingering = null;
   }
 
   private List<Member<Q, A>> next(int most) {
@@ -71,7 +97,11 @@ public final class GroupCommit<Q, A> {
   /** How many it answered. */
   private int commit(List<Member<Q, A>> group) {
     try {
+      long start = System.nanoTime();
       var answers = together.apply(group.stream().map(Member::wish).toList());
+      long end = System.nanoTime();
+      expected = Math.min(unanswered.get(), LARGEST_GROUP);
+      lingerUntil = end + Math.min(end - start, LONGEST_LINGER_NANOS);
       for (int i = 0; i < group.size(); i++) {
         var answer = answers.get(i);
         group.get(i).answer.complete(() -> answer);

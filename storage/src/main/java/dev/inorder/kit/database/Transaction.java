@@ -36,6 +36,16 @@ public interface Transaction extends Snapshot {
   }
 
   /**
+   * For frequent transactions whose plans do not depend on their arguments. Once a table has grown,
+   * PostgreSQL takes its earlier plans to be cheaper and plans every execution again.
+   */
+  default void reusePlans() {
+    if (dialect() == Dialect.POSTGRES) {
+      defer("SET LOCAL plan_cache_mode = force_generic_plan");
+    }
+  }
+
+  /**
    * Waits for other transactions that hold this lock, and holds it until the commit. If all who
    * insert into the table take it first, its positions are in commit order. SQLite has one writer
    * and needs no lock.
