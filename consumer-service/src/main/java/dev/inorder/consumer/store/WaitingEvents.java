@@ -23,10 +23,10 @@ final class WaitingEvents {
   private record Count(long events, long trustedUntil) {}
 
   WaitingEvents(InboxLimits limits) {
-    this.isAlwaysCounted = limits.inbox() <= 2 * MANY;
+    this.isAlwaysCounted = limits.inbox() <= 2 * MANY || limits.flow() < MANY;
   }
 
-  /** Reserves nothing: replicas together may exceed the limit by a second's events. */
+  /** Reserves nothing: replicas together may exceed the limits by a second's events. */
   long count(Snapshot view, int incoming) {
     long now = System.nanoTime();
     long before = added.getAndAdd(incoming);

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /**
  * The row of {@code dispatch_state}.
  *
- * @param incarnation of the database for which the cursor is valid
+ * @param isRestored whether the transaction IDs in the cursor and the outbox may be another
+ *     server's
  * @param holdsTyped whether the cursor has passed over typed flows because they were held
  * @param leases the IDs of the claims that have not been reported
  * @param due by queue, a time before which none of its turns is ready; absent if it has none
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  */
 record DispatchState(
     long version,
-    String incarnation,
+    boolean isRestored,
     boolean holdsTyped,
     CommitCursor cursor,
     List<String> leases,
@@ -33,7 +34,7 @@ record DispatchState(
   /** More columns may be put in front of {@code FROM}. */
   static final String SELECT =
       """
-      SELECT version, incarnation, holds_typed, cursor, array_to_string(leases, ' '),
+      SELECT version, written_by IS DISTINCT FROM xmin, holds_typed, cursor, array_to_string(leases, ' '),
         ordinary_due, failing_due, alone_due, asked_at, failure %s
       FROM dispatch_state ORDER BY version DESC LIMIT 1\
       """;
@@ -43,7 +44,8 @@ record DispatchState(
   /** Starting from the known bounds skips the index entries of deleted turns. */
   private static final String UPDATE =
       """
-      UPDATE dispatch_state SET version = ?2, incarnation = ?3, holds_typed = ?4 = 1, cursor = ?5,
+      UPDATE dispatch_state SET version = ?2, written_by = CASE ?3 WHEN 0 THEN pg_current_xact_id()::xid END,
+        holds_typed = ?4 = 1, cursor = ?5,
         leases = ?6::text[], asked_at = ?7, failure = (?8::text[])[1],
         ordinary_due = (SELECT min(ready_at) FROM dispatch_turn
           WHERE queue = 'ordinary' AND ready_at >= (?9::bigint[])[1]),
@@ -65,7 +67,7 @@ record DispatchState(
     row.time(8).ifPresent(at -> due.put(Queue.ALONE, at));
     return new DispatchState(
         row.integer(1),
-        row.text(2),
+        row.flag(2),
         row.flag(3),
         CommitCursor.parse(row.text(4)),
         Stream.of(row.text(5).split(" ", -1)).filter(id -> !id.isEmpty()).toList(),
@@ -84,7 +86,7 @@ record DispatchState(
         UPDATE,
         earlier.version,
         version,
-        incarnation,
+        isRestored,
         holdsTyped,
         cursor.toString(),
         leases.toArray(String[]::new),

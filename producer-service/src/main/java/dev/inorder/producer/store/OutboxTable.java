@@ -55,6 +55,7 @@ final class OutboxTable {
           )\
           """);
 
+  /** Writes the event's own row on PostgreSQL too, to conflict with concurrent archiving. */
   private static final Sql SEND_AGAIN =
       new Sql(
           """
@@ -62,9 +63,12 @@ final class OutboxTable {
           WHERE flow_id = ? AND seq BETWEEN ? AND ? AND accepted = 1\
           """,
           """
-          INSERT INTO outbox_pending (position, seq, flow_id, is_resent)
-          SELECT position, seq, flow_id, true FROM outbox
-          WHERE flow_id = ? AND seq BETWEEN ? AND ? AND accepted = 1\
+          WITH resent AS (
+            UPDATE outbox_log AS own SET accepted_at = NULL WHERE flow_id = ? AND seq BETWEEN ? AND ?
+            AND (SELECT 0 FROM outbox_pending WHERE position = own.position) IS NULL
+            RETURNING position, seq, flow_id
+          )
+          INSERT INTO outbox_pending (position, seq, flow_id, is_resent) SELECT *, true FROM resent\
           """);
 
   private static final String COUNT_TO_SEND = "SELECT count(*) FROM unsent";

@@ -74,7 +74,7 @@ final class Schedule {
   final LeaseTable leases;
   final TurnTable turns;
   private final Opened opened;
-  private String incarnation;
+  private boolean isRestored;
   private boolean holdsTyped;
   private CommitCursor cursor;
   private Instant askedAt;
@@ -116,7 +116,7 @@ final class Schedule {
     var state = opened.state;
     this.leases = new LeaseTable(tx, state.leases());
     this.turns = new TurnTable(tx, state);
-    this.incarnation = state.incarnation();
+    this.isRestored = state.isRestored();
     this.holdsTyped = state.holdsTyped();
     this.cursor = state.cursor();
     this.askedAt = state.askedAt();
@@ -124,13 +124,13 @@ final class Schedule {
   }
 
   /** Catches up with what happened outside the lock; false if a claim must not follow. */
-  boolean prepareClaim(String presentIncarnation) {
-    if (!incarnation.equals(presentIncarnation)) {
+  boolean prepareClaim() {
+    if (isRestored) {
       restart();
       if (tx.change(RENUMBER, RENUMBERED) == RENUMBERED) {
         return false;
       }
-      incarnation = presentIncarnation;
+      isRestored = false;
     }
     if (holdsTyped && !opened.holdsTyped) {
       restart();
@@ -199,7 +199,7 @@ final class Schedule {
     long version = before.version() + (isNews ? 1 : 0);
     if (isNews || !askedAt.equals(before.askedAt())) {
       new DispatchState(
-              version, incarnation, holdsTyped, cursor, leaseIds(), turns.due(), askedAt, failure)
+              version, isRestored, holdsTyped, cursor, leaseIds(), turns.due(), askedAt, failure)
           .replace(tx, before);
     }
     // The bounds in memory may be too early once turns are taken, which costs an empty claim.

@@ -43,7 +43,9 @@ final class SharedClaim implements Fairness.Filling {
         SELECT transaction::text, position, flow_id, seq FROM %s LIMIT (SELECT ?4)
       ) AS found ON true\
       """
-          .formatted(CommitCursor.UNREAD.formatted("AND flow_id <> ALL (?5::text[])"));
+          .formatted(
+              CommitCursor.UNREAD.formatted(
+                  "AND flow_id <> ALL (?5::text[]) AND position NOT IN (SELECT position FROM acknowledged)"));
 
   /**
    * The first unsent events of the leading flows, within a number of rows and of bytes. A flow with

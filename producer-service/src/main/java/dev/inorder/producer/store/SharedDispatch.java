@@ -5,6 +5,7 @@ import dev.inorder.kit.database.Database;
 import dev.inorder.kit.program.IdleBackoff;
 import dev.inorder.kit.program.Signal;
 import dev.inorder.producer.Delivery;
+import dev.inorder.producer.FlowReport;
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.dispatch.Claim;
 import dev.inorder.producer.dispatch.Dispatch;
@@ -91,7 +92,7 @@ public final class SharedDispatch implements Dispatch {
     var id = LeaseId.until(schedule.now.plus(lease));
     var claim = new SharedClaim(schedule, id, limit);
     settlement(schedule).expireLeases();
-    if (schedule.prepareClaim(database.incarnation())) {
+    if (schedule.prepareClaim()) {
       fairness.fill(claim);
     }
     var entries = claim.finish();
@@ -131,8 +132,13 @@ public final class SharedDispatch implements Dispatch {
     return database.read(view -> {
       var state = DispatchState.find(view);
       var turn = TurnTable.find(view, flow).orElseGet(() -> new Turn(flow, now, Retries.NONE));
+      int attempts =
+          turn.retries().attempts() + (LeaseTable.hasFlow(view, state.leases(), flow) ? 1 : 0);
+      // A quarantined flow has no turn.
+      long refusals =
+          QuarantineTable.findFirst(view, flow).map(FlowReport.Quarantined::refusals).orElse(0L);
       return new Delivery(
-          turn.retries().attempts() + (LeaseTable.hasFlow(view, state.leases(), flow) ? 1 : 0),
+          Math.toIntExact(Math.max(attempts, refusals)),
           turn.inFlight() > 0 && turn.readyAt().isAfter(now),
           silentSince(state, now),
           state.failure(),

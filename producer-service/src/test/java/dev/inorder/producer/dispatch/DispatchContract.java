@@ -234,6 +234,14 @@ public abstract class DispatchContract {
   }
 
   @Test
+  protected void aQuarantinedFlowKeepsItsAttempt() {
+    commit("A", 1);
+    report(claim(1), DispatchContract::conflict);
+
+    assertThat(dispatch.delivery(new FlowId("A")).attempts()).isOne();
+  }
+
+  @Test
   protected void aFlowOfWhichOneEventIsRefusedIsQuarantinedWhateverBecameOfTheOthers() {
     commit("A", 1, "A", 2, "A", 3);
     var claim = claim(MANY);

@@ -112,10 +112,10 @@ class PostgresBacklogDispatchTest extends BacklogDispatchContract {
 
   @Test
   void eventsRestoredWithTransactionIdsFromTheFutureAreClaimed() throws InterruptedException {
+    deliverClaims(1, 500);
     run(APPEND_FLOWS, "f", 2);
     run("UPDATE outbox_pending SET transaction = '999999999999' WHERE flow_id = 'f1'");
-    run(
-        "UPDATE dispatch_state SET incarnation = 'another', cursor = '888888888888-0-9223372036854775807'");
+    run("UPDATE dispatch_state SET cursor = '888888888888-0-9223372036854775807'");
 
     assertThat(deliverClaims(1, 500)).containsExactly("f1", "f2");
   }

@@ -14,7 +14,7 @@ import dev.inorder.event.Mark;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.Database;
-import dev.inorder.kit.database.Schema;
+import dev.inorder.kit.database.Transaction;
 import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.Flows;
@@ -22,7 +22,6 @@ import dev.inorder.producer.Receipt;
 import dev.inorder.producer.Recovery;
 import dev.inorder.scratch.HeldCommit;
 import dev.inorder.scratch.PostgresServer;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,11 +31,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two producers on one database, which hear different things of the same. */
 @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
@@ -112,42 +115,29 @@ class TwoProcessesTest {
     assertThat(applied).isEqualTo(1);
   }
 
-  @Test
-  void usersViewsAndGrantsSurviveTheMoveToNarrowTables() throws SQLException {
-    var upgraded = PostgresServer.newPlace();
-    var current = ProducerSchema.POSTGRES;
-    var released =
-        new Schema(current.applicationId(), current.owner(), current.scripts().subList(0, 1));
-    PostgresDatabase.open(upgraded, released, CLOCK, _ -> {}).close();
-    try (var user = DriverManager.getConnection(upgraded);
-        var statement = user.createStatement()) {
-      statement.execute(
-          """
-          INSERT INTO outbox (event_id, flow_id, seq, body, accepted) VALUES ('A1', 'A', 1, '{}', 0), ('B1', 'B', 1, '{}', 1);
-          CREATE VIEW "My backlog?" WITH (security_barrier) AS SELECT event_id FROM outbox WHERE outbox.accepted = 0;
-          GRANT SELECT ON outbox TO pg_monitor;
-          GRANT SELECT (flow_id) ON flow TO PUBLIC\
-          """);
-    }
+  /** Whichever commits second runs again, so the event is in the outbox and pending, or neither. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resendingConflictsWithArchiving(boolean isResentFirst) {
+    var event = step("A", 1);
+    new SqlFlows(one, CLOCK).advance(advance(event));
+    reporting(one, new Receipt.Delivered(event.eventId(), event.digest())).join();
+    Function<Transaction, Integer> resend = tx -> OutboxTable.sendAgain(tx, event.flowId(), 1, 1);
+    Function<Transaction, Integer> archive =
+        tx -> tx.change("DELETE FROM outbox WHERE accepted = 1");
+    var attempts = new AtomicInteger();
 
-    try (var database = PostgresDatabase.open(upgraded, current, CLOCK, _ -> {})) {
-      new SqlFlows(database, CLOCK).advance(advance(event("C1", "C", 1, "reserved")));
-      try (var user = DriverManager.getConnection(upgraded);
-          var statement = user.createStatement();
-          var row =
-              statement.executeQuery(
-                  """
-                  SELECT concat_ws(' ', string_agg(event_id, ' ' ORDER BY event_id),
-                    (SELECT reloptions FROM pg_class WHERE oid = '"My backlog?"'::regclass),
-                    has_table_privilege('pg_monitor', 'outbox', 'SELECT'),
-                    has_column_privilege('pg_monitor', 'flow', 'flow_id', 'SELECT'),
-                    has_column_privilege('pg_monitor', 'flow', 'state', 'SELECT'))
-                  FROM "My backlog?"\
-                  """)) {
-        assertThat(row.next()).isTrue();
-        assertThat(row.getString(1)).isEqualTo("A1 C1 {security_barrier=true} t t f");
-      }
-    }
+    int changed =
+        one.write(tx -> {
+          OutboxTable.countToSend(tx);
+          if (attempts.incrementAndGet() == 1) {
+            assertThat(other.write(isResentFirst ? resend : archive)).isOne();
+          }
+          return (isResentFirst ? archive : resend).apply(tx);
+        });
+
+    assertThat(changed).isZero();
+    assertThat(new SqlOutbox(one).toSend(0, 10)).hasSize(isResentFirst ? 1 : 0);
   }
 
   private static CompletableFuture<AdvanceOutcome> advancing(Flows flows, String flow) {

@@ -11,6 +11,8 @@ import org.postgresql.util.PSQLException;
 
 /** Describes a failure in one line, without SQL: the cause and, where one is known, the remedy. */
 final class Diagnosis {
+  static final String RECREATE = "drop it, start the service, and create it again";
+
   private Diagnosis() {}
 
   static String of(Throwable failure) {
@@ -19,6 +21,8 @@ final class Diagnosis {
       case SqlFailure e -> of(e.refusal());
       case SQLException e when e.getCause() instanceof UnknownHostException host ->
           "the host %s cannot be resolved; correct the URL".formatted(host.getMessage());
+      case PSQLException e when SqlState.of(e).code().equals("2BP01") ->
+          "%s (%s); %s".formatted(cause(e), firstDetail(e), RECREATE);
       case SQLException e -> cause(e) + "; " + remedy(e);
       default -> String.valueOf(failure.getMessage());
     };
@@ -33,6 +37,15 @@ final class Diagnosis {
     var fromServer = failure instanceof PSQLException e ? e.getServerErrorMessage() : null;
     var message = fromServer == null ? failure.getMessage() : fromServer.getMessage();
     return String.valueOf(message).replaceFirst("(?s)\\.?(\n.*)?$", "");
+  }
+
+  /** Names the object that is in a migration's way. */
+  private static String firstDetail(PSQLException failure) {
+    var message = failure.getServerErrorMessage();
+    return String.valueOf(message == null ? null : message.getDetail())
+        .lines()
+        .findFirst()
+        .orElse("");
   }
 
   private static String remedy(SQLException failure) {

@@ -54,7 +54,10 @@ SELECT position, event_id, flow_id, seq, body, traceparent,
     SELECT CASE WHEN first_position <= own.position THEN accepted_at END FROM outbox_acceptance
     WHERE last_position >= own.position ORDER BY last_position LIMIT 1
   )) END AS accepted_at,
-  history
+  history,
+  -- The release's lease columns, so that users' views with SELECT * stay valid.
+  CAST(NULL AS bigint) AS ready_at, CAST(NULL AS text) AS claim, CAST(NULL AS integer) AS attempts,
+  CAST(NULL AS integer) AS failures, CAST(NULL AS integer) AS lost_relays, CAST(NULL AS text) AS queue
 FROM outbox_log AS own;
 
 -- The rows of outbox with accepted = 0, without reading the others.
@@ -109,7 +112,8 @@ CREATE TRIGGER outbox_delete AFTER DELETE ON outbox_log REFERENCING OLD TABLE AS
 -- the last index entry however many dead ones an old snapshot keeps. DispatchState describes the columns.
 CREATE TABLE dispatch_state (
   version      bigint PRIMARY KEY,
-  incarnation  text NOT NULL DEFAULT '',
+  -- Equal to the row's xmin, unless the row was restored from a dump.
+  written_by   xid,
   holds_typed  boolean NOT NULL DEFAULT false,
   cursor       text NOT NULL DEFAULT '',
   leases       text[] NOT NULL DEFAULT '{}',
