@@ -90,7 +90,7 @@ final class AcceptedLedger {
   /** How many events of a flow are not yet applied, counted up to a number. */
   long waiting(Snapshot view, FlowId flow, int most) {
     if (waiting.isEmpty()) {
-      waiting = InboxTable.waitingOfFlows(view, flows, most);
+      waiting = UnappliedEvents.waitingOfFlows(view, flows, most);
     }
     return waiting.getOrDefault(flow, 0L) + addedOfFlow.getOrDefault(flow, 0L);
   }

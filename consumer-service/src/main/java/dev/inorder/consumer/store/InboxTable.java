@@ -1,11 +1,7 @@
 package dev.inorder.consumer.store;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toMap;
-
 import dev.inorder.consumer.BlockReasons;
 import dev.inorder.consumer.InboxEntry;
-import dev.inorder.consumer.Projection;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -63,47 +59,6 @@ final class InboxTable {
       ) AS found WHERE holder IS NOT NULL\
       """;
 
-  private static final String TO_APPLY =
-      """
-      SELECT position, event_id, flow_id, seq,
-        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at, voided
-      FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT (SELECT ?)\
-      """;
-
-  /** The same for many flows, within a number of rows. */
-  private static final String TO_APPLY_OF_FLOWS =
-      """
-      SELECT position, event_id, id, seq,
-        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at, voided
-      FROM unnest(?1::text[], ?2::bigint[]) AS flow (id, after), LATERAL (
-        SELECT position, seq, state, reason FROM inbox_pending
-        WHERE flow_id = id AND seq > after ORDER BY seq LIMIT (SELECT ?3)
-      ) AS waiting, LATERAL (
-        SELECT event_id, body, traceparent, received_at, voided FROM inbox_log
-        WHERE position = waiting.position OFFSET 0
-      ) AS event
-      LIMIT (SELECT ?4)\
-      """;
-
-  /** With bodies of up to 4 KiB, these hold at most 8 MiB. */
-  private static final int ROWS_AT_ONCE = 2_000;
-
-  private static final String WAITING = "SELECT accepted - applied FROM ledgers";
-
-  private static final Sql WAITING_OF_FLOWS =
-      onPending(
-          """
-          SELECT value, (
-            SELECT count(*) FROM (
-              SELECT 1 FROM %1$s WHERE state <> 'applied' AND flow_id = flow.value
-              AND seq > coalesce((SELECT last_seq FROM projection WHERE flow_id = flow.value), 0) LIMIT ?2
-            ) AS waiting
-          )
-          FROM json_each(?1) AS flow\
-          """);
-
   private static final Sql KEEP =
       new Sql(
           """
@@ -138,7 +93,7 @@ final class InboxTable {
 
   /** So that who applies it at the same moment is in the way, and looks again. */
   private static final Sql KEEP_WAITING =
-      onPending(
+      UnappliedEvents.onPending(
           """
           UPDATE %1$s SET reason = reason WHERE flow_id = ?1 AND seq = (
             SELECT seq FROM %1$s WHERE state <> 'applied' AND flow_id = ?1 ORDER BY seq LIMIT 1
@@ -146,29 +101,11 @@ final class InboxTable {
           """);
 
   private static final Sql MARK_BLOCKED =
-      onPending(
+      UnappliedEvents.onPending(
           """
           UPDATE %1$s SET state = 'blocked', reason = ?
           WHERE flow_id = ? AND seq = ? AND state <> 'applied'\
           """);
-
-  /** Jumps from flow to flow, however many events each of them has waiting. */
-  private static final Sql FLOWS_TO_APPLY =
-      onPending(
-          """
-          WITH RECURSIVE waiting (flow_id) AS (
-            SELECT min(flow_id) FROM %1$s WHERE state <> 'applied' AND flow_id > ?
-            UNION ALL
-            SELECT (SELECT min(flow_id) FROM %1$s
-                    WHERE state <> 'applied' AND flow_id > waiting.flow_id)
-            FROM waiting WHERE waiting.flow_id IS NOT NULL
-          )
-          SELECT flow_id FROM waiting WHERE flow_id IS NOT NULL LIMIT ?\
-          """);
-
-  private static final Sql BLOCKED_FLOWS =
-      onPending(
-          "SELECT flow_id FROM %1$s WHERE state = 'blocked' AND flow_id > ? ORDER BY flow_id LIMIT ?");
 
   private static final Sql MARK_VOIDED =
       new Sql(
@@ -188,11 +125,6 @@ final class InboxTable {
   private static final String ANY = "SELECT 1 FROM inbox LIMIT 1";
 
   private InboxTable() {}
-
-  /** A statement on events that are not applied, which PostgreSQL has in a table of their own. */
-  static Sql onPending(String template) {
-    return Sql.on(template, "inbox", "inbox_pending");
-  }
 
   static boolean isEmpty(Snapshot view) {
     return view.find(ANY, _ -> true).isEmpty();
@@ -222,52 +154,6 @@ final class InboxTable {
       var step = new Step(new FlowId(row.text(1)), row.integer(2));
       return new Holder(step, new EventId(row.text(3)));
     }
-  }
-
-  /** The events of a flow, behind a seq, that are not applied, in their order. */
-  static List<LazyEntry> toApply(Snapshot view, FlowId flow, long after, int limit) {
-    return view.list(TO_APPLY, LazyEntry::read, flow.value(), after, limit);
-  }
-
-  /**
-   * The same for many flows, in one query on PostgreSQL. The result omits the flows that are left
-   * to the other method: those beyond a limit, and all on SQLite, where single queries are cheap.
-   */
-  static Map<FlowId, List<LazyEntry>> toApply(Snapshot view, List<Projection> flows, int limit) {
-    if (view.dialect() == Dialect.SQLITE) {
-      return Map.of();
-    }
-    var rows =
-        view.list(
-            TO_APPLY_OF_FLOWS,
-            LazyEntry::read,
-            flows.stream().map(flow -> flow.flowId().value()).toArray(String[]::new),
-            flows.stream().mapToLong(Projection::lastSeq).toArray(),
-            limit,
-            ROWS_AT_ONCE);
-    var found = rows.stream().collect(groupingBy(entry -> entry.header().flowId()));
-    var cut = rows.size() == ROWS_AT_ONCE ? rows.getLast().header().flowId() : null;
-    return flows.stream()
-        .map(Projection::flowId)
-        .takeWhile(flow -> !flow.equals(cut))
-        .collect(toMap(flow -> flow, flow -> found.getOrDefault(flow, List.of())));
-  }
-
-  /** How many events are not yet applied. */
-  static long waiting(Snapshot view) {
-    return view.find(WAITING, row -> row.integer(1)).orElseThrow();
-  }
-
-  /** How many events of each flow are not yet applied, counted up to a number. */
-  static Map<FlowId, Long> waitingOfFlows(Snapshot view, List<FlowId> flows, int most) {
-    Map<FlowId, Long> waiting = new HashMap<>();
-    view.list(
-            WAITING_OF_FLOWS.in(view),
-            row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
-            flows.stream().map(FlowId::value).toList(),
-            most)
-        .forEach(flow -> waiting.put(flow.getKey(), flow.getValue()));
-    return waiting;
   }
 
   static void keep(Transaction tx, List<InboxEntry> entries) {
@@ -326,16 +212,6 @@ final class InboxTable {
 
   static void markBlocked(Transaction tx, InboxEntry entry, Word reason) {
     tx.changeOne(MARK_BLOCKED.in(tx), reason.word(), entry.flowId().value(), entry.seq());
-  }
-
-  static List<FlowId> flowsToApply(Snapshot view, Optional<FlowId> after, int limit) {
-    var behind = after.map(FlowId::value).orElse("");
-    return view.list(FLOWS_TO_APPLY.in(view), row -> new FlowId(row.text(1)), behind, limit);
-  }
-
-  static List<FlowId> blockedFlows(Snapshot view, Optional<FlowId> after, int limit) {
-    var behind = after.map(FlowId::value).orElse("");
-    return view.list(BLOCKED_FLOWS.in(view), row -> new FlowId(row.text(1)), behind, limit);
   }
 
   static InboxEntry entry(Row row) {

@@ -117,7 +117,7 @@ public final class SqlApplier implements Applier {
     var known = ProjectionTable.findAll(tx, flows);
     var dataBytes = ProjectionDataTable.sizes(tx, known.values());
     var starts = flows.stream().map(id -> known.getOrDefault(id, Projection.unknown(id))).toList();
-    var prefetched = InboxTable.toApply(tx, starts, most);
+    var prefetched = UnappliedEvents.toApply(tx, starts, most);
     var budget = new ByteBudget();
     List<Turn> turns = new ArrayList<>();
     for (var start : starts) {
@@ -127,7 +127,7 @@ public final class SqlApplier implements Applier {
         break;
       }
       if (waiting == null) {
-        waiting = InboxTable.toApply(tx, flow, start.lastSeq(), most);
+        waiting = UnappliedEvents.toApply(tx, flow, start.lastSeq(), most);
       }
       var turn = turn(tx, withState(tx, start), waiting, most, supported, lookup);
       budget.spend(turn.bytes + dataBytes.getOrDefault(flow, 0L));

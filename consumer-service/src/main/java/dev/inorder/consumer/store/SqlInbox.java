@@ -56,7 +56,7 @@ public final class SqlInbox implements Inbox {
       var ledger = AcceptedLedger.read(tx, events);
       List<ReceiveOutcome> outcomes = new ArrayList<>();
       long waiting =
-          database.isShared() ? this.waiting.count(tx, events.size()) : InboxTable.waiting(tx);
+          database.isShared() ? this.waiting.count(tx, events.size()) : UnappliedEvents.waiting(tx);
       for (var event : events) {
         var room = room(tx, ledger, event.flowId(), waiting);
         var recorded = ledger.recorded(tx, event);
@@ -102,7 +102,7 @@ public final class SqlInbox implements Inbox {
 
   @Override
   public List<FlowId> flowsToApply(Optional<FlowId> after, int limit) {
-    return database.read(view -> InboxTable.flowsToApply(view, after, limit));
+    return database.read(view -> UnappliedEvents.flowsToApply(view, after, limit));
   }
 
   private void keep(Transaction tx, List<InboxEntry> accepted) {

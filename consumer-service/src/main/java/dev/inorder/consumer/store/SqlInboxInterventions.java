@@ -120,7 +120,7 @@ public final class SqlInboxInterventions implements InboxInterventions {
   private void remove(Transaction tx, InboxEntry entry, Signature by) {
     EvictedTable.evict(tx, entry, by, clock.instant());
     if (entry.state() == InboxState.BLOCKED
-        || InboxTable.toApply(
+        || UnappliedEvents.toApply(
                 tx, entry.flowId(), ProjectionTable.get(tx, entry.flowId()).lastSeq(), 1)
             .isEmpty()) {
       StallTable.remove(tx, List.of(entry.flowId()));

@@ -17,7 +17,7 @@ public final class SqlOverview implements Overview {
    * event something, and looking at each of the first so many costs a millisecond.
    */
   private static final Sql TOTALS =
-      InboxTable.onPending(
+      UnappliedEvents.onPending(
           """
           SELECT
             accepted,

@@ -87,15 +87,15 @@ public final class SqlProjections implements Projections {
         .progress()
         .map(progress ->
             switch (progress) {
-              case BLOCKED -> InboxTable.blockedFlows(view, after, PAGE);
-              case READY, GAP -> InboxTable.flowsToApply(view, after, PAGE);
+              case BLOCKED -> UnappliedEvents.blockedFlows(view, after, PAGE);
+              case READY, GAP -> UnappliedEvents.flowsToApply(view, after, PAGE);
               case IDLE -> appliedFlows(view, filter, after);
             })
         .orElseGet(() -> allFlows(view, filter, after));
   }
 
   private static List<FlowId> allFlows(Snapshot view, Filter filter, Optional<FlowId> after) {
-    var waiting = InboxTable.flowsToApply(view, after, PAGE);
+    var waiting = UnappliedEvents.flowsToApply(view, after, PAGE);
     return Stream.concat(waiting.stream(), appliedFlows(view, filter, after).stream())
         .distinct()
         .sorted()
@@ -118,7 +118,7 @@ public final class SqlProjections implements Projections {
   private Optional<FlowProgress> find(Snapshot view, FlowId flow) {
     var known = ProjectionTable.find(view, flow);
     var projection = known.orElseGet(() -> Projection.unknown(flow));
-    var first = InboxTable.toApply(view, flow, projection.lastSeq(), 1).stream().findFirst();
+    var first = UnappliedEvents.toApply(view, flow, projection.lastSeq(), 1).stream().findFirst();
     if (known.isEmpty() && first.isEmpty()) {
       return Optional.empty();
     }

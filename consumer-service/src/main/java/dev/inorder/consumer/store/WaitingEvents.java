@@ -32,7 +32,7 @@ final class WaitingEvents {
     long before = added.getAndAdd(incoming);
     if (isAlwaysCounted || before >= MANY || now - last.trustedUntil >= 0) {
       added.set(incoming);
-      long events = InboxTable.waiting(view);
+      long events = UnappliedEvents.waiting(view);
       last = new Count(events, now + Math.max(TRUSTED, REST * (System.nanoTime() - now)));
       return events;
     }

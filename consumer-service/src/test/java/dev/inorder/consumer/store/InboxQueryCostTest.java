@@ -131,8 +131,8 @@ class InboxQueryCostTest {
           assertThat(ledger.recorded(tx, event)).isPresent();
           assertThat(ledger.holder(event)).contains(event.eventId());
         });
-    check("applying", () -> InboxTable.toApply(tx, FLOW, 2 * THIRD, 64));
-    check("waiting flows", () -> InboxTable.flowsToApply(tx, Optional.empty(), 10));
+    check("applying", () -> UnappliedEvents.toApply(tx, FLOW, 2 * THIRD, 64));
+    check("waiting flows", () -> UnappliedEvents.flowsToApply(tx, Optional.empty(), 10));
     check("noting a gap", () -> InboxTable.keepWaiting(tx, FLOW));
   }
 
