@@ -27,7 +27,7 @@ public enum Exit {
   /** The projection has moved; the effect is not written. */
   PROJECTION_MOVED(Operation.APPLY, "consumer.store.ProjectionTable.move"),
   /** Effect and applied mark are written; nothing is committed. */
-  EFFECT_WRITTEN(Operation.APPLY, "consumer.store.InboxTable.markApplied"),
+  EFFECT_WRITTEN(Operation.APPLY, "consumer.store.EffectTable.add"),
   /** The step is applied and committed; nobody is told. */
   APPLY_COMMITTED(Operation.APPLY),
   /** The relay has a claim; nothing is delivered. */
