@@ -8,6 +8,7 @@ import dev.inorder.event.InboxState;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.TextArray;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,8 +69,8 @@ final class AcceptedLedger {
     return view.find(
             MAY_BE_KNOWN,
             _ -> true,
-            events.stream().map(event -> event.eventId().value()).toArray(String[]::new),
-            events.stream().map(event -> event.flowId().value()).toArray(String[]::new),
+            TextArray.of(events, event -> event.eventId().value()),
+            TextArray.of(events, event -> event.flowId().value()),
             events.stream().mapToLong(Event::seq).toArray())
         .isPresent();
   }

@@ -117,20 +117,15 @@ public final class SqlApplier implements Applier {
     var known = ProjectionTable.findAll(tx, flows);
     var dataBytes = ProjectionDataTable.sizes(tx, known.values());
     var starts = flows.stream().map(id -> known.getOrDefault(id, Projection.unknown(id))).toList();
-    var prefetched = UnappliedEvents.toApply(tx, starts, most);
     var budget = new ByteBudget();
     List<Turn> turns = new ArrayList<>();
-    for (var start : starts) {
-      var flow = start.flowId();
-      var waiting = prefetched.get(flow);
-      if (budget.isExceeded() || (waiting == null && !prefetched.isEmpty())) {
+    for (var waiting : UnappliedEvents.toApply(tx, starts, most)) {
+      if (budget.isExceeded()) {
         break;
       }
-      if (waiting == null) {
-        waiting = UnappliedEvents.toApply(tx, flow, start.lastSeq(), most);
-      }
-      var turn = turn(tx, withState(tx, start), waiting, most, supported, lookup);
-      budget.spend(turn.bytes + dataBytes.getOrDefault(flow, 0L));
+      var start = withState(tx, waiting.flow());
+      var turn = turn(tx, start, waiting.events().get(), most, supported, lookup);
+      budget.spend(turn.bytes + dataBytes.getOrDefault(start.flowId(), 0L));
       turns.add(turn);
     }
     return turns;

@@ -1,17 +1,18 @@
 package dev.inorder.consumer.store;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.Projection;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Sql;
+import dev.inorder.kit.database.TextArray;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Queries for the events in the inbox that are not yet applied. */
 final class UnappliedEvents {
@@ -76,6 +77,8 @@ final class UnappliedEvents {
 
   private UnappliedEvents() {}
 
+  record Waiting(Projection flow, Supplier<List<LazyEntry>> events) {}
+
   /** A statement on events that are not applied, which PostgreSQL has in a table of their own. */
   static Sql onPending(String template) {
     return Sql.on(template, "inbox", "inbox_pending");
@@ -87,27 +90,35 @@ final class UnappliedEvents {
   }
 
   /**
-   * The same for many flows, in one query on PostgreSQL. The result omits the flows that are left
-   * to the other method: those beyond a limit, and all on SQLite, where single queries are cheap.
+   * The same for the leading flows, at least one. PostgreSQL reads them in one query. SQLite, where
+   * single queries are cheap, reads each flow when it is needed.
    */
-  static Map<FlowId, List<LazyEntry>> toApply(Snapshot view, List<Projection> flows, int limit) {
-    if (view.dialect() == Dialect.SQLITE) {
-      return Map.of();
+  static List<Waiting> toApply(Snapshot view, List<Projection> flows, int limit) {
+    var read = view.dialect() == Dialect.SQLITE ? List.<Waiting>of() : atOnce(view, flows, limit);
+    if (!read.isEmpty()) {
+      return read;
     }
+    return flows.stream()
+        .map(flow -> new Waiting(flow, () -> toApply(view, flow.flowId(), flow.lastSeq(), limit)))
+        .toList();
+  }
+
+  /** Omits the flows from the one that reached the row limit. */
+  private static List<Waiting> atOnce(Snapshot view, List<Projection> flows, int limit) {
     var rows =
         view.list(
             TO_APPLY_OF_FLOWS,
             LazyEntry::read,
-            flows.stream().map(flow -> flow.flowId().value()).toArray(String[]::new),
+            TextArray.of(flows, flow -> flow.flowId().value()),
             flows.stream().mapToLong(Projection::lastSeq).toArray(),
             limit,
             ROWS_AT_ONCE);
     var found = rows.stream().collect(groupingBy(entry -> entry.header().flowId()));
     var cut = rows.size() == ROWS_AT_ONCE ? rows.getLast().header().flowId() : null;
     return flows.stream()
-        .map(Projection::flowId)
-        .takeWhile(flow -> !flow.equals(cut))
-        .collect(toMap(flow -> flow, flow -> found.getOrDefault(flow, List.of())));
+        .takeWhile(flow -> !flow.flowId().equals(cut))
+        .map(flow -> new Waiting(flow, () -> found.getOrDefault(flow.flowId(), List.of())))
+        .toList();
   }
 
   /** How many events are not yet applied. */

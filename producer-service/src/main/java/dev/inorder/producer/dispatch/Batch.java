@@ -3,7 +3,6 @@ package dev.inorder.producer.dispatch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.event.Limits;
 import dev.inorder.producer.OutboxEntry;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,9 +52,9 @@ final class Batch {
     return entries.isEmpty();
   }
 
-  /** How many more events fit in a part of the claim, which has the same part of its bytes. */
+  /** How many more events fit in a part of the claim. */
   int roomUpTo(int howMany) {
-    boolean isOutOfBytes = bytes * most >= (long) Limits.CLAIM_BYTES * howMany;
+    boolean isOutOfBytes = bytes >= Fairness.byteShare(howMany, most);
     return isOutOfBytes ? 0 : howMany - entries.size();
   }
 

@@ -1,5 +1,6 @@
 package dev.inorder.producer.dispatch;
 
+import dev.inorder.event.Limits;
 import dev.inorder.producer.dispatch.Retries.Queue;
 import java.util.List;
 
@@ -13,6 +14,12 @@ import java.util.List;
  * like a failed consumer, and the relay would return the others too.
  */
 public final class Fairness {
+  /** How many new events are read at a time, once some had to be passed over. */
+  public static final int READ_AHEAD = 1_000;
+
+  /** The most reads for a claim that has found something, since other claims wait for it. */
+  public static final int READS = 10;
+
   private long claims;
   private boolean wasApart;
 
@@ -27,6 +34,11 @@ public final class Fairness {
 
     /** Takes new events in commit order until the claim is full. */
     void takeForward();
+  }
+
+  /** A part of a claim's events gets the same part of its bytes. */
+  public static long byteShare(int events, int limit) {
+    return Math.ceilDiv((long) Limits.CLAIM_BYTES * events, limit);
   }
 
   public void fill(Filling claim) {

@@ -16,11 +16,6 @@ import java.util.Set;
  * looked at by itself later, so that nothing is read twice to be skipped twice.
  */
 final class Walk {
-  private static final int READ_AHEAD = 1_000;
-
-  /** Reads for one claim that has found something: others wait for theirs. */
-  private static final int MOST_READS = 10;
-
   /** Flows up to this length, like the built-in one, cannot hold others up. */
   private static final int SHORT_FLOW_EVENTS = 3;
 
@@ -107,9 +102,9 @@ final class Walk {
   }
 
   private void takeForward(Batch batch) {
-    for (int reads = 0; !batch.isFull() && (reads < MOST_READS || batch.isEmpty()); reads++) {
+    for (int reads = 0; !batch.isFull() && (reads < Fairness.READS || batch.isEmpty()); reads++) {
       // Mostly nothing has to be passed over, and no more is needed than there is room for.
-      int limit = reads == 0 ? batch.roomUpTo(batch.most()) : READ_AHEAD;
+      int limit = reads == 0 ? batch.roomUpTo(batch.most()) : Fairness.READ_AHEAD;
       var ahead = outbox.toSend(position, limit);
       var passed = takeForward(batch, ahead);
       if (ahead.size() < limit || batch.isFull()) {

@@ -2,6 +2,7 @@ package dev.inorder.producer.store;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.kit.database.TextArray;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -81,9 +82,9 @@ record CommitCursor(List<Range> ranges) {
   Object[] arguments(int limit, Object... others) {
     return Stream.concat(
             Stream.<Object>of(
-                ranges.stream().map(range -> Long.toString(range.first)).toArray(String[]::new),
+                TextArray.of(ranges, range -> Long.toString(range.first)),
                 ranges.stream().mapToLong(Range::after).toArray(),
-                ranges.stream().map(range -> Long.toString(range.last)).toArray(String[]::new),
+                TextArray.of(ranges, range -> Long.toString(range.last)),
                 limit),
             Stream.of(others))
         .toArray();

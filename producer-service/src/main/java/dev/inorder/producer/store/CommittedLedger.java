@@ -3,6 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.TextArray;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.Advance;
 import dev.inorder.producer.AdvanceOutcome;
@@ -50,8 +51,8 @@ final class CommittedLedger {
         tx.list(
             PREFETCH,
             row -> row.optionalText(1).map(_ -> FlowTable.flow(row)),
-            flowIds.stream().map(FlowId::value).toArray(String[]::new),
-            eventIds.stream().map(EventId::value).toArray(String[]::new));
+            TextArray.of(flowIds, FlowId::value),
+            TextArray.of(eventIds, EventId::value));
     found.forEach(each -> each.ifPresent(flow -> flows.put(flow.id(), flow)));
     if (found.contains(Optional.<Flow>empty())) {
       RecordedEvent.findAll(tx, eventIds).forEach(event -> events.put(event.id(), event));

@@ -2,6 +2,7 @@ package dev.inorder.producer.store;
 
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.TextArray;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.dispatch.Retries.Queue;
 import java.time.Instant;
@@ -89,9 +90,9 @@ record DispatchState(
         isRestored,
         holdsTyped,
         cursor.toString(),
-        leases.toArray(String[]::new),
+        new TextArray(leases),
         askedAt.toEpochMilli(),
-        failure.stream().toArray(String[]::new),
+        new TextArray(failure.stream().toList()),
         bounds.toArray());
   }
 }

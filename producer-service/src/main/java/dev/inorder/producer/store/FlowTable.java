@@ -10,6 +10,7 @@ import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Sql;
+import dev.inorder.kit.database.TextArray;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.AdvanceOutcome.Committed;
 import dev.inorder.producer.Flow;
@@ -160,7 +161,7 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
           .list(
               APPLY_ALL,
               row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
-              flows.stream().map(flow -> flow.getKey().value()).toArray(String[]::new),
+              TextArray.of(flows, flow -> flow.getKey().value()),
               flows.stream().mapToLong(Map.Entry::getValue).toArray(),
               now.toEpochMilli())
           .stream()

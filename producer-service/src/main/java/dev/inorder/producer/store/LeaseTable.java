@@ -8,6 +8,7 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.TextArray;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.OutboxEntry;
 import java.time.Instant;
@@ -56,14 +57,14 @@ final class LeaseTable {
   LeaseTable(Transaction tx, List<String> claims) {
     this.tx = tx;
     if (!claims.isEmpty()) {
-      tx.list(LIST, row -> Map.entry(row.text(1), leased(row)), array(claims)).stream()
+      tx.list(LIST, row -> Map.entry(row.text(1), leased(row)), new TextArray(claims)).stream()
           .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toList())))
           .forEach((claim, events) -> add(LeaseId.parse(claim).orElseThrow(), events));
     }
   }
 
   static boolean hasFlow(Snapshot view, List<String> claims, FlowId flow) {
-    return view.find(HAS_FLOW, _ -> true, array(claims), flow.value()).isPresent();
+    return view.find(HAS_FLOW, _ -> true, new TextArray(claims), flow.value()).isPresent();
   }
 
   List<LeaseId> ids() {
@@ -96,8 +97,8 @@ final class LeaseTable {
     tx.defer(
         PUT,
         lease.text(),
-        events.stream().map(each -> each.event.value()).toArray(String[]::new),
-        events.stream().map(each -> each.flow.value()).toArray(String[]::new),
+        TextArray.of(events, each -> each.event.value()),
+        TextArray.of(events, each -> each.flow.value()),
         events.stream().mapToLong(Leased::seq).toArray(),
         events.stream().mapToLong(each -> each.isDeferred ? 1 : 0).toArray());
   }
@@ -124,10 +125,6 @@ final class LeaseTable {
         write(lease);
       }
     });
-  }
-
-  private static Object array(List<String> claims) {
-    return claims.toArray(String[]::new);
   }
 
   private static Leased leased(Row row) {

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.event.Limits;
 import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.kit.database.TextArray;
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.Fairness;
@@ -26,11 +26,7 @@ import java.util.Set;
 
 /** One claim on PostgreSQL, while it is filled. Its cost does not depend on the backlog. */
 final class SharedClaim implements Fairness.Filling {
-  private static final int READ_AHEAD = 1_000;
-
-  /** Reads of new events for a claim that has found something, and for one that has not. */
-  private static final int READS = 10;
-
+  /** The most reads for a claim that has found nothing, since it holds the dispatch lock. */
   private static final int READS_IF_EMPTY = 100;
 
   /** A passed flow with this many events in one read is skipped in the database from then on. */
@@ -130,7 +126,7 @@ final class SharedClaim implements Fairness.Filling {
   public void takeForward() {
     Set<FlowId> skipped = new HashSet<>();
     for (int reads = 0; mayRead(reads, limit); reads++) {
-      int size = reads == 0 ? limit - entries.size() : READ_AHEAD;
+      int size = reads == 0 ? limit - entries.size() : Fairness.READ_AHEAD;
       var page = read(size, skipped);
       var passed = page.events.subList(0, offer(page.events, skipped));
       var cursor = schedule.cursor();
@@ -156,12 +152,11 @@ final class SharedClaim implements Fairness.Filling {
   private boolean mayRead(int reads, int upTo) {
     return entries.size() < upTo
         && bytesLeft(upTo) > 0
-        && reads < (isEmpty() ? READS_IF_EMPTY : READS);
+        && reads < (isEmpty() ? READS_IF_EMPTY : Fairness.READS);
   }
 
-  /** A part of the claim has the same part of its bytes. */
   private long bytesLeft(int upTo) {
-    return (long) Limits.CLAIM_BYTES * upTo / limit - bytes;
+    return Fairness.byteShare(upTo, limit) - bytes;
   }
 
   private Page read(int size, Set<FlowId> skipped) {
@@ -176,7 +171,7 @@ final class SharedClaim implements Fairness.Filling {
                   .ifPresent(events::add);
               return row.text(1);
             },
-            schedule.cursor().arguments(size, TurnTable.ids(skipped)));
+            schedule.cursor().arguments(size, TextArray.of(skipped, FlowId::value)));
     return new Page(Visibility.parse(snapshots.getFirst()), events);
   }
 
@@ -229,7 +224,7 @@ final class SharedClaim implements Fairness.Filling {
             row ->
                 Map.entry(
                     new FlowId(row.text(3)), row.optionalText(2).map(_ -> OutboxTable.entry(row))),
-            TurnTable.ids(flows),
+            TextArray.of(flows, FlowId::value),
             schedule.holdsTyped(),
             room,
             bytesLeft(upTo));

@@ -85,9 +85,7 @@ public record SqlOutboxInterventions(
 
   @Override
   public Map<Digest, Signature> voided(List<OutboxEntry> entries) {
-    return entries.isEmpty() || !VoidedTable.hasAny(database)
-        ? Map.of()
-        : database.poll(view -> VoidedTable.find(view, entries), found -> !found.isEmpty());
+    return VoidedTable.find(database, entries);
   }
 
   private static Outcome decide(Snapshot view, OutboxEntry entry) {

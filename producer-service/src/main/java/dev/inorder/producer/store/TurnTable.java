@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.TextArray;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.producer.dispatch.Retries;
 import dev.inorder.producer.dispatch.Retries.Queue;
@@ -83,7 +84,7 @@ final class TurnTable {
   }
 
   static Optional<Turn> find(Snapshot view, FlowId flow) {
-    return view.find(FIND_ALL, TurnTable::turn, ids(List.of(flow)));
+    return view.find(FIND_ALL, TurnTable::turn, new TextArray(List.of(flow.value())));
   }
 
   /** See {@link DispatchState#due}. */
@@ -99,7 +100,7 @@ final class TurnTable {
     if (due.isEmpty() || flows.isEmpty()) {
       return Map.of();
     }
-    return tx.list(FIND_ALL, TurnTable::turn, ids(flows)).stream()
+    return tx.list(FIND_ALL, TurnTable::turn, TextArray.of(flows, FlowId::value)).stream()
         .collect(toMap(Turn::flow, turn -> turn));
   }
 
@@ -127,7 +128,7 @@ final class TurnTable {
             .list(
                 UNSENT,
                 row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
-                ids(flows),
+                TextArray.of(flows, FlowId::value),
                 turns.stream().mapToLong(Turn::sentThrough).toArray())
             .stream()
             .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -157,7 +158,7 @@ final class TurnTable {
   void remove(List<FlowId> flows) {
     if (!flows.isEmpty()) {
       isChanged = true;
-      tx.defer(REMOVE, ids(flows));
+      tx.defer(REMOVE, TextArray.of(flows, FlowId::value));
     }
   }
 
@@ -181,11 +182,6 @@ final class TurnTable {
         retries.lostRelays(),
         turn.inFlight,
         turn.sentThrough);
-  }
-
-  /** An argument for {@code ?::text[]}. */
-  static Object ids(Collection<FlowId> flows) {
-    return flows.stream().map(FlowId::value).toArray(String[]::new);
   }
 
   private static Turn turn(Row row) {

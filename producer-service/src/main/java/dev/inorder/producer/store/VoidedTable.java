@@ -59,15 +59,19 @@ final class VoidedTable {
     return view.list(SEQS, row -> row.integer(1), flow.value());
   }
 
-  static boolean hasAny(Database database) {
-    return database.peek(ANY, _ -> true).isPresent();
+  /** Like {@link #find(Snapshot, List)}, but opens no transaction while nothing is voided. */
+  static Map<Digest, Signature> find(Database database, List<OutboxEntry> entries) {
+    return entries.isEmpty() || database.peek(ANY, _ -> true).isEmpty()
+        ? Map.of()
+        : database.poll(view -> byDigest(view, entries), found -> !found.isEmpty());
   }
 
   /** Who voided which of the events. */
   static Map<Digest, Signature> find(Snapshot view, List<OutboxEntry> entries) {
-    if (view.find(ANY, _ -> true).isEmpty()) {
-      return Map.of();
-    }
+    return view.find(ANY, _ -> true).isEmpty() ? Map.of() : byDigest(view, entries);
+  }
+
+  private static Map<Digest, Signature> byDigest(Snapshot view, List<OutboxEntry> entries) {
     var digests = entries.stream().map(entry -> entry.digest().value()).toList();
     var found =
         view.list(

@@ -240,6 +240,7 @@ public final class Statements implements Transaction {
       case Integer number -> statement.setInt(index, number);
       case Boolean flag -> statement.setInt(index, flag ? 1 : 0);
       case String[] _, long[] _ -> statement.setObject(index, argument);
+      case TextArray(var texts) -> statement.setObject(index, texts.toArray(String[]::new));
       case Optional<?> value when value.isPresent() -> bind(statement, index, value.get());
       case Optional<?> _ -> statement.setNull(index, Types.NULL);
       case Collection<?> values -> statement.setString(index, JSON.valueToTree(values).toString());
