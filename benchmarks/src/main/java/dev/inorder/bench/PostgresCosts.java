@@ -16,6 +16,9 @@ final class PostgresCosts {
   private static final int CALLERS = 64;
   private static final double MEGABYTE = 1 << 20;
 
+  /** Spans two checkpoints. Full-page writes after each would skew a shorter WAL measurement. */
+  private static final int SUSTAINED_EVENTS = 402_000;
+
   private final Path checkout;
   private final double scale;
   private final PrintStream out;
@@ -60,8 +63,8 @@ final class PostgresCosts {
       }
       for (int callers : List.of(4, CALLERS)) {
         out.printf(" %d callers%n", callers);
-        perEvent(cluster, inorder, driver, callers, flows(callers == CALLERS ? 60_000 : 15_000))
-            .print(out);
+        long flows = flows(callers == CALLERS ? SUSTAINED_EVENTS : 15_000);
+        perEvent(cluster, inorder, driver, callers, flows).print(out);
       }
       out.println(" memory afterwards");
       var memory = new Figures();
