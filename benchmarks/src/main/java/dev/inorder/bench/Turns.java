@@ -11,8 +11,8 @@ import org.HdrHistogram.Histogram;
  * no open transaction and leaves no work for autovacuum.
  */
 final class Turns implements AutoCloseable {
-  /** After about this long under load, the JIT compiler no longer competes for the CPU. */
-  static final double WARM_UP_SECONDS = 60;
+  /** On two cores, the JIT compilers of three services can need more than a minute under load. */
+  static final double WARM_UP_SECONDS = 120;
 
   private static final double TURN_SECONDS = 5;
   private static final int MIN_FLOWS = 100;
