@@ -37,12 +37,12 @@ bench: ## measure throughput and latency on an idle machine (up to an hour)
 microbench: ## measure parsing, serialising and deciding one event (three minutes)
 	./inorder microbench
 
-peers: ## compare with other outbox libraries on PostgreSQL (ten minutes); SCALE=0.1, GRUELBOX=version
+peers: ## compare with other outbox libraries on PostgreSQL (15 minutes); SCALE=0.1, GRUELBOX=version
 	mvn -q -f benchmarks/peers/pom.xml compile -Dgruelbox.version=$(GRUELBOX) || \
 	  mvn -q -f benchmarks/peers/pom.xml compile
 	./inorder bench peers $(if $(SCALE),--scale $(SCALE))
 
-many: ## compare two instances of each service with one on PostgreSQL (five minutes); SCALE=0.1
+many: ## compare two instances of each service with one on PostgreSQL; SCALE=0.1
 	./inorder bench postgres --only replicas $(if $(SCALE),--scale $(SCALE))
 
 screenshots: ## retake the console screenshots in docs/images; needs pngquant
