@@ -49,7 +49,7 @@ public final class Stack implements AutoCloseable {
   /** Starts one with more settings than those of the stack. */
   public void start(Service service, Map<String, String> settings) {
     Map<String, String> environment = new HashMap<>();
-    int port = Optional.ofNullable(urls.get(service)).map(URI::getPort).orElse(0);
+    int port = Optional.ofNullable(urls.get(service)).map(URI::getPort).orElseGet(Ports::next);
     environment.put(service.prefix() + "PORT", Integer.toString(port));
     switch (service) {
       case PRODUCER -> environment.put("PRODUCER_DB", database(service).toString());

@@ -76,8 +76,11 @@ class ExperimentIT {
       try {
         assertRecovered(exit, ExitTrial.run(exit, trial));
       } catch (RuntimeException | AssertionError e) {
-        trial.log().forEach(System.out::println);
-        throw e;
+        var log = trial.log();
+        log.forEach(System.out::println);
+        // Maven's summary shows only the message.
+        var tail = String.join("\n", log.subList(Math.max(0, log.size() - 8), log.size()));
+        throw new AssertionError("%s: %s (%s)%n%s".formatted(exit, e, e.getCause(), tail), e);
       }
     }
   }
