@@ -16,6 +16,7 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -38,6 +39,12 @@ abstract class BrowserTest implements Programs {
     var surroundings = Surroundings.closed(StackTest.HOME, folder).with(settings());
     stack = new Stack(surroundings.forAShortLife(), (_, _) -> {});
     stack.startAll();
+  }
+
+  /** Changing only the fragment keeps the page, with any dialog that a failed test left open. */
+  @AfterEach
+  void closeDialog() {
+    browser.clickAtOnce("#ask-no");
   }
 
   @AfterAll

@@ -180,7 +180,9 @@ class ConsoleIT extends BrowserTest {
     quarantine("V1");
     quarantine("V2");
     open("#starts_with=V");
-    eventually(() -> assertThat(browser.has(row("V2"))).isTrue());
+    for (var flow : List.of("V1", "V2")) {
+      eventually(() -> assertThat(browser.text(row(flow))).contains("release quarantine"));
+    }
     browser.clickAtOnce("#rows .acts button:first-child");
     eventually(() -> assertThat(browser.text("#ask")).contains("Release V"));
     var asked = browser.text("#ask-title").contains("V1") ? "V1" : "V2";

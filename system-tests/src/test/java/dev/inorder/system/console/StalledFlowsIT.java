@@ -26,7 +26,6 @@ class StalledFlowsIT extends BrowserTest {
   void pageLoggedNoError() {
     // Just after an eviction, the page may still look for the rival.
     assertThat(browser.complaints()).allMatch(line -> line.matches(".*/inbox/I2 .* 404 .*"));
-    browser.clickAtOnce("#ask-no");
   }
 
   @Test
