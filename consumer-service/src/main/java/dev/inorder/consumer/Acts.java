@@ -24,7 +24,7 @@ public interface Acts {
   List<Act> list(Optional<FlowId> flow, long before, int limit);
 
   /**
-   * Something that was done by hand, to a flow or to a schema.
+   * Something that was done by hand, to a flow, a schema or a subscription.
    *
    * @param position its place in the order in which such things were done
    */
@@ -35,7 +35,11 @@ public interface Acts {
       Optional<FlowId> flow,
       Optional<Integer> schema,
       Signature by,
-      Optional<Target> target) {}
+      Optional<Target> target,
+      Optional<Handler> handler) {}
+
+  /** The subscription that was acted on, and the seq of the event that was retried or skipped. */
+  record Handler(String subscription, Optional<Long> seq) {}
 
   /** The event that was voided or evicted, and the digest of its stored body. */
   record Target(EventId eventId, long seq, Digest digest) {}
@@ -46,6 +50,10 @@ public interface Acts {
     SUPPORT_SCHEMA,
     END_SCHEMA_SUPPORT,
     VOID,
-    EVICT
+    EVICT,
+    PAUSE,
+    RESUME,
+    RETRY,
+    SKIP
   }
 }

@@ -32,6 +32,7 @@ public abstract class ActsContract extends StoreContract {
                 Optional.empty(),
                 Optional.of(2),
                 new Signature("ben", "too early"),
+                Optional.empty(),
                 Optional.empty()),
             new Act(
                 2,
@@ -40,8 +41,17 @@ public abstract class ActsContract extends StoreContract {
                 Optional.empty(),
                 Optional.of(2),
                 ANNA,
+                Optional.empty(),
                 Optional.empty()),
-            new Act(1, NOW, What.APPLY, Optional.of(A), Optional.empty(), ANNA, Optional.empty()));
+            new Act(
+                1,
+                NOW,
+                What.APPLY,
+                Optional.of(A),
+                Optional.empty(),
+                ANNA,
+                Optional.empty(),
+                Optional.empty()));
     assertThat(positions(Optional.empty(), 3, 1)).containsExactly(2L);
   }
 

@@ -1,6 +1,7 @@
 package dev.inorder.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -32,9 +33,14 @@ public record Seal(String id, String second, String signature) {
    */
   public static Seal of(String query, String body, Instant now, SealingSecret secret) {
     byte[] bytes = body.getBytes(UTF_8);
-    var id = id(query, bytes);
+    return ofMessage(id(query, bytes), bytes, now, List.of(secret));
+  }
+
+  /** Signs a message with each secret, so that a receiver needs only one of them. */
+  public static Seal ofMessage(String id, byte[] body, Instant now, List<SealingSecret> secrets) {
     long second = now.getEpochSecond();
-    return new Seal(id, Long.toString(second), secret.sign(id, second, bytes));
+    var signatures = secrets.stream().map(secret -> secret.sign(id, second, body));
+    return new Seal(id, Long.toString(second), signatures.collect(joining(" ")));
   }
 
   /** The seal that came, or nothing where a part of it is missing. */
@@ -55,9 +61,13 @@ public record Seal(String id, String second, String signature) {
 
   /** Whether somebody who knows one of the secrets has sealed this, and just now. */
   public boolean holds(Instant now, String query, byte[] body, List<SealingSecret> secrets) {
+    return id.equals(id(query, body)) && signs(now, body, secrets);
+  }
+
+  /** The same for a message with any ID, such as a webhook. */
+  public boolean signs(Instant now, byte[] body, List<SealingSecret> secrets) {
     long sealed = Long.parseLong(second);
     return Math.abs(now.getEpochSecond() - sealed) <= WINDOW.toSeconds()
-        && id.equals(id(query, body))
         && secrets.stream().anyMatch(secret -> isBy(secret.sign(id, sealed, body)));
   }
 

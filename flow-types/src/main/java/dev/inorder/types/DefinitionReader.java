@@ -42,6 +42,9 @@ final class DefinitionReader {
   }
 
   static FlowType read(Element root) {
+    if (!root.isPresent()) {
+      throw root.invalid("the definition is empty; it needs at least a line like type: audit");
+    }
     var reader = new DefinitionReader(root);
     var json = reader.canonical();
     var shape = reader.shape();

@@ -96,13 +96,12 @@ final class YamlReader {
   private Element document() {
     next();
     if (next().getEventId() == Event.ID.StreamEnd) {
-      throw new InvalidFlowType(
-          1, "the definition is empty; it needs at least a line like type: audit");
+      return new Element(NODES.nullNode(), JsonPointer.empty(), lines);
     }
     var root = value(next(), JsonPointer.empty(), 1);
     next();
     if (next().getEventId() != Event.ID.StreamEnd) {
-      throw invalid("a second document starts here; use one file for each flow type");
+      throw invalid("a second document starts here; a file can hold only one");
     }
     return new Element(root, JsonPointer.empty(), lines);
   }

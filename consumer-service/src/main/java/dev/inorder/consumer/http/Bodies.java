@@ -32,7 +32,7 @@ final class Bodies {
     return new Problem(400, word, "Invalid event", detail(faults)).at(errors(faults));
   }
 
-  private static Refused invalidRequest(List<Fault> faults) {
+  static Refused invalidRequest(List<Fault> faults) {
     return new Refused(ProblemCode.INVALID_REQUEST.problem(detail(faults)).at(errors(faults)));
   }
 

@@ -17,7 +17,16 @@ public final class ChangeRoutes {
 
   private final ChangeFeed feed;
 
-  public ChangeRoutes(ChangeFeed feed) {
+  private final Runnable refillBegins;
+
+  /**
+   * Prepares the route.
+   *
+   * @param refillBegins run before a relay learns that its position is unknown here, which makes
+   *     the producer resend what is missing
+   */
+  public ChangeRoutes(ChangeFeed feed, Runnable refillBegins) {
+    this.refillBegins = refillBegins;
     this.feed = feed;
   }
 
@@ -29,6 +38,9 @@ public final class ChangeRoutes {
     int limit = request.whole("limit", 1, LARGEST_LIMIT).orElse(LARGEST_LIMIT);
     int wait = request.whole("wait_ms", 0, LONGEST_WAIT_MS).orElse(0);
     var page = feed.read(request.query().getOrDefault("after", ""), limit, Duration.ofMillis(wait));
+    if (page.isFromStart() && request.hasRole(Role.RELAY)) {
+      refillBegins.run();
+    }
     return Answer.json(200, ConsumerJson.changes(page));
   }
 }

@@ -85,6 +85,11 @@ final class ConsumerJson {
             body.put("event_id", target.eventId().value())
                 .put("seq", target.seq())
                 .put("digest", target.digest().value()));
+    act.handler()
+        .ifPresent(handler -> {
+          body.put("subscription", handler.subscription());
+          handler.seq().ifPresent(seq -> body.put("seq", seq));
+        });
     act.schema().ifPresent(schema -> body.put("schema", schema));
     return body.put("actor", act.by().actor()).put("reason", act.by().reason());
   }

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.Projections;
 import dev.inorder.event.FlowId;
@@ -15,6 +16,7 @@ import dev.inorder.types.FlowTypes;
 import dev.inorder.types.http.TypeFilters;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** What is applied, to look at: flows and effects. */
 public final class ProjectionRoutes {
@@ -26,7 +28,11 @@ public final class ProjectionRoutes {
   private final Projections projections;
   private final FlowTypes types;
 
-  public ProjectionRoutes(Projections projections, FlowTypes types) {
+  private final Function<FlowId, List<ObjectNode>> subscriptions;
+
+  public ProjectionRoutes(
+      Projections projections, FlowTypes types, Function<FlowId, List<ObjectNode>> subscriptions) {
+    this.subscriptions = subscriptions;
     this.types = types;
     this.projections = projections;
   }
@@ -42,9 +48,14 @@ public final class ProjectionRoutes {
     var id = Queries.flow(request.path("flow_id"));
     return projections
         .find(id)
-        .map(flow -> Answer.json(200, ConsumerJson.progress(flow)))
+        .map(flow -> Answer.json(200, withSubscriptions(ConsumerJson.progress(flow), id)))
         .orElseThrow(() ->
             new Refused(ProblemCode.NOT_FOUND.problem("flow " + id + " has no accepted events")));
+  }
+
+  private ObjectNode withSubscriptions(ObjectNode body, FlowId flow) {
+    subscriptions.apply(flow).forEach(each -> body.withArrayProperty("subscriptions").add(each));
+    return body;
   }
 
   private Answer list(Request request) {

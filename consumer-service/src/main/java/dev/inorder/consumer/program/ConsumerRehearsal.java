@@ -1,6 +1,7 @@
 package dev.inorder.consumer.program;
 
 import dev.inorder.consumer.InboxLimits;
+import dev.inorder.consumer.subscription.WebhookHosts;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.program.Rehearsal;
@@ -33,7 +34,9 @@ final class ConsumerRehearsal {
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            Map.of());
+            Map.of(),
+            List.of(),
+            WebhookHosts.LOOPBACK);
     try (var service =
         ConsumerService.start(settings, InstantSource.system(), KitTelemetry.silent())) {
       int port = service.port();

@@ -2,6 +2,13 @@ package dev.inorder.consumer.program;
 
 import dev.inorder.consumer.http.Sealing;
 import dev.inorder.consumer.http.SourceRoutes;
+import dev.inorder.consumer.http.SubscriptionRoutes;
+import dev.inorder.consumer.store.SqlSubscriptionStore;
+import dev.inorder.consumer.subscription.Runner;
+import dev.inorder.consumer.subscription.Runners;
+import dev.inorder.consumer.subscription.SubscriptionFile;
+import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.webhook.Webhooks;
 import dev.inorder.event.Event;
 import dev.inorder.kit.http.HttpServer;
 import dev.inorder.kit.http.Route;
@@ -18,9 +25,11 @@ import java.util.stream.Stream;
 /** The wiring of the consumer: a lane for each source, and what they share. */
 public final class ConsumerService implements AutoCloseable {
   private final Lanes lanes;
+  private final Runners runners;
   private final HttpServer server;
 
-  private ConsumerService(Lanes lanes, HttpServer server) {
+  private ConsumerService(Lanes lanes, Runners runners, HttpServer server) {
+    this.runners = runners;
     this.lanes = lanes;
     this.server = server;
   }
@@ -34,18 +43,19 @@ public final class ConsumerService implements AutoCloseable {
    */
   public static ConsumerService start(
       ConsumerSettings settings, InstantSource clock, KitTelemetry kit) {
-    var telemetry = new ConsumerTelemetry(kit);
-    var lanes =
-        Lanes.open(
-            settings.database(), storage -> Lane.open(storage, settings, clock, kit, telemetry));
+    var runners = new Runners();
+    var shared = new Lane.Shared(settings, clock, kit, new ConsumerTelemetry(kit), runners);
+    var lanes = Lanes.open(settings.database(), storage -> Lane.open(storage, shared));
     try {
       settings.sources().forEach(lanes::add);
       FlowFiles.register(settings.flowTypes(), lanes);
+      var subscriptions = startSubscriptions(lanes, shared);
       new ConsumerGauges(kit.registry(), clock).show(lanes::totals);
       DatabaseGauges.register(kit, lanes::databases);
       var routes =
           Stream.of(
-                  lanes.routes(),
+                  lanes.routes(subscriptions),
+                  new SubscriptionRoutes(subscriptions).routes(),
                   new FlowTypeRoutes(lanes).routes(),
                   new SourceRoutes(lanes::origins, lanes::add).routes(),
                   new ApiRoutes(ConsumerService.class, Event.class, FlowTypeRoutes.class).routes(),
@@ -53,11 +63,28 @@ public final class ConsumerService implements AutoCloseable {
               .flatMap(List::stream)
               .map(new Sealing(settings.secrets(), clock)::protect)
               .toList();
-      return new ConsumerService(lanes, HttpServer.start(settings.entrance(), routes, kit::on));
+      return new ConsumerService(
+          lanes, runners, HttpServer.start(settings.entrance(), routes, kit::on));
     } catch (RuntimeException e) {
+      runners.close();
       lanes.close();
       throw e;
     }
+  }
+
+  private static Subscriptions startSubscriptions(Lanes lanes, Lane.Shared shared) {
+    var database = lanes.firstDatabase();
+    var runners = shared.runners();
+    var hosts = shared.settings().webhookHosts();
+    var store = new SqlSubscriptionStore(database, shared.clock());
+    var policy = new Subscriptions.Policy(hosts, database.isShared());
+    var subscriptions = new Subscriptions(store, lanes, policy, runners::changed);
+    SubscriptionFile.declare(shared.settings().subscriptions(), subscriptions);
+    var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
+    var webhooks = new Webhooks(hosts, shared.clock(), shared.kit().tracing(), telemetry::on);
+    runners.start(
+        new Runner.Context(store, lanes, webhooks::senderFor, telemetry::on, runners::changed));
+    return subscriptions;
   }
 
   public int port() {
@@ -73,6 +100,7 @@ public final class ConsumerService implements AutoCloseable {
   public void close() {
     lanes.release();
     server.close();
+    runners.close();
     lanes.close();
   }
 }

@@ -1,6 +1,9 @@
 package dev.inorder.consumer.program;
 
 import dev.inorder.consumer.InboxLimits;
+import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.subscription.SubscriptionFile;
+import dev.inorder.consumer.subscription.WebhookHosts;
 import dev.inorder.event.FlowShape;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
@@ -26,6 +29,7 @@ import java.util.function.Supplier;
  * @param age from which on the events of finished flows are archived; without it they never are
  * @param secrets by one of which deliveries must be sealed, where there are any
  * @param flowTypes the definitions to register at start, by file
+ * @param subscriptions those to create or update at start
  */
 public record ConsumerSettings(
     Entrance entrance,
@@ -36,7 +40,9 @@ public record ConsumerSettings(
     List<SourceId> sources,
     Optional<Duration> age,
     Optional<Supplier<List<SealingSecret>>> secrets,
-    Map<Path, FlowType> flowTypes) {
+    Map<Path, FlowType> flowTypes,
+    List<Definition> subscriptions,
+    WebhookHosts webhookHosts) {
   private static final int LARGEST_LIMIT = 999_999_999;
 
   /**
@@ -63,7 +69,9 @@ public record ConsumerSettings(
             SealingSecret.RULE + ", or several separated by commas or newlines",
             SealingSecret::parseAll,
             List.of()),
-        FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"));
+        FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"),
+        SubscriptionFile.fromSetting(settings),
+        WebhookHosts.fromSetting(settings));
   }
 
   private static int limit(Settings settings, String name, int otherwise) {

@@ -16,6 +16,7 @@ import dev.inorder.consumer.http.InterventionRoutes;
 import dev.inorder.consumer.http.OverviewRoutes;
 import dev.inorder.consumer.http.ProjectionRoutes;
 import dev.inorder.consumer.http.SchemaRoutes;
+import dev.inorder.consumer.http.SubscriptionFlowRoutes;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.store.InboxArchive;
 import dev.inorder.consumer.store.InterventionChanges;
@@ -28,6 +29,10 @@ import dev.inorder.consumer.store.SqlOrigin;
 import dev.inorder.consumer.store.SqlOverview;
 import dev.inorder.consumer.store.SqlProjections;
 import dev.inorder.consumer.store.SqlSchemas;
+import dev.inorder.consumer.store.SqlSourceQueue;
+import dev.inorder.consumer.subscription.Runners;
+import dev.inorder.consumer.subscription.SourceQueue;
+import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
@@ -51,6 +56,7 @@ record Lane(
     Database database,
     Origin origin,
     SqlFlowTypes types,
+    SourceQueue queue,
     Overview overview,
     ChangeFeed feed,
     Optional<ApplyLoop> loop,
@@ -73,27 +79,29 @@ record Lane(
     }
   }
 
-  static Lane open(
-      Storage storage,
+  /** What the lanes of a consumer have in common. */
+  record Shared(
       ConsumerSettings settings,
       InstantSource clock,
       KitTelemetry kit,
-      ConsumerTelemetry telemetry) {
-    var opened = Opened.of(storage, clock, kit);
+      ConsumerTelemetry telemetry,
+      Runners runners) {}
+
+  static Lane open(Storage storage, Shared shared) {
+    var opened = Opened.of(storage, shared.clock, shared.kit);
     try {
-      return on(opened, settings, clock, kit, telemetry);
+      return on(opened, shared);
     } catch (RuntimeException e) {
       opened.database.close();
       throw e;
     }
   }
 
-  private static Lane on(
-      Opened opened,
-      ConsumerSettings settings,
-      InstantSource clock,
-      KitTelemetry kit,
-      ConsumerTelemetry telemetry) {
+  private static Lane on(Opened opened, Shared shared) {
+    var settings = shared.settings;
+    var clock = shared.clock;
+    var kit = shared.kit;
+    var telemetry = shared.telemetry;
     var database = opened.database;
     var schemas = new SqlSchemas(database);
     schemas.supportUndecided(settings.schemas());
@@ -107,6 +115,7 @@ record Lane(
             clock,
             round -> {
               telemetry.on(round);
+              shared.runners.applied();
               feed.changed();
             });
     var interventions = new SqlInboxInterventions(database, applier, clock);
@@ -135,10 +144,8 @@ record Lane(
                           loop.ifPresent(apply -> apply.received(List.of(flow)));
                         })
                     .routes(),
-                new ProjectionRoutes(new SqlProjections(database), types).routes(),
                 new ApplyRoutes(new Applying(applier, inbox), acts, clock).routes(),
                 new ActRoutes(acts).routes(),
-                new ChangeRoutes(feed).routes(),
                 new OverviewRoutes(overview, clock).routes(),
                 new SchemaRoutes(schemas, clock, () -> loop.ifPresent(ApplyLoop::lookAgain))
                     .routes())
@@ -150,10 +157,32 @@ record Lane(
             .map(age -> Archiving.start(database, InboxArchive.of(database), age, clock, kit::on));
     Optional<OtherProcesses> others =
         database.isShared()
-            ? Optional.of(new OtherProcesses(database, feed, loop, telemetry::on))
+            ? Optional.of(new OtherProcesses(database, feed, loop, shared.runners, telemetry::on))
             : Optional.empty();
     return new Lane(
-        opened.storage, database, origin, types, overview, feed, loop, archiving, others, routes);
+        opened.storage,
+        database,
+        origin,
+        types,
+        new SqlSourceQueue(database, origin, clock),
+        overview,
+        feed,
+        loop,
+        archiving,
+        others,
+        routes);
+  }
+
+  /** All its routes. Some need the subscriptions, which exist only once the first lane does. */
+  List<Route> routes(Subscriptions subscriptions) {
+    var flows = new SubscriptionFlowRoutes(subscriptions, queue);
+    return Stream.of(
+            routes,
+            new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
+            new ChangeRoutes(feed, () -> subscriptions.refillBegins(queue)).routes(),
+            flows.routes())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Ends what nobody asks for any more. */

@@ -6,6 +6,9 @@ import dev.inorder.consumer.ChangeFeed;
 import dev.inorder.consumer.Origin;
 import dev.inorder.consumer.Overview.Totals;
 import dev.inorder.consumer.http.SourceRoutes;
+import dev.inorder.consumer.subscription.SourceQueue;
+import dev.inorder.consumer.subscription.Sources;
+import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.http.Request;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -29,7 +33,7 @@ import java.util.stream.Stream;
  * of two producers never meet. The first lane is that of whoever names no source, and of the first
  * that names itself.
  */
-final class Lanes implements FlowTypes, AutoCloseable {
+final class Lanes implements FlowTypes, Sources, AutoCloseable {
   private final Function<Storage, Lane> opening;
   private final Lane first;
   private final Map<String, Lane> others = new ConcurrentSkipListMap<>();
@@ -100,8 +104,31 @@ final class Lanes implements FlowTypes, AutoCloseable {
   }
 
   /** What each lane has, which of them answers being said by a parameter. */
-  List<Route> routes() {
-    return IntStream.range(0, first.routes().size()).mapToObj(this::route).toList();
+  List<Route> routes(Subscriptions subscriptions) {
+    Map<SourceQueue, List<Route>> made = new ConcurrentHashMap<>();
+    Function<Lane, List<Route>> routes =
+        lane -> made.computeIfAbsent(lane.queue(), _ -> lane.routes(subscriptions));
+    return IntStream.range(0, routes.apply(first).size())
+        .mapToObj(at -> route(routes, at))
+        .toList();
+  }
+
+  /** The one that holds what all sources share. */
+  Database firstDatabase() {
+    return first.database();
+  }
+
+  @Override
+  public List<SourceQueue> queues() {
+    return all().map(Lane::queue).toList();
+  }
+
+  @Override
+  public List<SourceQueue> discoverQueues() {
+    if (first.database().isShared()) {
+      openOthers();
+    }
+    return queues();
   }
 
   List<Origin> origins() {
@@ -140,9 +167,11 @@ final class Lanes implements FlowTypes, AutoCloseable {
     return Stream.concat(Stream.of(first), others.values().stream());
   }
 
-  private Route route(int at) {
-    var route = first.routes().get(at);
-    return route.with(SOURCE, request -> lane(request).routes().get(at).endpoint().answer(request));
+  private Route route(Function<Lane, List<Route>> routes, int at) {
+    return routes
+        .apply(first)
+        .get(at)
+        .with(SOURCE, request -> routes.apply(lane(request)).get(at).endpoint().answer(request));
   }
 
   private Lane lane(Request request) {

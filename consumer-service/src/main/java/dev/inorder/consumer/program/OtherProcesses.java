@@ -5,6 +5,7 @@ import dev.inorder.consumer.ApplyLoop;
 import dev.inorder.consumer.ChangeFeed;
 import dev.inorder.consumer.store.SharedActivity;
 import dev.inorder.consumer.store.SharedActivity.Marks;
+import dev.inorder.consumer.subscription.Runners;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.program.IdleBackoff;
 import dev.inorder.kit.program.Loop;
@@ -25,6 +26,7 @@ final class OtherProcesses implements AutoCloseable {
   private final SharedActivity activity;
   private final ChangeFeed feed;
   private final Optional<ApplyLoop> applying;
+  private final Runners runners;
   private final IdleBackoff polling =
       new IdleBackoff(Duration.ofMillis(100), Duration.ofMillis(500));
   private final Loop loop;
@@ -44,7 +46,9 @@ final class OtherProcesses implements AutoCloseable {
       Database database,
       ChangeFeed feed,
       Optional<ApplyLoop> applying,
+      Runners runners,
       Consumer<ApplyEvent> events) {
+    this.runners = runners;
     this.activity = new SharedActivity(database);
     this.feed = feed;
     this.applying = applying;
@@ -69,10 +73,12 @@ final class OtherProcesses implements AutoCloseable {
     if (isAnew || !marks.equals(seen)) {
       polling.reset();
       feed.changed();
+      runners.applied();
     }
     // The replica that made a decision may have died before it unblocked the flows.
     if (isAnew || !marks.decisions().equals(seen.decisions())) {
       applying.ifPresent(ApplyLoop::lookAgain);
+      runners.changed();
     }
     seen = marks;
     applying.ifPresent(this::takeWhatIsLeft);

@@ -27,12 +27,14 @@ final class ActTable {
       "INSERT INTO act (act, schema, at, actor, reason) VALUES (?, ?, ?, ?, ?)";
   private static final String LIST =
       """
-      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest FROM act
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription
+      FROM act
       WHERE position < ? ORDER BY position DESC LIMIT ?\
       """;
   private static final String LIST_ON_FLOW =
       """
-      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest FROM act
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription
+      FROM act
       WHERE flow_id = ? AND position < ? ORDER BY position DESC LIMIT ?\
       """;
 
@@ -44,14 +46,40 @@ final class ActTable {
 
   private static final String ON_EVENTS =
       """
-      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest FROM act
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription
+      FROM act
       WHERE event_id IS NOT NULL AND position >= ? ORDER BY position LIMIT ?\
       """;
 
   private static final String VOIDED =
       "SELECT digest FROM act WHERE act = 'void' AND flow_id IN (?)";
 
+  private static final String ADD_ON_SUBSCRIPTION =
+      """
+      INSERT INTO act (act, subscription, flow_id, seq, at, actor, reason)
+      VALUES (?, ?, ?, ?, ?, ?, ?)\
+      """;
+
   private ActTable() {}
+
+  /** An action on a subscription, or on one of its events. */
+  record OnSubscription(What what, String name, Optional<Step> step, Signature by) {}
+
+  static void add(Transaction tx, OnSubscription act, Instant now) {
+    var by = act.by();
+    tx.changeOne(
+        ADD_ON_SUBSCRIPTION,
+        act.what().word(),
+        act.name(),
+        act.step().map(step -> step.flow().value()),
+        act.step().map(Step::seq),
+        now.toEpochMilli(),
+        by.actor(),
+        by.reason());
+    var event = act.step().map(step -> ", seq " + step.seq() + " of flow " + step.flow());
+    var subject = "subscription " + act.name() + event.orElse("");
+    AuditTable.add(tx, now, new Entry(act.what().word(), subject, by.actor(), by.reason()));
+  }
 
   /** The audit chain makes these transactions commit in the order of their positions. */
   static void addOnEvent(Transaction tx, What what, InboxEntry event, Signature by, Instant now) {
@@ -111,6 +139,8 @@ final class ActTable {
         row.optionalText(5).map(Integer::valueOf),
         new Signature(row.text(6), row.text(7)),
         row.optionalText(8)
-            .map(id -> new Acts.Target(new EventId(id), row.integer(9), new Digest(row.text(10)))));
+            .map(id -> new Acts.Target(new EventId(id), row.integer(9), new Digest(row.text(10)))),
+        row.optionalText(11)
+            .map(name -> new Acts.Handler(name, row.optionalText(9).map(Long::valueOf))));
   }
 }

@@ -24,7 +24,8 @@ public final class ConsumerSchema {
               "sqlite/009-ledgers.sql",
               "sqlite/010-flow-types.sql",
               "sqlite/011-typed-archive.sql",
-              "sqlite/012-interventions.sql"));
+              "sqlite/012-interventions.sql",
+              "sqlite/013-subscriptions.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -36,7 +37,9 @@ public final class ConsumerSchema {
               "postgres/003-typed-archive.sql",
               "postgres/004-interventions.sql",
               "postgres/005-narrow-queue.sql",
-              "postgres/006-drop-moved-columns.sql"));
+              "postgres/006-drop-moved-columns.sql",
+              "postgres/007-subscriptions.sql",
+              "postgres/008-take-and-fail.sql"));
 
   private ConsumerSchema() {}
 }

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.consumer.Effect;
+import dev.inorder.consumer.StepOutcome.Applied;
 import dev.inorder.event.Damage;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -17,12 +18,15 @@ import java.util.Optional;
 final class EffectTable {
   private static final Sql ADD =
       new Sql(
-          "INSERT INTO effect (event_id, flow_id, seq, kind, held, at) VALUES (?, ?, ?, ?, ?, ?)",
+          """
+          INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to)
+          VALUES (?, ?, ?, ?, ?, ?, ?)\
+          """,
           """
           WITH changed AS (
-            INSERT INTO effect (event_id, flow_id, seq, kind, held, at)
+            INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to)
             SELECT * FROM unnest(
-              ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::bigint[], ?6::bigint[])
+              ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::bigint[], ?6::bigint[], ?7::text[])
             RETURNING 1
           )\
           """);
@@ -59,9 +63,10 @@ final class EffectTable {
 
   private EffectTable() {}
 
-  static void add(Transaction tx, List<Effect> effects, Instant now) {
-    tx.changeOneEach(ADD, effects.stream().map(effect -> row(effect, now)).toList());
-    for (var effect : effects) {
+  static void add(Transaction tx, List<Applied> steps, Instant now) {
+    tx.changeOneEach(ADD, steps.stream().map(step -> row(step, now)).toList());
+    for (var step : steps) {
+      var effect = step.effect();
       effect
           .voidedTo()
           .ifPresent(
@@ -73,14 +78,16 @@ final class EffectTable {
     return view.list(KINDS, row -> new Kind(row.text(1)), flow.value());
   }
 
-  private static List<?> row(Effect effect, Instant now) {
+  private static List<?> row(Applied step, Instant now) {
+    var effect = step.effect();
     return List.of(
         effect.eventId().value(),
         effect.flowId().value(),
         effect.seq(),
         effect.kind().value(),
         effect.held(),
-        now.toEpochMilli());
+        now.toEpochMilli(),
+        step.moved().type().map(_ -> step.moved().standing().state()));
   }
 
   static List<Effect> listBySeq(Snapshot view, FlowId flow, long afterSeq, int limit) {

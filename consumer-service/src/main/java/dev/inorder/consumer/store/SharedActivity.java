@@ -27,7 +27,8 @@ public record SharedActivity(Database database) {
   /**
    * The highest positions, each of which is assigned in commit order.
    *
-   * @param decisions changes with whatever may unblock a flow: definitions, schemas and voids
+   * @param decisions changes with whatever may unblock a flow: definitions, schemas, voids and
+   *     actions on subscriptions
    */
   public record Marks(long inbox, long effect, long stall, String decisions) {}
 

@@ -7,7 +7,6 @@ import dev.inorder.consumer.ApplyEvent.Round;
 import dev.inorder.consumer.ApplyEvent.Stalled;
 import dev.inorder.consumer.ApplyRun;
 import dev.inorder.consumer.ApplyRun.Stop;
-import dev.inorder.consumer.Effect;
 import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.Projection;
 import dev.inorder.consumer.Stall;
@@ -78,7 +77,7 @@ public final class SqlApplier implements Applier {
       Projection to,
       List<InboxEntry> done,
       List<Event> events,
-      List<Effect> effects,
+      List<Applied> effects,
       ApplyRun run,
       long bytes) {
     boolean hasMoved() {
@@ -158,7 +157,7 @@ public final class SqlApplier implements Applier {
       FlowTypeTable.Lookup types) {
     List<InboxEntry> done = new ArrayList<>();
     List<Event> events = new ArrayList<>();
-    List<Effect> effects = new ArrayList<>();
+    List<Applied> effects = new ArrayList<>();
     var projection = start;
     Optional<Stop> stopped = Optional.empty();
     long bytes = 0;
@@ -176,11 +175,11 @@ public final class SqlApplier implements Applier {
         step = projection.decide(next, !left.isEmpty(), supported, types::of);
       }
       switch (step) {
-        case Applied(var to, var effect) -> {
+        case Applied applied -> {
           done.add(entry.orElseThrow());
-          next.filter(_ -> effect.voidedTo().isEmpty()).ifPresent(events::add);
-          effects.add(effect);
-          projection = to;
+          next.filter(_ -> applied.effect().voidedTo().isEmpty()).ifPresent(events::add);
+          effects.add(applied);
+          projection = applied.moved();
         }
         case Stop stop -> {
           markBlocked(tx, left, stop);

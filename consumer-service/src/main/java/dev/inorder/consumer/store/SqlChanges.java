@@ -23,9 +23,7 @@ public final class SqlChanges implements Changes {
 
   public SqlChanges(Database database) {
     this.database = database;
-    var atStart = database.incarnation();
-    // A server's database may be restored while the service runs.
-    this.incarnation = database.isShared() ? database::incarnation : () -> atStart;
+    this.incarnation = database.incarnations();
   }
 
   /** The last effect that was read, with its {@linkplain EffectTable#markOf mark}, and stall. */

@@ -14,6 +14,7 @@ import dev.inorder.consumer.program.ApplyMode;
 import dev.inorder.consumer.program.ConsumerService;
 import dev.inorder.consumer.program.ConsumerSettings;
 import dev.inorder.consumer.store.ConsumerSchema;
+import dev.inorder.consumer.subscription.WebhookHosts;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.HttpServer;
@@ -139,7 +140,9 @@ class OperationsTest {
               List.of(),
               Optional.empty(),
               Optional.empty(),
-              Map.of());
+              Map.of(),
+              List.of(),
+              WebhookHosts.LOOPBACK);
       assertThatThrownBy(
               () -> ConsumerService.start(settings, InstantSource.system(), KitTelemetry.silent()))
           .isInstanceOf(HttpServer.CannotListen.class)

@@ -8,6 +8,7 @@ import dev.inorder.consumer.InboxLimits;
 import dev.inorder.consumer.program.ApplyMode;
 import dev.inorder.consumer.program.ConsumerService;
 import dev.inorder.consumer.program.ConsumerSettings;
+import dev.inorder.consumer.subscription.WebhookHosts;
 import dev.inorder.event.Event;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.operations.KitTelemetry;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +42,7 @@ final class RunningConsumer implements AutoCloseable {
   private RunningConsumer(ConsumerSettings settings, InstantSource clock) {
     this.service =
         ConsumerService.start(settings, clock, new KitTelemetry(() -> {}, Optional.empty()));
-    this.tables = new Tables(((Storage.LocalFile) settings.database()).path());
+    this.tables = new Tables(settings.database());
   }
 
   /** One that applies as events arrive. */
@@ -82,7 +84,12 @@ final class RunningConsumer implements AutoCloseable {
   private static RunningConsumer with(
       String variable, String value, InstantSource clock, Path folder) {
     var file = folder.resolve("consumer.db").toString();
-    var environment = Map.of("CONSUMER_PORT", "0", "CONSUMER_DB", file, variable, value);
+    return with(Map.of("CONSUMER_DB", file, variable, value), clock);
+  }
+
+  static RunningConsumer with(Map<String, String> variables, InstantSource clock) {
+    var environment = new HashMap<>(variables);
+    environment.put("CONSUMER_PORT", "0");
     return new RunningConsumer(ConsumerSettings.from(new Settings(environment)), clock);
   }
 
@@ -97,7 +104,9 @@ final class RunningConsumer implements AutoCloseable {
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        Map.of());
+        Map.of(),
+        List.of(),
+        WebhookHosts.LOOPBACK);
   }
 
   Tables tables() {
@@ -137,6 +146,10 @@ final class RunningConsumer implements AutoCloseable {
 
   Reply put(String path, String body) {
     return Reply.of(send(json(path).PUT(ofString(body)).build()));
+  }
+
+  Reply delete(String path) {
+    return Reply.of(send(request(path).DELETE().build()));
   }
 
   /** Brings an event, whatever becomes of it. */

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.http;
 
+import dev.inorder.kit.program.Storage;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,7 +17,11 @@ final class Tables {
   private final String url;
 
   Tables(Path file) {
-    this.url = "jdbc:sqlite:" + file;
+    this(new Storage.LocalFile(file));
+  }
+
+  Tables(Storage storage) {
+    this.url = storage instanceof Storage.Server(var server) ? server : "jdbc:sqlite:" + storage;
   }
 
   List<String> inbox() {
@@ -50,16 +55,22 @@ final class Tables {
   List<String> rows(String sql) {
     var config = new SQLiteConfig();
     config.setReadOnly(true);
-    try (var connection = config.createConnection(url);
-        var statement = connection.createStatement();
+    try (var connection =
+        url.startsWith("jdbc:sqlite:") ? config.createConnection(url) : connect()) {
+      return rows(connection, sql);
+    } catch (SQLException e) {
+      throw new IllegalStateException(sql, e);
+    }
+  }
+
+  static List<String> rows(Connection connection, String sql) throws SQLException {
+    try (var statement = connection.createStatement();
         var result = statement.executeQuery(sql)) {
       List<String> rows = new ArrayList<>();
       while (result.next()) {
         rows.add(row(result));
       }
       return rows;
-    } catch (SQLException e) {
-      throw new IllegalStateException(sql, e);
     }
   }
 

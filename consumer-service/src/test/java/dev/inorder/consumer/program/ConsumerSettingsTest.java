@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.consumer.InboxLimits;
+import dev.inorder.consumer.subscription.WebhookHosts;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.program.Settings;
@@ -36,7 +37,9 @@ class ConsumerSettingsTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Map.of()));
+                Map.of(),
+                List.of(),
+                WebhookHosts.LOOPBACK));
   }
 
   @Test
@@ -63,7 +66,9 @@ class ConsumerSettingsTest {
                 List.of(new SourceId(ONE), new SourceId(OTHER)),
                 Optional.of(Duration.ofDays(90)),
                 Optional.empty(),
-                Map.of()));
+                Map.of(),
+                List.of(),
+                WebhookHosts.LOOPBACK));
   }
 
   @ParameterizedTest

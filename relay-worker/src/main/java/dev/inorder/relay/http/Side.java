@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.event.Json;
 import dev.inorder.event.StrictJson;
+import dev.inorder.kit.http.NoDelaySockets;
 import dev.inorder.kit.tls.Authorities;
 import dev.inorder.relay.OtherSideFailed;
 import java.io.EOFException;

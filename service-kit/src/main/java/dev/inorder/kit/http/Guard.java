@@ -30,17 +30,19 @@ final class Guard {
     if (route.role() == Role.ANYBODY) {
       return route;
     }
-    return route.onlyAfter(request -> require(route.role(), request.header("Authorization")));
+    return route.onlyAfter(request -> require(route.role(), request));
   }
 
-  private void require(Role needed, Optional<String> authorization) {
-    var roles = tokens.get().roles(authorization.flatMap(Guard::token).orElse(""));
+  private void require(Role needed, Request request) {
+    var roles =
+        tokens.get().roles(request.header("Authorization").flatMap(Guard::token).orElse(""));
     if (roles.isEmpty()) {
       var detail =
           "the token is missing or unknown; send Authorization: Bearer with a token configured for this service";
       throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail));
     }
-    if (roles.stream().noneMatch(role -> role.mayDo(needed))) {
+    request.restrictTo(roles);
+    if (!request.hasRole(needed)) {
       var detail = "this route requires a token with the role " + needed.word();
       throw new Refused(ProblemCode.FORBIDDEN.problem(detail));
     }

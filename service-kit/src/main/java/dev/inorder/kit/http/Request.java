@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.javalin.http.Context;
 import java.net.URLDecoder;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.eclipse.jetty.http.QuotedQualityCSV;
 
 /** What was asked, read strictly. */
@@ -21,6 +23,7 @@ public final class Request {
   private final BodyReader body;
   private final Map<String, String> query;
   private Optional<byte[]> read = Optional.empty();
+  private Predicate<Role> isAllowed = _ -> true;
 
   private Request(String template, Context context, BodyReader body, Map<String, String> query) {
     this.template = template;
@@ -83,6 +86,15 @@ public final class Request {
   public Optional<String> header(String name) {
     return Optional.ofNullable(context.header(name))
         .map(_ -> String.join(",", Collections.list(context.req().getHeaders(name))));
+  }
+
+  /** Whether the client's token has a role. Without access control everybody has every role. */
+  public boolean hasRole(Role role) {
+    return isAllowed.test(role);
+  }
+
+  void restrictTo(Collection<Role> roles) {
+    isAllowed = needed -> roles.stream().anyMatch(role -> role.mayDo(needed));
   }
 
   boolean isProxiedJson() {

@@ -94,6 +94,10 @@ public record Route(
     return new Route(role, "POST", path, parameters, endpoint, Optional.empty());
   }
 
+  public static Route delete(Role role, String path, Endpoint endpoint) {
+    return new Route(role, "DELETE", path, Set.of(), endpoint, Optional.empty());
+  }
+
   public static Route put(Role role, String path, Endpoint endpoint) {
     return new Route(role, "PUT", path, Set.of(), endpoint, Optional.empty());
   }

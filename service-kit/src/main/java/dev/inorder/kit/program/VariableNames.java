@@ -24,6 +24,7 @@ public final class VariableNames {
               names("PRODUCER_", COMMON + "DB FLOWS BACKLOG_LIMIT LEASE_MS KEEP_DAYS URL"),
               names("CONSUMER_", COMMON + "DB FLOWS APPLY SCHEMAS INBOX_LIMIT FLOW_LIMIT"),
               names("CONSUMER_", "SECRETS SECRETS_FILE KEEP_DAYS SOURCES URL"),
+              names("CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS"),
               names("RELAY_", COMMON + "TLS_AUTHORITIES TRANSPORT ROAD"),
               names("RELAY_", "KAFKA TOPIC KAFKA_PROPERTIES"),
               names("RELAY_PRODUCER_", "URL TOKEN TOKEN_FILE"),

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A database of a service. Callers may be virtual threads. */
 public interface Database extends AutoCloseable {
@@ -66,6 +67,12 @@ public interface Database extends AutoCloseable {
 
   /** What tells it from its copies, too: it is another one since an older state was restored. */
   String incarnation();
+
+  /** The same without a read for each call. Only a server's database is restored while in use. */
+  default Supplier<String> incarnations() {
+    var atStart = incarnation();
+    return isShared() ? this::incarnation : () -> atStart;
+  }
 
   /** What the other databases of the service are for that were ever served beside this one. */
   List<String> others();

@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Makes the tables of a service, or brings them up to date. */
 final class Setup {
@@ -57,6 +59,21 @@ final class Setup {
       """;
 
   private static final String MOVE = "UPDATE identity SET version = ?";
+
+  /**
+   * A function with a search path of its own may run with its owner's rights, so it must see only
+   * this schema, also after the schema was renamed.
+   */
+  private static final String PIN_SEARCH_PATHS =
+      """
+      SELECT format('ALTER FUNCTION %s SET search_path = %I, pg_temp', oid::regprocedure, current_schema())
+      FROM pg_proc, unnest(proconfig) AS setting
+      WHERE pronamespace = to_regnamespace(quote_ident(current_schema())) AND CAST(proname AS text) IN (?)
+      AND starts_with(setting, 'search_path=') AND pg_has_role(proowner, 'USAGE')
+      AND setting <> format('search_path=%I, pg_temp', current_schema())\
+      """;
+
+  private static final Pattern FUNCTION = Pattern.compile("(?m)^CREATE FUNCTION (\\w+)");
 
   /** PostgreSQL reports a deadlock after a second; the other instance gives up after five. */
   private static final int DEADLOCK_ATTEMPTS = 30;
@@ -110,10 +127,21 @@ final class Setup {
       migrate(tx, found);
       requireFilling(found, filledFrom);
       Requirements.requireTables(tx, schema);
+      pinSearchPaths(tx);
       tx.find(Monitor.WRITE_TO_WAL, _ -> true);
       open.commit();
       return new Ready(home, how(found.id(), isNew, found.isCopy()));
     }
+  }
+
+  private void pinSearchPaths(Statements tx) {
+    var functions =
+        IntStream.rangeClosed(1, schema.version())
+            .mapToObj(schema::script)
+            .flatMap(script -> FUNCTION.matcher(script).results())
+            .map(found -> found.group(1))
+            .toList();
+    tx.list(PIN_SEARCH_PATHS, row -> row.text(1), functions).forEach(tx::runScript);
   }
 
   private static void requireFilling(Identity found, Optional<String> filledFrom) {

@@ -6,8 +6,10 @@ import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.Schema;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Brings the rows of a SQLite database into an empty one on a server. Each page of rows is a
@@ -36,7 +38,8 @@ public final class Transfer {
       """;
 
   private static final String HAS_COLUMN = "SELECT 1 FROM pragma_table_info(?) WHERE name = ?";
-  private static final String KEYS = "SELECT name, type FROM pragma_table_info(?) WHERE pk > 0";
+  private static final String KEYS =
+      "SELECT name, type FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk";
   private static final String PAGE = "SELECT json_group_array(json_object(%s)) FROM (%s)";
   private static final String WRITE =
       """
@@ -96,6 +99,20 @@ public final class Transfer {
           "SELECT * FROM %1$s WHERE %2$s > ? ORDER BY %2$s LIMIT ?".formatted(name, key));
     }
 
+    /** One with a composite key, which is passed as a JSON array. */
+    static Table byColumns(String name, List<String> keys) {
+      var key = String.join(", ", keys);
+      var last = IntStream.range(0, keys.size()).mapToObj("?1 ->> %d"::formatted);
+      return new Table(
+          name,
+          name,
+          "SELECT coalesce((SELECT CAST(json_build_array(%s) AS text) FROM %s ORDER BY %s DESC LIMIT 1), '%s')"
+              .formatted(
+                  key, name, String.join(" DESC, ", keys), Collections.nCopies(keys.size(), -1)),
+          "SELECT * FROM %1$s WHERE (%2$s) > (%3$s) ORDER BY %2$s LIMIT ?2"
+              .formatted(name, key, last.collect(joining(", "))));
+    }
+
     /** The archive, of which the file has a row for each flow. */
     static Table archive() {
       return new Table(
@@ -112,8 +129,8 @@ public final class Transfer {
 
   /**
    * Copies every table of the server's schema that the file also has, in order of creation, so that
-   * referenced rows come first. Each needs a single-column primary key; a key named {@code one}
-   * marks a single-row table. A table that was replaced by a view is filled through the view.
+   * referenced rows come first. Each needs a primary key; a key named {@code one} marks a
+   * single-row table. A table that was replaced by a view is filled through the view.
    */
   public void copy(Schema ofServer) {
     for (var names : Requirements.tablesByFirstName(ofServer).entrySet()) {
@@ -128,8 +145,10 @@ public final class Transfer {
         if (keys.getFirst().name().equals("position")) {
           goOnCounting(names.getValue());
         }
+      } else if (keys.size() > 1) {
+        bring(Table.byColumns(table, keys.stream().map(Key::name).toList()));
       } else if (!columns(table, table).isEmpty()) {
-        throw new IllegalStateException(table + " has no single-column primary key");
+        throw new IllegalStateException(table + " has no primary key");
       }
     }
   }

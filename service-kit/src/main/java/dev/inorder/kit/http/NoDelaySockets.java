@@ -1,4 +1,4 @@
-package dev.inorder.relay.http;
+package dev.inorder.kit.http;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,7 +9,7 @@ import javax.net.SocketFactory;
  * Sockets that send at once. Otherwise a body of more than one segment waits for the delayed
  * acknowledgement of its first, 40 ms each time.
  */
-final class NoDelaySockets extends SocketFactory {
+public final class NoDelaySockets extends SocketFactory {
 
   @Override
   public Socket createSocket() throws IOException {

@@ -1,0 +1,74 @@
+package dev.inorder.consumer.subscription;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.event.Word;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import okhttp3.HttpUrl;
+
+/**
+ * What a user has asked for.
+ *
+ * @param kinds exact kinds, or prefixes that end in {@code *}
+ * @param webhook empty if workers take the events in SQL
+ */
+public record Definition(String name, List<String> kinds, From from, Optional<Webhook> webhook) {
+  public static final String NAME_RULE =
+      "must be 1 to 64 letters, digits, _ or -, starting with a letter or digit";
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+
+  /** Where a new subscription starts. */
+  public enum From implements Word {
+    NOW,
+    BEGINNING
+  }
+
+  /**
+   * Where and how events are sent.
+   *
+   * @param concurrency the limit on requests in flight
+   * @param isTemporary whether the subscription is deleted once its receiver is gone
+   */
+  public record Webhook(
+      HttpUrl url, List<String> secrets, int concurrency, Duration timeout, boolean isTemporary) {
+    /** The URL without its query, which may hold a token. */
+    public String publicUrl() {
+      return url.newBuilder().query(null).fragment(null).toString();
+    }
+
+    @Override
+    public String toString() {
+      return publicUrl();
+    }
+  }
+
+  public static boolean isName(String text) {
+    return NAME.matcher(text).matches();
+  }
+
+  public boolean matches(String kind) {
+    return kinds.stream()
+        .anyMatch(pattern ->
+            pattern.endsWith("*")
+                ? kind.regionMatches(0, pattern, 0, pattern.length() - 1)
+                : kind.equals(pattern));
+  }
+
+  /** The JSON that {@link DefinitionReader} reads back. It includes the secrets. */
+  public ObjectNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
+    kinds.forEach(json.putArray("kinds")::add);
+    json.put("from", from.word());
+    webhook.ifPresent(hook -> {
+      var member = json.putObject("webhook").put("url", hook.url.toString());
+      hook.secrets.forEach(member.putArray("secrets")::add);
+      member.put("concurrency", hook.concurrency).put("timeout_ms", hook.timeout.toMillis());
+      member.put("temporary", hook.isTemporary);
+    });
+    return json;
+  }
+}

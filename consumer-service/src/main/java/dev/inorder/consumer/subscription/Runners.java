@@ -1,0 +1,71 @@
+package dev.inorder.consumer.subscription;
+
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
+import dev.inorder.kit.program.Loop;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Keeps one {@link Runner} for each stored subscription, and removes the rows of deleted ones. */
+public final class Runners implements AutoCloseable {
+  /** Every change wakes the loop, so it need not poll. */
+  private static final Duration IDLE = Duration.ofHours(1);
+
+  private final Map<Long, Runner> runners = new ConcurrentHashMap<>();
+  private volatile Optional<Loop> loop = Optional.empty();
+
+  /** Starts the background work. Until then, notifications are ignored. */
+  public void start(Runner.Context context) {
+    loop =
+        Optional.of(
+            Loop.start(
+                "subscriptions",
+                () -> reconcile(context),
+                failure -> context.events().accept(new SubscriptionEvent.LoopFailed(failure))));
+    changed();
+  }
+
+  /** Events were applied. */
+  public void applied() {
+    runners.values().forEach(Runner::wake);
+  }
+
+  /** A subscription may have been created, changed or deleted, here or by another consumer. */
+  public void changed() {
+    runners.values().forEach(Runner::reload);
+    loop.ifPresent(Loop::wake);
+  }
+
+  @Override
+  public void close() {
+    loop.ifPresent(Loop::close);
+    runners.values().forEach(Runner::beginStop);
+    runners.values().forEach(Runner::close);
+  }
+
+  private Duration reconcile(Runner.Context context) {
+    // Read before the definitions, so that a new subscription's rows are never taken for garbage.
+    var used =
+        context.sources().queues().stream()
+            .collect(toMap(queue -> queue, SourceQueue::subscriptionIds));
+    var stored = context.store().list();
+    var ids = stored.stream().map(Subscription::id).collect(toSet());
+    for (long id : List.copyOf(runners.keySet())) {
+      if (!ids.contains(id)) {
+        Objects.requireNonNull(runners.remove(id)).close();
+        // It may have written rows since they were read.
+        return Duration.ZERO;
+      }
+    }
+    stored.forEach(each -> runners.computeIfAbsent(each.id(), _ -> new Runner(each, context)));
+    context.events().accept(new SubscriptionEvent.Loaded(stored));
+    used.forEach(
+        (queue, own) -> own.stream().filter(id -> !ids.contains(id)).forEach(queue::purge));
+    return used.values().stream().allMatch(ids::containsAll) ? IDLE : Duration.ZERO;
+  }
+}

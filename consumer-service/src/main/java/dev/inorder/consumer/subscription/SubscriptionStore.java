@@ -1,0 +1,50 @@
+package dev.inorder.consumer.subscription;
+
+import dev.inorder.consumer.subscription.Subscription.Condition;
+import dev.inorder.event.Signature;
+import dev.inorder.event.Word;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The definitions of all sources' subscriptions. Each method is one transaction. */
+public interface SubscriptionStore {
+  int LIMIT = 64;
+
+  /** How long another consumer waits before it takes over a dead one's webhooks. */
+  Duration LEASE = Duration.ofSeconds(5);
+
+  /** What storing a definition did. */
+  enum Result implements Word {
+    CREATED,
+    UPDATED,
+    UNCHANGED
+  }
+
+  List<Subscription> list();
+
+  Optional<Subscription> find(String name);
+
+  /**
+   * Stores all definitions or none. An existing subscription keeps its ID, start and pause.
+   *
+   * @param check sees the stored subscriptions first, and throws to refuse
+   */
+  List<Result> put(List<Subscription> subscriptions, Consumer<List<Subscription>> check);
+
+  boolean delete(Subscription subscription);
+
+  /** Returns false if it was paused already. */
+  boolean pause(Subscription subscription, Signature by);
+
+  /** Returns false if it was not paused. */
+  boolean resume(Subscription subscription, Signature by);
+
+  void setOutage(Subscription subscription, Optional<Condition> outage);
+
+  /** Takes or renews the right to send a subscription's webhooks for {@link #LEASE}. */
+  boolean lease(Subscription subscription);
+
+  void release(Subscription subscription);
+}

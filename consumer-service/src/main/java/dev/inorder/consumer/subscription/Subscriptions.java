@@ -1,0 +1,163 @@
+package dev.inorder.consumer.subscription;
+
+import static java.util.stream.Collectors.toMap;
+
+import dev.inorder.consumer.subscription.SubscriptionStore.Result;
+import dev.inorder.event.Signature;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** What users and operators can do with subscriptions, across all sources. */
+public final class Subscriptions {
+  private static final RandomGenerator IDS = new SecureRandom();
+
+  private final SubscriptionStore store;
+  private final Sources sources;
+  private final Policy policy;
+  private final Runnable changed;
+
+  /**
+   * Which definitions this consumer accepts.
+   *
+   * @param hasSqlWorkers whether its database offers {@code take}
+   */
+  public record Policy(WebhookHosts hosts, boolean hasSqlWorkers) {}
+
+  /**
+   * Prepares the operations.
+   *
+   * @param changed run after each committed change
+   */
+  public Subscriptions(SubscriptionStore store, Sources sources, Policy policy, Runnable changed) {
+    this.store = store;
+    this.sources = sources;
+    this.policy = policy;
+    this.changed = changed;
+  }
+
+  public List<Subscription> list() {
+    return store.list();
+  }
+
+  public Optional<Subscription> find(String name) {
+    return store.find(name);
+  }
+
+  public Backlog backlog(Subscription subscription) {
+    return sources.discoverQueues().stream()
+        .map(queue -> queue.backlog(subscription))
+        .reduce(Backlog.NONE, Backlog::plus);
+  }
+
+  /**
+   * Creates or updates a subscription that was requested over HTTP.
+   *
+   * @throws InvalidSubscription if it is refused
+   */
+  public Result put(Definition definition) {
+    definition
+        .webhook()
+        .map(Definition.Webhook::url)
+        .filter(url -> !policy.hosts.allows(url))
+        .ifPresent(url -> {
+          throw new InvalidSubscription(
+              definition.name(), "/webhook/url", policy.hosts.refusal(url));
+        });
+    var subscription =
+        new Subscription(
+            newId(), definition, false, starts(definition), Optional.empty(), Optional.empty());
+    return put(List.of(subscription)).getFirst();
+  }
+
+  /**
+   * Creates or updates the subscriptions of the file, or none of them.
+   *
+   * @throws InvalidSubscription if one is refused
+   */
+  void declare(List<Definition> definitions) {
+    var _ =
+        put(
+            definitions.stream()
+                .map(each ->
+                    new Subscription(
+                        newId(), each, true, starts(each), Optional.empty(), Optional.empty()))
+                .toList());
+  }
+
+  public boolean delete(Subscription subscription) {
+    return announce(store.delete(subscription));
+  }
+
+  public boolean pause(Subscription subscription, Signature by) {
+    return announce(store.pause(subscription, by));
+  }
+
+  public boolean resume(Subscription subscription, Signature by) {
+    return announce(store.resume(subscription, by));
+  }
+
+  /** Notes that a producer is about to resend what a source's database has lost. */
+  public void refillBegins(SourceQueue queue) {
+    list().forEach(queue::markRewound);
+    changed.run();
+  }
+
+  /** Passes on the result of a committed change, once the background work knows of it. */
+  public <T> T announce(T result) {
+    changed.run();
+    return result;
+  }
+
+  private List<Result> put(List<Subscription> subscriptions) {
+    return announce(
+        store.put(
+            subscriptions,
+            stored -> {
+              var known =
+                  stored.stream().collect(toMap(Subscription::name, Subscription::definition));
+              for (var each : subscriptions) {
+                check(each.definition(), known);
+                known.put(each.name(), each.definition());
+              }
+            }));
+  }
+
+  private void check(Definition wanted, Map<String, Definition> known) {
+    var name = wanted.name();
+    var stored = known.get(name);
+    var fixed = "; delete the subscription first, or use another name";
+    if (wanted.webhook().isEmpty() && !policy.hasSqlWorkers) {
+      throw new InvalidSubscription(
+          name,
+          "/webhook",
+          "is missing; without it events are taken in SQL, which needs PostgreSQL");
+    }
+    if (stored == null) {
+      if (known.size() >= SubscriptionStore.LIMIT) {
+        throw new InvalidSubscription(
+            name, "", "exceeds the limit of %d subscriptions".formatted(SubscriptionStore.LIMIT));
+      }
+    } else if (stored.from() != wanted.from()) {
+      throw new InvalidSubscription(
+          name, "/from", "is %s and cannot be changed%s".formatted(stored.from().word(), fixed));
+    } else if (stored.webhook().isPresent() != wanted.webhook().isPresent()) {
+      throw new InvalidSubscription(name, "/webhook", "cannot be added or removed" + fixed);
+    }
+  }
+
+  private Map<String, Long> starts(Definition definition) {
+    return switch (definition.from()) {
+      case BEGINNING -> Map.of();
+      case NOW ->
+          sources.discoverQueues().stream()
+              .collect(toMap(SourceQueue::identity, SourceQueue::position));
+    };
+  }
+
+  private static long newId() {
+    return IDS.nextLong(1, 1L << 48);
+  }
+}

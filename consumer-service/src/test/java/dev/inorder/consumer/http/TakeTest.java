@@ -1,0 +1,298 @@
+package dev.inorder.consumer.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.inorder.scratch.Engine;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The SQL functions, called by a role that has no table rights. */
+@EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+class TakeTest extends SubscriptionFixture {
+  private final List<Connection> connections = new ArrayList<>();
+  private String schema = "";
+
+  @Override
+  Engine engine() {
+    return Engine.POSTGRES;
+  }
+
+  @BeforeEach
+  void grant() {
+    schema = consumer.tables().rows("SELECT current_schema()").getFirst();
+    consumer
+        .tables()
+        .change(
+            """
+            CREATE ROLE %1$s_worker LOGIN; GRANT USAGE ON SCHEMA %1$s TO %1$s_worker;
+            GRANT EXECUTE ON FUNCTION take, fail TO %1$s_worker\
+            """
+                .formatted(schema));
+    subscribe("stock", "");
+  }
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    for (var connection : connections) {
+      connection.close();
+    }
+  }
+
+  @Test
+  void takeReturnsTheExactEvent() throws SQLException {
+    var payload =
+        "{\"a\":{\"b\":1},\"schema\":7,\"text\":\"\\u0000 \\\"},\\\"schema\\\":é\",\"total\":12.50}";
+    queue(
+        "?source=" + SOURCE,
+        event("订单 \\\"7\\\\", 1, "order.placed", payload)
+            .replace("\"schema\":1,", "\"schema\":12,"));
+    assertThat(query(worker(), "SELECT * FROM $.take('stock', 100)"))
+        .containsExactly(SOURCE + "|订单 \"7\\|1|订单 \"7\\-1|order.placed|12|" + payload);
+  }
+
+  @Test
+  void rollbackReturnsEventsAndCommitMovesTheCursor() throws SQLException {
+    queue("", logged("A", 1), logged("A", 2), logged("A", 3));
+    var worker = worker();
+    assertThat(take(worker, 2)).containsExactly("A1", "A2");
+    worker.rollback();
+    eventually(() -> assertThat(take(worker, 2)).containsExactly("A1", "A2"));
+    assertThat(status("stock").path("lag").asInt()).isEqualTo(3);
+    worker.commit();
+
+    assertThat(consumer.get("/projection/A").body().at("/subscriptions/0/handled_seq").asInt())
+        .isEqualTo(2);
+    assertThat(take(worker, 2)).containsExactly("A3");
+    assertThat(take(worker, 2)).isEmpty();
+  }
+
+  @Test
+  void openTransactionHoldsOnlyItsFlowAndLosesNoLaterEvent() throws SQLException {
+    queue("", logged("A", 1));
+    var slow = worker();
+    assertThat(take(slow, 10)).containsExactly("A1");
+    queue("", logged("A", 2), logged("B", 1));
+    queue("", logged("A", 3));
+
+    var other = worker();
+    assertThat(take(other, 10)).containsExactly("B1");
+    slow.commit();
+    assertThat(take(other, 10)).containsExactly("A2", "A3");
+  }
+
+  @Test
+  void repeatableReadWorkerCannotStrandAnEventThatItDidNotSee() throws SQLException {
+    queue("", logged("A", 1));
+    var worker = worker();
+    worker.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+    query(worker, "SELECT 1");
+    queue("", logged("A", 2));
+    assertRaises(() -> take(worker, 10), "40001", "could not serialize");
+    worker.rollback();
+    assertThat(take(worker, 10)).containsExactly("A1", "A2");
+  }
+
+  @Test
+  void failBacksOffOneEventWhichThenComesAlone() throws SQLException {
+    queue("", logged("A", 1), logged("A", 2), logged("A", 3), logged("B", 1));
+    var worker = worker();
+    assertThat(query(worker, "SELECT $.fail('stock', 'A', 2, 'out of stock')"))
+        .containsExactly("t");
+    assertThat(query(worker, "SELECT $.fail('stock', 'A', 9, 'no such event')"))
+        .containsExactly("f");
+    assertThat(take(worker, 10)).containsExactly("A1", "B1");
+    worker.commit();
+
+    var failure = status("stock").path("last_error");
+    assertThat(failure.path("error").asText()).isEqualTo("out of stock");
+    assertThat(
+            Duration.between(
+                Instant.parse(failure.path("at").asText()),
+                Instant.parse(failure.path("retry_at").asText())))
+        .isBetween(Duration.ofMillis(700), Duration.ofMillis(1_100));
+    eventually(() -> assertThat(take(worker, 10)).containsExactly("A2"));
+    assertThat(take(worker, 10)).containsExactly("A3");
+  }
+
+  @Test
+  void failWithoutARollbackRaises() throws SQLException {
+    queue("", logged("A", 1));
+    var worker = worker();
+    var before = worker.setSavepoint();
+    take(worker, 1);
+    var fail = "SELECT $.fail('stock', 'A', 1, 'why')";
+    assertRaises(() -> query(worker, fail), "25000", "Roll back first");
+    worker.rollback(before);
+    assertThat(query(worker, fail)).containsExactly("t");
+  }
+
+  @Test
+  void workerThatAlwaysDiesOnOneEventStarvesNoOtherFlow() throws SQLException {
+    queue(
+        "",
+        logged("poison", 1),
+        logged("poison", 2),
+        logged("A", 1),
+        logged("A", 2),
+        logged("B", 1));
+    List<String> handled = new ArrayList<>();
+    var worker = worker();
+    eventually(() -> {
+      var taken = take(worker, 100);
+      if (taken.contains("poison2")) {
+        worker.rollback();
+      } else {
+        worker.commit();
+        handled.addAll(taken);
+      }
+      assertThat(handled)
+          .containsExactlyInAnyOrder("poison1", "A1", "A2", "B1")
+          .containsSubsequence("A1", "A2");
+    });
+    assertThat(status("stock").at("/last_error/error").asText()).contains("did not commit");
+    assertThat(consumer.post("/subscriptions/stock/flows/poison/skip", BY).word())
+        .isEqualTo("skipped");
+    awaitHandled("stock");
+  }
+
+  @Test
+  void takeCoversAllSourcesAndFailAsksWhichOne() throws SQLException {
+    queue("?source=" + SOURCE, logged("A", 1));
+    consumer.put("/sources/" + OTHER_SOURCE, "{}");
+    applyTo("?source=" + OTHER_SOURCE, logged("A", 1));
+    var worker = worker();
+    eventually(() -> {
+      worker.rollback();
+      assertRaises(() -> query(worker, "SELECT $.fail('stock', 'A', 1, 'why')"), "42P08", "fifth");
+    });
+    worker.rollback();
+    query(worker, "SELECT $.fail('stock', 'A', 1, 'why', '%s')".formatted(OTHER_SOURCE));
+    worker.commit();
+    assertThat(status("stock").at("/last_error/source").asText()).isEqualTo(OTHER_SOURCE);
+
+    List<String> sources = new ArrayList<>();
+    eventually(() -> {
+      sources.addAll(query(worker, "SELECT source FROM $.take('stock')"));
+      assertThat(sources).containsExactlyInAnyOrder(SOURCE, OTHER_SOURCE);
+    });
+  }
+
+  @Test
+  void pausedSubscriptionReturnsNothing() throws SQLException {
+    queue("", logged("A", 1));
+    consumer.post("/subscriptions/stock/pause", BY);
+    var worker = worker();
+    assertThat(take(worker, 1)).isEmpty();
+    consumer.post("/subscriptions/stock/resume", BY);
+    assertThat(take(worker, 1)).containsExactly("A1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          SELECT $.take('stok')               | 42704 | subscription 'stok' does not exist
+          SELECT $.take(NULL)                 | 42704 | subscription NULL does not exist
+          SELECT $.take('mail')               | 42809 | delivered by webhook
+          SELECT $.take('stock', 0)           | 22023 | must be from 1 to 1000
+          SELECT $.take('stock', NULL)        | 22023 | must be from 1 to 1000
+          SELECT * FROM $.subscription        | 42501 | permission denied
+          SELECT $.subscription_take(1, 1)    | 42501 | permission denied
+          """)
+  void misuseRaisesAnErrorThatNamesTheCause(String sql, String state, String message)
+      throws SQLException {
+    subscribe("mail", receiver.webhook(""));
+    var worker = worker();
+    assertRaises(() -> query(worker, sql), state, message);
+  }
+
+  @Test
+  void takeNeedsAGrant() throws SQLException {
+    consumer.tables().change("REVOKE EXECUTE ON FUNCTION take FROM %s_worker".formatted(schema));
+    var worker = worker();
+    assertRaises(() -> take(worker, 1), "42501", "permission denied");
+  }
+
+  @Test
+  void callersTemporaryTablesAreIgnored() throws SQLException {
+    queue("", logged("A", 1));
+    var worker = worker();
+    try (var statement = worker.createStatement()) {
+      statement.execute("CREATE TEMP TABLE subscription (x int); CREATE TEMP TABLE effect (x int)");
+    }
+    assertThat(take(worker, 1)).containsExactly("A1");
+  }
+
+  @Test
+  void functionsFollowARenamedSchema() throws SQLException {
+    queue("", logged("A", 1));
+    consumer.stop();
+    consumer.tables().change("ALTER SCHEMA %s RENAME TO %<s_renamed".formatted(schema));
+    settings.merge("CONSUMER_DB", "_renamed", String::concat);
+    start(InstantSource.system());
+    assertThat(query(worker(), "SELECT seq FROM $_renamed.take('stock')")).containsExactly("1");
+  }
+
+  @Test
+  void damagedBodyRaisesUntilItIsBackedOff() throws SQLException {
+    queue("", logged("A", 1), logged("B", 1));
+    consumer.tables().change("UPDATE inbox SET body = substr(body, 1, 20) WHERE flow_id = 'A'");
+    var worker = worker();
+    assertRaises(() -> take(worker, 10), "XX001", "seq 1 of flow 'A' is damaged");
+    eventually(() -> {
+      worker.rollback();
+      assertThatCode(() -> assertThat(take(worker, 10)).containsExactly("B1"))
+          .doesNotThrowAnyException();
+    });
+  }
+
+  /** Applies events of the first source, and waits until they can be taken. */
+  private void queue(String query, String... events) {
+    applyTo(query, events);
+    var caughtUp =
+        "SELECT 1 FROM subscription_feed WHERE position = (SELECT max(position) FROM effect)";
+    eventually(() -> assertThat(consumer.tables().rows(caughtUp)).isNotEmpty());
+  }
+
+  private Connection worker() throws SQLException {
+    var url = Objects.requireNonNull(settings.get("CONSUMER_DB"));
+    var connection =
+        DriverManager.getConnection(url.replaceFirst("user=.*", "user=" + schema + "_worker"));
+    connection.setAutoCommit(false);
+    connections.add(connection);
+    return connection;
+  }
+
+  private List<String> take(Connection worker, int limit) throws SQLException {
+    return query(worker, "SELECT flow_id || seq FROM $.take('stock', %d)".formatted(limit));
+  }
+
+  /** Runs a query in which {@code $} stands for the schema. */
+  private List<String> query(Connection worker, String sql) throws SQLException {
+    return Tables.rows(worker, sql.replace("$", schema));
+  }
+
+  private static void assertRaises(ThrowingCallable call, String state, String message) {
+    assertThatThrownBy(call)
+        .hasMessageContaining(message)
+        .hasFieldOrPropertyWithValue("SQLState", state);
+  }
+}
