@@ -10,6 +10,7 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.http.NoDelaySockets;
 import dev.inorder.relay.ClaimedEvent;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.Origin;
