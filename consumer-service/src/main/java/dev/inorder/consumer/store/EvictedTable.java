@@ -51,7 +51,7 @@ final class EvictedTable {
 
   private static final String FIND =
       """
-      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, state, body
+      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription, state, body
       FROM evicted JOIN act USING (position) WHERE position = ?\
       """;
 
@@ -104,6 +104,6 @@ final class EvictedTable {
   }
 
   private static InboxInterventions.Evicted evicted(Row row) {
-    return new InboxInterventions.Evicted(ActTable.act(row), row.text(11), row.text(12));
+    return new InboxInterventions.Evicted(ActTable.act(row), row.text(12), row.text(13));
   }
 }
