@@ -17,7 +17,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,7 +25,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WebhookTest extends SubscriptionFixture {
   private static final String OTHER_SECRET = "whsec_" + "A".repeat(32);
 
-  @Parameter Engine engine;
+  private final Engine engine;
+
+  WebhookTest(Engine engine) {
+    this.engine = engine;
+  }
 
   @Override
   Engine engine() {

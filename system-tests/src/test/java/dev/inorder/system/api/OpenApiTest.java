@@ -3,8 +3,11 @@ package dev.inorder.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.inorder.kit.http.Route;
 import dev.inorder.system.api.Description.Operation;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -44,6 +47,7 @@ class OpenApiTest {
       inspect(consumer, inspection, "consumer.requests");
       InProcessStack.damage("jdbc:sqlite:" + database, "inbox", "B2");
       inspection.ask(Asked.read("consumer-interventions.requests"));
+      subscribe(inspection);
       breakDown(database, inspection);
       compare(inspection);
     }
@@ -76,6 +80,39 @@ class OpenApiTest {
     inspection.ask(Asked.read("common.requests"));
     inspection.ask(Asked.read(requests));
     inspection.askWrongly();
+  }
+
+  /** The receiver asks for a long delay, so that the number of attempts stays at one. */
+  private static void subscribe(Inspection inspection) throws Exception {
+    var receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          exchange.getResponseHeaders().add("Retry-After", "3600");
+          exchange.sendResponseHeaders(500, -1);
+          exchange.close();
+        });
+    receiver.start();
+    try {
+      var put =
+          """
+          PUT /subscriptions/mail {"kinds":["reserved"],"from":"beginning","webhook":{\
+          "url":"http://127.0.0.1:%d/","secrets":["whsec_%%s"]}} -> %%s\
+          """
+              .formatted(receiver.getAddress().getPort());
+      inspection.ask(
+          Stream.of(
+                  put.formatted("A".repeat(32), "201 created"),
+                  put.formatted("A".repeat(32), "200 unchanged"),
+                  put.formatted("B".repeat(32), "200 updated"))
+              .map(Asked::parse)
+              .toList());
+      var failing = Asked.parse("GET /subscriptions/mail -> 200 failing");
+      await().untilAsserted(() -> inspection.ask(List.of(failing)));
+      inspection.ask(Asked.read("consumer-subscriptions.requests"));
+    } finally {
+      receiver.stop(0);
+    }
   }
 
   /** The console is a page, and what it asks is handed on to a service that describes it. */

@@ -1,0 +1,53 @@
+package dev.inorder.consumer.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.scratch.Engine;
+import java.time.InstantSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/** Two consumers on one PostgreSQL schema. */
+@EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+class ReplicaWebhookTest extends SubscriptionFixture {
+  @Override
+  Engine engine() {
+    return Engine.POSTGRES;
+  }
+
+  @Test
+  void oneReplicaSendsWhatEitherAppliesAndTheOtherTakesOver() {
+    subscribe("mail", receiver.webhook(""));
+    apply(logged("A", 1));
+    awaitHandled("mail");
+    try (var first = consumer) {
+      start(InstantSource.system());
+
+      apply(logged("A", 2));
+      awaitHandled("mail");
+      first.stop();
+      apply(logged("A", 3));
+      awaitHandled("mail");
+    }
+
+    assertThat(receiver.steps()).containsExactly("A1", "A2", "A3");
+  }
+
+  @Test
+  void changesAtOneReplicaReachTheSender() {
+    receiver.respondWith(_ -> 410);
+    subscribe("mail", receiver.webhook(""));
+    apply(logged("A", 1));
+    awaitStatus("mail", "/state", "paused");
+    try (var _ = consumer;
+        var moved = new Receiver().start()) {
+      start(InstantSource.system());
+
+      subscribe("mail", moved.webhook(""));
+      consumer.post("/subscriptions/mail/resume", BY);
+
+      awaitHandled("mail");
+      assertThat(moved.steps()).containsExactly("A1");
+    }
+  }
+}
