@@ -50,6 +50,7 @@ public final class BenchCommand {
               paramLabel = "SUITE",
               description = {
                 "postgres: WAL, CPU, memory, idle statements, claim pages, old snapshot and replicas on PostgreSQL.",
+                "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
                 "peers: compare with other outbox libraries; make peers compiles them first."
               })
           Optional<String> suite,
@@ -99,10 +100,12 @@ public final class BenchCommand {
       var checkout = baseline.orElse(home).toAbsolutePath();
       switch (suite.get()) {
         case "postgres" -> new PostgresCosts(checkout, scale, System.out).run(isSelected);
+        case "subscriptions" -> SubscriptionCosts.run(checkout, scale, isSelected, System.out);
         case "peers" -> PeerComparison.run(home, checkout, scale, System.out);
         default ->
             throw new ParameterException(
-                new CommandLine(this), "SUITE must be postgres or peers, but is " + suite.get());
+                new CommandLine(this),
+                "SUITE must be postgres, subscriptions or peers, but is " + suite.get());
       }
       return 0;
     }

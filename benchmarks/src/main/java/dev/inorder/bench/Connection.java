@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.util.Arrays;
+import java.util.function.ToIntFunction;
 
 /**
  * A kept HTTP/1.1 connection that costs the machine little: load and programs share its cores, so
@@ -27,10 +28,22 @@ final class Connection implements AutoCloseable {
 
   /** Connects to a program on this machine. */
   Connection(URI program) {
+    this(connect(program));
+  }
+
+  Connection(Socket socket) {
+    this.socket = socket;
     try {
-      socket = new Socket(program.getHost(), program.getPort());
       socket.setTcpNoDelay(true);
       in = socket.getInputStream();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Socket connect(URI program) {
+    try {
+      return new Socket(program.getHost(), program.getPort());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot connect to " + program, e);
     }
@@ -65,6 +78,19 @@ final class Connection implements AutoCloseable {
     return send("POST", path, json);
   }
 
+  Reply delete(String path) {
+    return send("DELETE", path, "");
+  }
+
+  /** As a server: responds to each request's body with a status, until the connection ends. */
+  void serve(ToIntFunction<String> status) throws IOException {
+    while (true) {
+      line();
+      var head = "HTTP/1.1 " + status.applyAsInt(body()) + " \r\nContent-Length: 0\r\n\r\n";
+      socket.getOutputStream().write(head.getBytes(ISO_8859_1));
+    }
+  }
+
   @Override
   public void close() {
     try {
@@ -94,14 +120,18 @@ final class Connection implements AutoCloseable {
   }
 
   private Reply receive() throws IOException {
-    int status = Integer.parseInt(line().substring(9, 12));
+    return new Reply(Integer.parseInt(line().substring(9, 12)), body());
+  }
+
+  /** Skips the headers. */
+  private String body() throws IOException {
     int length = -1;
     for (var header = line(); !header.isEmpty(); header = line()) {
       if (header.regionMatches(true, 0, LENGTH, 0, LENGTH.length())) {
         length = Integer.parseInt(header.substring(LENGTH.length()).strip());
       }
     }
-    return new Reply(status, new String(length < 0 ? chunks() : bytes(length), UTF_8));
+    return new String(length < 0 ? chunks() : bytes(length), UTF_8);
   }
 
   private byte[] chunks() throws IOException {

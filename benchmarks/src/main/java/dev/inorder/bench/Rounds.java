@@ -14,16 +14,23 @@ final class Rounds<T> {
   /** Events/s by contender and round. */
   private final double[][] rates;
 
+  /** For figures other than throughput. */
+  record Measure<T>(String unit, ToDoubleFunction<T> turn) {}
+
   /** Runs and prints the rounds; each starts with the next contender. */
   Rounds(List<T> contenders, int rounds, ToDoubleFunction<T> turn, PrintStream out) {
+    this(contenders, rounds, new Measure<>("events/s", turn), out);
+  }
+
+  Rounds(List<T> contenders, int rounds, Measure<T> measure, PrintStream out) {
     this.contenders = contenders;
     this.rates = new double[contenders.size()][rounds];
     contenders.forEach(contender -> out.printf("%24s", contender));
-    out.println("  (events/s)");
+    out.println("  (" + measure.unit + ")");
     for (int round = 0; round < rounds; round++) {
       for (int i = 0; i < rates.length; i++) {
         int next = (round + i) % rates.length;
-        rates[next][round] = turn.applyAsDouble(contenders.get(next));
+        rates[next][round] = measure.turn.applyAsDouble(contenders.get(next));
       }
       for (var ofContender : rates) {
         out.printf(Locale.ROOT, "%,24.0f", ofContender[round]);

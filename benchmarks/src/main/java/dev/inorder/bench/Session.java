@@ -3,7 +3,7 @@ package dev.inorder.bench;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The benchmark's own PostgreSQL connection. Its statements are not in pg_stat_statements. */
@@ -32,11 +32,11 @@ final class Session implements AutoCloseable {
     return numbers("SELECT 'value', (%s)".formatted(sql)).getOrDefault("value", 0L);
   }
 
-  /** The rows of a query for a name and a number. */
+  /** The rows of a query for a name and a number, in their order. */
   Map<String, Long> numbers(String sql) {
     try (var statement = connection.createStatement();
         var rows = statement.executeQuery(sql)) {
-      Map<String, Long> numbers = new HashMap<>();
+      Map<String, Long> numbers = new LinkedHashMap<>();
       while (rows.next()) {
         numbers.put(rows.getString(1), rows.getLong(2));
       }

@@ -112,7 +112,7 @@ final class Stand implements AutoCloseable {
     List.of(Service.PRODUCER, Service.CONSUMER, Service.RELAY).forEach(this::start);
   }
 
-  private String database(Service service) {
+  String database(Service service) {
     return databases.apply(service);
   }
 
