@@ -69,6 +69,13 @@ final class Forwarding {
         to.get("/effects", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/acts", "flow_id", "limit", "cursor"),
         to.get("/evicted", "flow_id", "limit", "cursor"),
+        to.get("/sources"),
+        to.get("/subscriptions"),
+        to.get("/subscriptions/{name}/flows", "source", "limit", "cursor"),
+        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/pause"),
+        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/resume"),
+        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/retry", "source"),
+        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/skip", "source"),
         to.act(Role.OPERATE, "POST", "/inbox/{event_id}/void"),
         to.act(Role.OPERATE, "POST", "/inbox/{event_id}/evict"),
         to.act(Role.OPERATE, "POST", "/projection/{flow_id}/apply"),
@@ -83,16 +90,17 @@ final class Forwarding {
         request -> answer(() -> asked(request).get(path(path, request) + query(request), LONGEST)));
   }
 
-  private Route act(Role role, String method, String path) {
+  private Route act(Role role, String method, String path, String... parameters) {
     int limit = path.endsWith("/advance") ? Limits.TYPED_BODY_BYTES : Limits.BODY_BYTES;
     Route.Endpoint endpoint =
         request -> {
           byte[] body = request.json(limit);
-          return answer(() -> asked(request).send(method, path(path, request), body, LONGEST));
+          var target = path(path, request) + (request.query().isEmpty() ? "" : query(request));
+          return answer(() -> asked(request).send(method, target, body, LONGEST));
         };
     return method.equals("PUT")
         ? Route.put(role, address(path), endpoint)
-        : Route.post(role, address(path), endpoint);
+        : Route.post(role, address(path), Set.of(parameters), endpoint);
   }
 
   /** With the rights of whoever asks. */

@@ -11,6 +11,7 @@ import { withEarlyEvents } from './early.js';
 import { formatted } from './json.js';
 import { PAGE, firstShown, pager } from './pager.js';
 import { evictions, steps } from './steps.js';
+import { subscriptionProgress } from './subscriptions.js';
 import { ageOf, dayAndTime, plural } from './words.js';
 
 const NOTHING = { flow: null, outbox: [], inbox: [], effects: [], redeliveries: [], changes: [] };
@@ -31,15 +32,21 @@ export async function everything(id) {
   const isShown = ({ seq }) => seq < from + PAGE || !(seq <= flow?.seq);
   const page = async path =>
     (await items(path, eventsFrom(id, from), PAGE)).filter(item => isShown(item.event ?? item));
-  const hasProjection = flow?.type && flow.ledgers.accepted > 0;
+  const effects = page('consumer/effects');
+  const isAtConsumer = flow?.ledgers[flow.type ? 'accepted' : 'applied'] > 0;
+  // A subscription also gets events that this producer does not know.
+  const projection = async () =>
+    isAtConsumer || (await effects).length > 0
+      ? find(`api/consumer/projection/${encodeURIComponent(id)}`)
+      : undefined;
   const asked = {
     outbox: page('producer/outbox'),
     inbox: page('consumer/inbox'),
-    effects: page('consumer/effects'),
+    effects,
     redeliveries: items('producer/acts', { flow_id: id }, MOST_ACTS),
     changes: items('consumer/acts', { flow_id: id }, MOST_ACTS),
     evicted: items('consumer/evicted', { flow_id: id }, MAX_EVICTIONS),
-    ...(hasProjection && { projection: find(`api/consumer/projection/${encodeURIComponent(id)}`) }),
+    projection: projection(),
   };
   const before = seen.id === id && seen.from === from ? seen : {};
   const answers = Object.entries(asked).map(async ([name, answer]) => [
@@ -83,6 +90,8 @@ function draw(all, schemas, definition) {
     el('h2', { class: 'id' }, id),
     flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
     answer(id),
+    projection?.subscriptions &&
+      part('Subscriptions', subscriptionProgress(id, projection.subscriptions)),
     el(
       'div',
       { class: 'two' },
@@ -157,12 +166,14 @@ function audit(sides) {
   );
 }
 
-const intervention = ({ at, act, event_id: event, actor, reason }) =>
+const intervention = ({ at, act, event_id: event, subscription, seq, actor, reason }) =>
   el(
     'li',
     el('time', { datetime: at }, dayAndTime(at)),
     ' ',
     el('strong', actor),
-    ` ${[act.replaceAll('_', ' '), event].filter(Boolean).join(' ')}: `,
+    ` ${[act.replaceAll('_', ' '), event].filter(Boolean).join(' ')}`,
+    subscription && ` event ${seq} for ${subscription}`,
+    ': ',
     reason,
   );

@@ -11,6 +11,8 @@ import { everything, showFlow } from './flow.js';
 import { overview, showFlows, withAnswered } from './flows.js';
 import { showAsOf, showPrograms } from './head.js';
 import { follow } from './live.js';
+import { subscriptions } from './subscription-data.js';
+import { showSubscriptions } from './subscriptions.js';
 import { showTiles } from './tiles.js';
 import { happenings, showTimeline } from './timeline.js';
 import { setClock } from './words.js';
@@ -27,7 +29,7 @@ async function look() {
     consumer: get('api/consumer/overview'),
     schemas: get('api/consumer/schemas').then(({ schemas }) => schemas),
     types: flowTypes(),
-    ...(flow ? { flow: everything(flow) } : { timeline: happenings() }),
+    ...(flow ? { flow: everything(flow) } : { timeline: happenings(), subscriptions: subscriptions() }),
   };
   if (!flow) asked.flows = asked.producer.then(withAnswered).then(withEarlyEvents);
   const answers = await Promise.all([...Object.entries(asked).map(settle), showPrograms()]);
@@ -63,7 +65,8 @@ function show() {
   byId('flows').hidden = !flows;
   if (flows) showFlows(flows, producer, schemas);
   showBulkRetry(flows);
-  if (timeline) showTimeline(timeline);
+  showSubscriptions(last.subscriptions);
+  if (timeline) showTimeline(timeline, last.subscriptions?.actions);
 }
 
 const live = follow(look);
@@ -74,6 +77,7 @@ addEventListener('hashchange', () => {
   // They are another address's.
   delete last.flows;
   delete last.flow;
+  delete last.subscriptions?.failing;
   live.now();
 });
 

@@ -119,6 +119,23 @@ class ConsoleTest {
     assertThat(consumer.asked).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"PUT", "DELETE"})
+  void subscriptionDefinitionsAreNotForwarded(String method) throws Exception {
+    var request =
+        post("api/consumer/subscriptions/mail").method(method, BodyPublishers.ofString("{}"));
+    assertThat(send(request).statusCode()).isIn(404, 405);
+    assertThat(consumer.asked).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pause", "resume", "flows/eu%2F42/retry", "flows/A/skip?source=eu"})
+  void subscriptionActionIsForwardedWithItsSource(String action) throws Exception {
+    var path = "/subscriptions/mail/" + action;
+    assertThat(send(post("api/consumer" + path)).statusCode()).isEqualTo(200);
+    assertThat(consumer.asked).containsExactly(new Asked(path, REASON));
+  }
+
   @Test
   void anIdThatWouldLeadElsewhereIsRefused() throws Exception {
     assertThat(send(request("api/producer/flows/%2E%2E/explain")).statusCode()).isEqualTo(400);

@@ -114,6 +114,10 @@ abstract class BrowserTest implements Programs {
         .untilAsserted(claim);
   }
 
+  void awaitText(String css, String... parts) {
+    eventually(() -> assertThat(browser.text(css)).contains(parts));
+  }
+
   static String row(String flow) {
     return "#rows tr[data-key='%s']".formatted(flow);
   }

@@ -220,10 +220,6 @@ class StalledFlowsIT extends BrowserTest {
     }
   }
 
-  private void awaitText(String css, String... parts) {
-    eventually(() -> assertThat(browser.text(css)).contains(parts));
-  }
-
   /** Waits until the label of a visible ledger row starts with this text. */
   private void awaitCells(String label) {
     var css =

@@ -1,0 +1,110 @@
+// Subscriptions in the overview, their failing flows, and their progress on a flow's page.
+import { changed, link } from './address.js';
+import { answer, answerOf, button } from './doing.js';
+import { byId, el, list, say } from './dom.js';
+import { pauseOrResume, retryAndSkip } from './subscription-actions.js';
+import { ageOf, count, plural, timeOfDay } from './words.js';
+
+/** Stands in for a flow ID as the key of the overview's result. */
+const RESULT = Symbol('subscription action');
+const LAG_COUNTED_UP_TO = 1_000_000;
+
+/** The subscription whose failing flows are shown. */
+let opened;
+
+export function showSubscriptions({ items = [], sources = [], failing } = {}) {
+  byId('subscriptions').hidden = items.length === 0;
+  const rows = items.map(subscription => ({ subscription, sources }));
+  list(byId('subscription-rows'), rows, ({ subscription }) => subscription.name, overviewRow);
+  const results = [answerOf(RESULT)].filter(Boolean);
+  list(byId('subscription-result'), results, () => 'result', () => answer(RESULT));
+  byId('failing').hidden = !failing;
+  if (failing) showFailing(items.find(({ name }) => name === failing.name), failing.items, sources);
+  if (failing && failing.name !== opened) byId('failing').scrollIntoView({ block: 'nearest' });
+  opened = failing?.name;
+}
+
+function showFailing({ name, state, failing_flows: total }, failures, sources) {
+  say(byId('failing-title'), `Failing flows of ${name}`);
+  byId('failing-close').href = changed({ subscription: '' });
+  const rows = failures.map(failure => ({ subscription: { name, state }, failure, sources }));
+  const key = ({ failure }) => `${failure.source}/${failure.flow_id}`;
+  list(byId('failing-rows'), rows, key, failingRow);
+  byId('failing-table').hidden = rows.length === 0;
+  const more = total > rows.length ? `Showing ${rows.length} of ${count(total)}.` : '';
+  say(byId('failing-note'), rows.length === 0 ? 'No flow is failing.' : more);
+}
+
+/** The table for a flow's page. */
+export function subscriptionProgress(id, subscriptions) {
+  const headings = ['subscription', 'progress', 'status', 'oldest unhandled', 'actions'];
+  return el(
+    'table',
+    { class: 'listing subscriptions' },
+    el('thead', el('tr', headings.map(text => el('th', text)))),
+    el('tbody', subscriptions.map(subscription => progressRow(id, subscription))),
+  );
+}
+
+function overviewRow({ subscription, sources }) {
+  const { name, failing_flows: failing, last_error: last } = subscription;
+  return row(subscription, {
+    progress: el('small', subscription.webhook?.url ?? 'SQL'),
+    status: last && [
+      el('a', { href: changed({ subscription: name }) }, plural(failing, 'failing flow')),
+      el('p', 'Last: ', flowName(last, sources), `, ${attempts(last)}`),
+      error(last),
+    ],
+    buttons: [button(RESULT, pauseOrResume(subscription))],
+  });
+}
+
+function progressRow(id, subscription) {
+  const { handled_seq: seq, last_error: last } = subscription;
+  return row(subscription, {
+    progress: el('small', seq > 0 ? `last handled: event ${seq}` : 'nothing handled'),
+    status: last && [el('p', attempts(last)), error(last)],
+    buttons: last && retryAndSkip(subscription, last).map(act => button(id, act)),
+  });
+}
+
+function row(subscription, { progress, status, buttons }) {
+  const { name, state, since, reason, lag, oldest_unhandled_at: oldest } = subscription;
+  const look = state === 'active' && subscription.last_error ? 'failing' : state;
+  // An outage's reason is often the last error, which is shown anyway.
+  const why = reason === subscription.last_error?.error ? undefined : reason;
+  const duration = since ? [' for ', ageOf(since)] : [];
+  return el(
+    'tr',
+    { class: look },
+    el('th', { scope: 'row' }, name, el('span', { class: 'look' }, look, duration)),
+    el('td', el('p', `${count(lag, LAG_COUNTED_UP_TO)} unhandled`), progress),
+    el('td', { class: 'why' }, why && el('p', why), status),
+    el('td', { class: 'for' }, oldest && [el('small', 'oldest '), ageOf(oldest)]),
+    el('td', { class: 'acts' }, buttons),
+  );
+}
+
+const failingRow = ({ subscription, failure, sources }) =>
+  el(
+    'tr',
+    { class: 'failing' },
+    el('th', { scope: 'row' }, flowName(failure, sources)),
+    el('td', { class: 'why' }, el('p', attempts(failure)), error(failure)),
+    el(
+      'td',
+      { class: 'acts' },
+      retryAndSkip(subscription, failure).map(act => button(RESULT, act)),
+    ),
+  );
+
+/** A flow's page shows the consumer's first source, so only its flows are links. */
+const flowName = ({ flow_id: id, source }, [first]) =>
+  source === first
+    ? el('a', { class: 'id', href: link({ flow: id }) }, id)
+    : el('span', el('span', { class: 'id' }, id), el('small', ` of source ${source}`));
+
+const attempts = ({ seq, attempts, at }) =>
+  `event ${seq} failed ${plural(attempts, 'time')}, last at ${timeOfDay(at)} UTC`;
+
+const error = ({ error }) => el('p', { class: 'error' }, error);
