@@ -347,3 +347,103 @@ tests:
           - {labels: '{alertname="InorderFlowsBlocked"}', value: 1}
           - {labels: '{alertname="InorderEventsNotSent"}', value: 1}
           - {labels: '{alertname="InorderEventsNotApplied"}', value: 1}
+
+  - name: an endpoint is down, and a change of consumer instance does not delay the one alert
+    interval: 15s
+    input_series:
+      - {series: 'inorder_subscription_down{subscription="mail",instance="a"}', values: '1x4 stale'}
+      - {series: 'inorder_subscription_down{subscription="mail",instance="b"}', values: '_x3 1x60'}
+      - {series: 'inorder_subscription_down{subscription="mail",instance="c"}', values: '_x3 1x60'}
+      - {series: 'inorder_subscription_oldest_seconds{subscription="mail",instance="b"}', values: '0+15x60'}
+      - {series: 'inorder_subscription_attempts{subscription="mail",instance="b"}', values: '1x30 9x30'}
+      - {series: 'inorder_subscription_failing_flows{subscription="mail",instance="b"}', values: '3x60'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1m45s
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="InorderSubscriptionDown"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="InorderSubscriptionDown"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="InorderSubscriptionDown"}', value: 1}
+
+  - name: flows keep failing, are counted once for two instances, and later the lag grows
+    interval: 15s
+    input_series:
+      - {series: 'inorder_subscription_failing_flows{subscription="mail",instance="a"}', values: '3x240'}
+      - {series: 'inorder_subscription_failing_flows{subscription="mail",instance="b"}', values: '3x240'}
+      - {series: 'inorder_subscription_attempts{subscription="mail",instance="a"}', values: '1 5+1x239'}
+      - {series: 'inorder_subscription_attempts{subscription="mail",instance="b"}', values: '1 5+1x239'}
+      - {series: 'inorder_subscription_oldest_seconds{subscription="mail",instance="a"}', values: '0+15x240'}
+      - {series: 'inorder_subscription_oldest_seconds{subscription="mail",instance="b"}', values: '0+15x240'}
+      - {series: 'inorder_subscription_lag{subscription="mail",instance="a"}', values: '3x120 3+5x119'}
+      - {series: 'inorder_subscription_lag{subscription="mail",instance="b"}', values: '3x120 3+5x119'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="InorderSubscriptionFailing"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples:
+          - {labels: '{alertname="InorderSubscriptionFailing"}', value: 1}
+          - {labels: '{alertname="InorderSubscriptionBehind"}', value: 1}
+    alert_rule_test:
+      - alertname: InorderSubscriptionFailing
+        eval_time: 2m15s
+        exp_alerts:
+          - exp_labels: {subscription: mail, severity: warning}
+            exp_annotations:
+              summary: "Failing flows of subscription mail: 3. Fix the handler, or skip the events."
+              runbook: docs/operations.md#inordersubscriptionfailing
+
+  - name: workers stop after one failure, beside a paused subscription and an instance without readings
+    interval: 15s
+    input_series:
+      - {series: 'inorder_subscription_oldest_seconds{subscription="mail",instance="a"}', values: '0+15x60'}
+      - {series: 'inorder_subscription_oldest_seconds{subscription="mail",instance="b"}', values: '0+15x60'}
+      - {series: 'inorder_subscription_oldest_seconds{subscription="mail",instance="c"}', values: 'NaN+0x60'}
+      - {series: 'inorder_subscription_attempts{subscription="mail",instance="a"}', values: '1x60'}
+      - {series: 'inorder_subscription_failing_flows{subscription="mail",instance="a"}', values: '1x60'}
+      - {series: 'inorder_subscription_paused{subscription="mail",instance="a"}', values: '0x60'}
+      - {series: 'inorder_subscription_paused{subscription="stock",instance="a"}', values: '1x60'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m15s
+        exp_samples:
+          - {labels: '{alertname="InorderSubscriptionBehind"}', value: 1}
+
+  - name: a subscription stays paused, which silences its other alerts
+    interval: 15s
+    input_series:
+      - {series: 'inorder_subscription_paused{subscription="mail",instance="a"}', values: '1x130'}
+      - {series: 'inorder_subscription_paused{subscription="mail",instance="b"}', values: '1x130'}
+      - {series: 'inorder_subscription_down{subscription="mail",instance="a"}', values: '1x60 0x70'}
+      - {series: 'inorder_subscription_oldest_seconds{subscription="mail",instance="a"}', values: '0+15x130'}
+      - {series: 'inorder_subscription_attempts{subscription="mail",instance="a"}', values: '9x130'}
+      - {series: 'inorder_subscription_failing_flows{subscription="mail",instance="a"}', values: '3x130'}
+      - {series: 'inorder_subscription_lag{subscription="mail",instance="a"}', values: '0+5x130'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 29m45s
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="InorderSubscriptionPaused"}', value: 1}

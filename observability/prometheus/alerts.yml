@@ -119,6 +119,59 @@ groups:
             explains it. Check for CONSUMER_APPLY=manual and for errors in the consumer's log.
           runbook: docs/operations.md#inordereventsnotapplied
 
+  # Every consumer instance reports the same gauges, so these rules take the maximum, never the sum.
+  # A pause or an outage explains the other symptoms, and silences their alerts.
+  - name: inorder-subscriptions
+    rules:
+      - alert: InorderSubscriptionDown
+        expr: >-
+          max by (subscription) (inorder_subscription_down) == 1
+          unless on (subscription) inorder_subscription_paused == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The endpoint of subscription {{ $labels.subscription }} is down. Check the receiver."
+          runbook: docs/operations.md#inordersubscriptiondown
+      - alert: InorderSubscriptionFailing
+        # On a busy subscription, some flow may always be in its first retries.
+        expr: >-
+          max by (subscription) (inorder_subscription_failing_flows) > 0
+          and on (subscription) inorder_subscription_attempts >= 5
+          unless on (subscription) (inorder_subscription_paused == 1 or inorder_subscription_down == 1)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Failing flows of subscription {{ $labels.subscription }}: {{ $value }}. Fix the handler,
+            or skip the events.
+          runbook: docs/operations.md#inordersubscriptionfailing
+      - alert: InorderSubscriptionBehind
+        # Events behind a failing one have the alert above, unless the lag keeps growing.
+        expr: >-
+          max by (subscription) (inorder_subscription_oldest_seconds) > 300
+          and (
+            max by (subscription) (inorder_subscription_attempts) < 5
+            or max by (subscription) (min_over_time(inorder_subscription_lag[10m]))
+              > 20 + max by (subscription) (min_over_time(inorder_subscription_lag[10m] offset 10m))
+          )
+          unless on (subscription) (inorder_subscription_paused == 1 or inorder_subscription_down == 1)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The oldest unhandled event of subscription {{ $labels.subscription }} has waited
+            {{ $value | humanizeDuration }}. Check that its handlers are running and keeping up.
+          runbook: docs/operations.md#inordersubscriptionbehind
+      - alert: InorderSubscriptionPaused
+        expr: max by (subscription) (inorder_subscription_paused) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Subscription {{ $labels.subscription }} has been paused for 30 minutes. Read the reason,
+            then resume or delete it.
+          runbook: docs/operations.md#inordersubscriptionpaused
+
   - name: inorder-storage
     rules:
       - alert: InorderCallersRefused

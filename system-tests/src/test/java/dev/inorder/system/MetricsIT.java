@@ -24,6 +24,11 @@ class MetricsIT extends StackTest {
   @Test
   void everyLedgerIsCountedAsItsTableIs() throws IOException {
     stack.startAll();
+    // The relay has no such route, so the first event of flow A keeps failing.
+    var webhook =
+        "{\"webhook\":{\"url\":\"%s/hook\",\"secrets\":[\"whsec_%s\"]}}"
+            .formatted(stack.client(Service.RELAY).url(), "A".repeat(32));
+    assertThat(consumer().put("/subscriptions/mail", webhook).status()).isEqualTo(201);
     // The id of B's step is another event's there, and before that one is a gap.
     consumer().post("/inbox", Step.of("X", 99).get(1).event().replace("X2", "B1"));
     advance(Step.of("B", AMOUNT).getFirst());
@@ -45,6 +50,7 @@ class MetricsIT extends StackTest {
     await().until(() -> consumerTables().count("effect") == 3);
     await().untilAsserted(() -> assertThat(told(producer())).containsAllEntriesOf(producerRows()));
     await().untilAsserted(() -> assertThat(told(consumer())).containsAllEntriesOf(consumerRows()));
+    await().untilAsserted(this::assertSubscriptionIsFailing);
     var relay = told(stack.client(Service.RELAY));
     assertThat(relay)
         .containsEntry("inorder_relay_results_total{result=\"id_conflict\"}", 1.0)
@@ -52,6 +58,19 @@ class MetricsIT extends StackTest {
         .containsEntry("inorder_relay_most", 500.0);
     var everything = told(producer()).keySet() + "" + told(consumer()).keySet() + relay.keySet();
     assertThat(everything).contains(metricsThatAreWatched());
+  }
+
+  private void assertSubscriptionIsFailing() {
+    var series = told(consumer());
+    var gauge = "inorder_subscription_%s{subscription=\"mail\"}";
+    assertThat(series)
+        .containsEntry(gauge.formatted("lag"), 3.0)
+        .containsEntry(gauge.formatted("failing_flows"), 1.0)
+        .containsEntry(gauge.formatted("paused"), 0.0)
+        .containsEntry(gauge.formatted("down"), 0.0)
+        .containsKey("inorder_webhook_requests_total{result=\"failed\",subscription=\"mail\"}");
+    assertThat(series.get(gauge.formatted("attempts"))).isPositive();
+    assertThat(series.get(gauge.formatted("oldest_seconds"))).isPositive();
   }
 
   /** Those that the alerts and the dashboard ask for. */
