@@ -87,6 +87,11 @@ services:
       CONSUMER_FLOW_LIMIT:
       CONSUMER_RATE_LIMIT:
       CONSUMER_KEEP_DAYS:
+      # A path in the container: flows/subscriptions/all.yaml is
+      # /etc/inorder/flows/subscriptions/all.yaml. Files directly in flows/ are read as flow types.
+      CONSUMER_SUBSCRIPTIONS:
+      # The default, loopback, is the consumer's own container.
+      CONSUMER_WEBHOOK_HOSTS:
     ports: ["127.0.0.1:${CONSUMER_PORT:-8082}:8082"]
     volumes: ["consumer-data:/var/lib/inorder", *flows]
     healthcheck:
