@@ -177,7 +177,7 @@ class LedgerCheckTest {
           DELETE FROM effect WHERE event_id = 'A3'                                      | MARK_UNLIKE_EFFECT A 3, PROJECTION_UNLIKE_EFFECTS A
           DELETE FROM effect WHERE event_id = 'A2'                                      | MARK_UNLIKE_EFFECT A 2, OUT_OF_ORDER A 3
           UPDATE effect SET position = position + 90 WHERE event_id = 'A1'              | OUT_OF_ORDER A 2
-          INSERT INTO effect VALUES (9, 'B3', 'B', 3, 'released', 0, 1, NULL)           | MARK_UNLIKE_EFFECT B 3, OUT_OF_ORDER B 3
+          INSERT INTO effect VALUES (9, 'B3', 'B', 3, 'released', 0, 1, NULL, NULL)     | MARK_UNLIKE_EFFECT B 3, OUT_OF_ORDER B 3
           UPDATE effect SET event_id = 'A9' WHERE event_id = 'A2'                       | MARK_UNLIKE_EFFECT A 2
           UPDATE effect SET held = 7 WHERE event_id = 'A2'                              | OTHER_EFFECT A 2
           UPDATE effect SET kind = 'released' WHERE event_id = 'A2'                     | OTHER_EFFECT A 2
