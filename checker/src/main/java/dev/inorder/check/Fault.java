@@ -40,6 +40,16 @@ public record Fault(Kind kind, String where, String what) {
     PROJECTION_UNLIKE_EFFECTS("projection unlike effects", "projection does not match effects"),
     /** What was done by hand is not told as it was written. */
     BROKEN_AUDIT("broken audit", "broken audit chain"),
+    /** A subscription's stored definition cannot be read. */
+    INVALID_SUBSCRIPTION("invalid subscription"),
+    /** A queued event, a cursor or a feed position has no matching effect. */
+    SUBSCRIPTION_UNLIKE_EFFECTS("subscription does not match effects"),
+    /** A queued event is not after its flow's cursor, and would be handled again. */
+    HANDLED_BUT_QUEUED("handled but still queued"),
+    /** A flow's first queued event would never be sent or taken. */
+    STRANDED("stranded in subscription"),
+    /** A subscription has passed over an effect that it should have queued. */
+    MISSING_FROM_SUBSCRIPTION("missing from subscription"),
     /** A client was told that an event is committed, and it is not there as it was told. */
     ANSWERED_AND_LOST("answered and lost", "reported as committed but not in outbox"),
     /** A client was refused, and something of it is there. */
@@ -47,6 +57,10 @@ public record Fault(Kind kind, String where, String what) {
 
     private final String words;
     private final String label;
+
+    Kind(String label) {
+      this(label, label);
+    }
 
     Kind(String words, String label) {
       this.words = words;

@@ -2,6 +2,7 @@ package dev.inorder.check;
 
 import dev.inorder.kit.database.Rows;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -20,6 +21,14 @@ record Ledger<T>(Rows<T> rows, Function<T, Place> place) {
     @Override
     public String toString() {
       return seq == 0 ? flow : flow + " " + seq;
+    }
+  }
+
+  /** Reads all remaining rows of a query, which closes it. */
+  static <T> void forEach(Rows<T> rows, Consumer<T> action) {
+    for (var row = rows.present(); row.isPresent(); row = rows.present()) {
+      action.accept(row.get());
+      rows.next();
     }
   }
 

@@ -83,8 +83,23 @@ public final class LedgerCheck {
       var report = compare(before, consumer, after);
       if (report.count(Kind.DAMAGED_FILE) == 0) {
         history.forEach(answered -> answered.check(after, report));
+        SubscriptionCheck.definitionsElsewhere(consumerDb, consumer)
+            .ifPresent(first -> checkSubscriptionsOf(first, consumer, report));
       }
       return report;
+    }
+  }
+
+  private static void checkSubscriptionsOf(Storage firstDb, FrozenDatabase source, Report report) {
+    FrozenDatabase first;
+    try {
+      first = freeze(firstDb, ConsumerRows.APPLICATION_ID, Map.of());
+    } catch (DatabaseUnusable e) {
+      report.warn("subscriptions are not verified without their definitions: " + e.getMessage());
+      return;
+    }
+    try (first) {
+      SubscriptionCheck.run(first, source, report);
     }
   }
 
@@ -110,6 +125,7 @@ public final class LedgerCheck {
       AuditCheck.run(after, report);
       AuditCheck.run(consumer, report);
       new LedgerCheck(report, before, consumer, after).run();
+      SubscriptionCheck.run(consumer, consumer, report);
     }
     return report;
   }
