@@ -21,6 +21,11 @@ crash: ## kill the services at random; ROUNDS=200, and SEED=n repeats a run
 	  -Dfailsafe.timeout=$$((300 + 15 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
+handlers: ## kill consumers, SQL workers and webhook receivers; ROUNDS=200 on each engine, SEED=n
+	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test=SubscriptionCrashIT \
+	  -Dfailsafe.timeout=$$((600 + 30 * $(ROUNDS))) \
+	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
+
 storm: ## deliver EVENTS=100000 events through three relays while services are killed
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test='ManyRelaysIT#whatever*' \
 	  -Dfailsafe.timeout=1800 -Dinorder.events=$(EVENTS)
@@ -80,4 +85,4 @@ lint: ## lint JavaScript, shell and Python files, and type-check Python
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash storm mutation bench microbench peers many screenshots experiment demo up dist lint images again licences format
+.PHONY: help check proof crash handlers storm mutation bench microbench peers many screenshots experiment demo up dist lint images again licences format

@@ -6,6 +6,8 @@ import dev.inorder.launcher.RunningService;
 import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Surroundings;
 import dev.inorder.system.wire.FaultProxy;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -16,7 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Any number of each program on databases that they share. In front of the producers and of the
- * consumers stands a balancer, which gives each request to the next of them.
+ * consumers stands a balancer, which gives each request to the next of them. On SQLite, run one of
+ * each.
  */
 final class Crowd implements AutoCloseable {
   private final Surroundings surroundings;
@@ -25,14 +28,14 @@ final class Crowd implements AutoCloseable {
   private final FaultProxy producers = new FaultProxy(() -> next(Service.PRODUCER));
   private final FaultProxy consumers = new FaultProxy(() -> next(Service.CONSUMER));
 
-  Crowd(Path folder, Storage.Server producerDb, Storage.Server consumerDb) {
+  Crowd(Path folder, Storage producerDb, Storage consumerDb) {
     this.surroundings =
         Surroundings.closed(StackTest.HOME, folder)
             .forAShortLife()
             .with(
                 Map.of(
-                    "PRODUCER_DB", producerDb.url(),
-                    "CONSUMER_DB", consumerDb.url(),
+                    "PRODUCER_DB", setting(producerDb),
+                    "CONSUMER_DB", setting(consumerDb),
                     "PRODUCER_LEASE_MS", "2000",
                     "RELAY_PRODUCER_URL", producers.url(),
                     "RELAY_CONSUMER_URL", consumers.url()));
@@ -44,7 +47,7 @@ final class Crowd implements AutoCloseable {
   /** Starts one more, and waits until it serves. */
   void start(Service service) {
     var port = Map.of(service.prefix() + "PORT", "0");
-    var started = RunningService.start(service, surroundings.with(port), _ -> {});
+    var started = RunningService.start(service, surroundings.with(port), Crowd::printIfError);
     started.url();
     all(service).add(started);
   }
@@ -67,8 +70,21 @@ final class Crowd implements AutoCloseable {
     consumers.close();
   }
 
+  private static String setting(Storage storage) {
+    return storage instanceof Storage.Server(var url) ? url : storage.toString();
+  }
+
+  private static void printIfError(String line) {
+    if (line.contains("ERROR")) {
+      System.out.println(line);
+    }
+  }
+
   private URI next(Service service) {
-    var all = all(service);
+    var all = List.copyOf(all(service));
+    if (all.isEmpty()) {
+      throw new UncheckedIOException(new ConnectException("no " + service.word() + " is running"));
+    }
     return all.get(Math.floorMod(requests.getAndIncrement(), all.size())).url();
   }
 

@@ -146,7 +146,7 @@ public final class FaultProxy implements AutoCloseable {
       caller.setTcpNoDelay(true);
       var in = new BufferedInputStream(caller.getInputStream());
       while (!caller.isClosed() && handle(in, caller)) {}
-    } catch (IOException _) {
+    } catch (IOException | UncheckedIOException _) {
       // The caller is gone, or the service does not answer: the caller's connection ends, too.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

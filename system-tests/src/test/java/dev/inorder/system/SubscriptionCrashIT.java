@@ -1,0 +1,325 @@
+package dev.inorder.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.check.LedgerCheck;
+import dev.inorder.check.Report;
+import dev.inorder.event.Event;
+import dev.inorder.kit.program.Storage;
+import dev.inorder.launcher.Client;
+import dev.inorder.launcher.Service;
+import dev.inorder.scratch.FreePort;
+import dev.inorder.scratch.PostgresServer;
+import dev.inorder.system.experiment.Tables;
+import dev.inorder.system.handlers.Handler;
+import dev.inorder.system.handlers.Judge;
+import dev.inorder.system.handlers.Receiver;
+import dev.inorder.system.handlers.ReceiverLog;
+import dev.inorder.system.handlers.SqlWorker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills consumers, SQL workers and webhook receivers under load. A round waits until its victim has
+ * work, kills it and starts a new one; {@code -Dinorder.rounds=} sets their number.
+ */
+@Tag("proof")
+class SubscriptionCrashIT {
+  private static final String POSTGRES = "dev.inorder.scratch.PostgresServer#isInstalled";
+  private static final int CLIENTS = 2;
+  private static final int WORKERS = 3;
+
+  /** Leaves gaps within flows, so that {@code previous_seq} is not just {@code seq - 1}. */
+  private static final List<String> SOME_KINDS =
+      List.of("reserved", "released", "order.placed", "order.paid", "audit.noted");
+
+  private static final String APPLICATION =
+      """
+      CREATE ROLE worker LOGIN;
+      GRANT USAGE ON SCHEMA consumer TO worker;
+      GRANT EXECUTE ON FUNCTION consumer.take, consumer.fail TO worker;
+      CREATE SCHEMA app AUTHORIZATION worker;
+      CREATE TABLE app.handled (position bigint GENERATED ALWAYS AS IDENTITY, flow_id text, seq bigint, body text);
+      GRANT INSERT ON app.handled TO worker\
+      """;
+
+  private final Random random = seeded();
+  private final AtomicInteger flows = new AtomicInteger();
+  private final PatientClient client = new PatientClient(() -> client(Service.PRODUCER));
+  private final List<Future<?>> clients = new ArrayList<>();
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final List<String> subscriptions = new ArrayList<>();
+  private final List<Slot> workers = new ArrayList<>();
+  private final List<Slot> receivers = new ArrayList<>();
+  private final Path folder;
+  private Storage producerDb;
+  private Storage consumerDb;
+  private volatile boolean isOver;
+
+  @SuppressWarnings("NullAway.Init")
+  private Crowd crowd;
+
+  private enum Victim {
+    CONSUMER,
+    RECEIVER,
+    WORKER,
+    WORKER_IN_TRANSACTION
+  }
+
+  /** A handler that is replaced after each kill. */
+  private final class Slot {
+    private final Supplier<Handler> starter;
+    private Handler handler;
+
+    Slot(Supplier<Handler> starter) {
+      this.starter = starter;
+      this.handler = starter.get();
+      resources.push(() -> handler.close());
+    }
+
+    /** Returns a few random milliseconds after the handler has begun new work. */
+    void awaitWork() {
+      long before = handler.activity();
+      await().until(() -> handler.activity() > before);
+      LockSupport.parkNanos(random.nextLong(Duration.ofMillis(20).toNanos()));
+    }
+
+    void killAtWork() {
+      awaitWork();
+      replace();
+    }
+
+    void killInTransaction() throws IOException {
+      handler.hold();
+      await().until(handler::isHolding);
+      replace();
+    }
+
+    private void replace() {
+      handler.close();
+      handler = starter.get();
+    }
+  }
+
+  SubscriptionCrashIT(@TempDir Path folder) {
+    this.folder = folder;
+    this.producerDb = new Storage.LocalFile(folder.resolve("producer.db"));
+    this.consumerDb = new Storage.LocalFile(folder.resolve("consumer.db"));
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    isOver = true;
+    clients.forEach(running -> running.cancel(true));
+    for (var resource : resources) {
+      resource.close();
+    }
+  }
+
+  @Test
+  @EnabledIf(POSTGRES)
+  void onPostgresWorkersHandleEachEventOnceAndReceiversAtLeastOnceInOrder() throws Exception {
+    var server = startOnPostgres();
+    crowd.start(Service.CONSUMER);
+    startWorkers(server, SqlWorker.Mode.ONE_TRANSACTION, WORKERS);
+    startReceivers();
+    killUnderLoad(Integer.getInteger("inorder.rounds", 8), Victim.values());
+    assertThat(judgeTable(server)).isEmpty();
+    assertThat(judgeReceivers()).isEmpty();
+  }
+
+  @Test
+  void onSqliteReceiversGetEachEventAtLeastOnceInOrder() throws Exception {
+    startServices();
+    startReceivers();
+    killUnderLoad(Integer.getInteger("inorder.rounds", 6), Victim.CONSUMER, Victim.RECEIVER);
+    assertThat(judgeReceivers()).isEmpty();
+  }
+
+  /** One worker that never rolls back, so that only the kill can cause a fault. */
+  @Test
+  @EnabledIf(POSTGRES)
+  void workerThatCommitsTheCursorSeparatelyLosesEvents() throws Exception {
+    var server = startOnPostgres();
+    startWorkers(server, SqlWorker.Mode.CURSOR_FIRST, 1);
+    killUnderLoad(1, Victim.WORKER_IN_TRANSACTION);
+    assertThat(judgeTable(server)).anyMatch(fault -> fault.startsWith("lost: "));
+  }
+
+  private PostgresServer startOnPostgres() {
+    var server = PostgresServer.with("fsync=off");
+    resources.push(server);
+    producerDb = new Storage.Server(server.place());
+    consumerDb = new Storage.Server(server.url() + "&currentSchema=consumer");
+    startServices();
+    return server;
+  }
+
+  private void startServices() {
+    crowd = new Crowd(folder, producerDb, consumerDb);
+    resources.push(crowd);
+    List.of(Service.PRODUCER, Service.CONSUMER, Service.RELAY).forEach(crowd::start);
+    SampleFlow.registerTypes(client(Service.PRODUCER), client(Service.CONSUMER));
+  }
+
+  private void startWorkers(PostgresServer server, SqlWorker.Mode mode, int number) {
+    server.query(APPLICATION);
+    subscribe("stock", "");
+    var url = server.url().replaceFirst("user=.*", "user=worker&currentSchema=consumer");
+    for (int i = 0; i < number; i++) {
+      workers.add(new Slot(() -> new Handler(SqlWorker.class, url, mode, random.nextLong())));
+    }
+  }
+
+  private void startReceivers() {
+    startReceiver("all", "");
+    startReceiver("some", "\"kinds\":[\"%s\"],".formatted(String.join("\",\"", SOME_KINDS)));
+  }
+
+  private void startReceiver(String name, String members) {
+    int port = FreePort.find();
+    receivers.add(new Slot(() -> new Handler(Receiver.class, port, log(name), random.nextLong())));
+    subscribe(name, members + Receiver.webhook(port));
+  }
+
+  private void subscribe(String name, String members) {
+    var reply = client(Service.CONSUMER).put("/subscriptions/" + name, "{" + members + "}");
+    assertThat(reply.status()).as("%s", reply.body()).isEqualTo(201);
+    subscriptions.add(name);
+  }
+
+  /** Victims are drawn without replacement, so that a short run has each kind. */
+  private void killUnderLoad(int rounds, Victim... victims) throws Exception {
+    startLoad();
+    long start = System.nanoTime();
+    var order = new ArrayList<>(List.of(victims));
+    for (int round = 0; round < rounds; round++) {
+      if (round % order.size() == 0) {
+        Collections.shuffle(order, random);
+      }
+      kill(order.get(round % order.size()));
+      if (Integer.bitCount(round) == 1) {
+        assertThat(LedgerCheck.of(producerDb, consumerDb, List.of()).faults()).isEmpty();
+      }
+    }
+    var killing = Duration.ofNanos(System.nanoTime() - start);
+    drain();
+    System.out.printf(
+        "%d kills of %s in %d s, %d events%n",
+        rounds, List.of(victims), killing.toSeconds(), events(_ -> true).size());
+  }
+
+  private void kill(Victim victim) throws IOException {
+    switch (victim) {
+      case CONSUMER -> {
+        anyOf(receivers).awaitWork();
+        crowd.killOne(Service.CONSUMER);
+        crowd.start(Service.CONSUMER);
+      }
+      case RECEIVER -> anyOf(receivers).killAtWork();
+      case WORKER -> anyOf(workers).killAtWork();
+      case WORKER_IN_TRANSACTION -> anyOf(workers).killInTransaction();
+    }
+  }
+
+  private void startLoad() {
+    var threads = Executors.newVirtualThreadPerTaskExecutor();
+    for (int i = 0; i < CLIENTS; i++) {
+      clients.add(threads.submit(this::advanceFlows));
+    }
+    threads.shutdown();
+  }
+
+  /** Paced, so that the handlers can catch up between kills. */
+  private void advanceFlows() {
+    while (!isOver) {
+      client.advance(SampleFlow.numbered(flows.getAndIncrement()));
+      LockSupport.parkNanos(Duration.ofMillis(40).toNanos());
+    }
+  }
+
+  private void drain() throws Exception {
+    isOver = true;
+    for (var running : clients) {
+      running.get();
+    }
+    long events = events(_ -> true).size();
+    var slowly = await().pollInterval(Duration.ofMillis(200));
+    slowly.until(() -> check().counted(Report.Count.APPLIED) == events);
+    for (var name : subscriptions) {
+      slowly.until(
+          () -> client(Service.CONSUMER).get("/subscriptions/" + name).body(),
+          status -> status.path("lag").asLong(-1) == 0);
+    }
+    workers.forEach(slot -> slot.handler.requireAlive());
+    assertThat(check().faults()).isEmpty();
+  }
+
+  private List<String> judgeTable(PostgresServer server) {
+    var rows =
+        new Tables(server.url())
+            .rows("SELECT flow_id, seq, body FROM app.handled ORDER BY position");
+    return new Judge(events(_ -> true)).ofTable(rows);
+  }
+
+  private List<String> judgeReceivers() throws IOException {
+    var some = events(event -> SOME_KINDS.contains(event.kind().value()));
+    var faults = new ArrayList<>(new Judge(some).ofReceiver(ReceiverLog.read(log("some"))));
+    faults.addAll(new Judge(events(_ -> true)).ofReceiver(ReceiverLog.read(log("all"))));
+    return faults;
+  }
+
+  private List<Event> events(Predicate<Event> wanted) {
+    return SampleFlow.range(0, flows.get()).stream()
+        .flatMap(flow -> flow.requests().stream())
+        .map(AdvanceRequest::event)
+        .filter(wanted)
+        .toList();
+  }
+
+  private Report check() {
+    return LedgerCheck.of(producerDb, consumerDb, client.told());
+  }
+
+  private Client client(Service service) {
+    return crowd.client(service);
+  }
+
+  private Path log(String subscription) {
+    return folder.resolve(subscription + ".log");
+  }
+
+  private Slot anyOf(List<Slot> slots) {
+    return slots.get(random.nextInt(slots.size()));
+  }
+
+  /** Outlasts the longest backoff of a flow, which is three minutes. */
+  private static ConditionFactory await() {
+    return StackTest.await().atMost(Duration.ofMinutes(4)).pollInterval(Duration.ofMillis(1));
+  }
+
+  private static Random seeded() {
+    long seed = Long.getLong("inorder.seed", System.nanoTime());
+    System.out.println("SubscriptionCrashIT: -Dinorder.seed=" + seed);
+    return new Random(seed);
+  }
+}
