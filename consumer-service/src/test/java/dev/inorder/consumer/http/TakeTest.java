@@ -67,6 +67,26 @@ class TakeTest extends SubscriptionFixture {
   }
 
   @Test
+  void eventsThatWereArchivedWhileQueuedCanBeTaken() throws SQLException {
+    var amount = "{\"amount\":3}";
+    queue(
+        "",
+        event("A", 1, "order.placed", "{\"total\":12.50}"),
+        event("B", 1, "reserved", amount),
+        event("B", 2, "confirmed", amount),
+        event("B", 3, "released", amount),
+        logged("C", 1));
+    consumer.close();
+    settings.put("CONSUMER_KEEP_DAYS", "1");
+    start(() -> Instant.now().plus(Duration.ofDays(2)));
+    eventually(() -> assertThat(consumer.tables().inbox()).hasSize(1));
+
+    assertThat(query(worker(), "SELECT event_id, payload FROM $.take('stock', 100)"))
+        .containsExactly(
+            "A-1|{\"total\":12.50}", "B-1|" + amount, "B-2|" + amount, "B-3|" + amount, "C-1|{}");
+  }
+
+  @Test
   void rollbackReturnsEventsAndCommitMovesTheCursor() throws SQLException {
     queue("", logged("A", 1), logged("A", 2), logged("A", 3));
     var worker = worker();
