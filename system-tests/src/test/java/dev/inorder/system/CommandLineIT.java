@@ -154,6 +154,8 @@ class CommandLineIT {
         complete_words ./inorder expl
         complete_words ./inorder flow --show quar
         complete_words ./inorder advance A conf
+        complete_words ./inorder subscriptions sk
+        complete_words ./inorder listen --from b
         complete_words ./inorder experiment --
         complete_words ./inorder relay --
         """
@@ -166,6 +168,8 @@ class CommandLineIT {
             explain
             quarantined
             confirmed
+            skip
+            beginning
             --check --help --output
             --once --help --event-id
             """);

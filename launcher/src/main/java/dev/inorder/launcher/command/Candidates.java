@@ -34,6 +34,18 @@ abstract class Candidates implements Iterable<String> {
     }
   }
 
+  static final class SubscriptionActions extends Candidates {
+    SubscriptionActions() {
+      super("list", "show", "pause", "resume", "retry", "skip", "delete");
+    }
+  }
+
+  static final class Starts extends Candidates {
+    Starts() {
+      super("now", "beginning");
+    }
+  }
+
   static final class Ledgers extends Candidates {
     Ledgers() {
       super("accepted", "applied");

@@ -38,9 +38,9 @@ enum Colours {
 
   private static String colour(String word) {
     return switch (word) {
-      case "quarantined", "blocked", "lost", "operator" -> RED;
-      case "gap", "waiting", "pending", "ready", "relay", "consumer", "waits" -> YELLOW;
-      case "committed", "accepted", "applied", "idle", "yes" -> GREEN;
+      case "quarantined", "blocked", "lost", "operator", "down" -> RED;
+      case "gap", "waiting", "pending", "ready", "relay", "consumer", "waits", "paused" -> YELLOW;
+      case "committed", "accepted", "applied", "idle", "yes", "active" -> GREEN;
       default -> "";
     };
   }

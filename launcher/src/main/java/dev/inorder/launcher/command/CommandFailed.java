@@ -29,6 +29,10 @@ final class CommandFailed extends RuntimeException {
     return exitCode;
   }
 
+  boolean isNotFound() {
+    return problem.filter(body -> body.path("code").asText().equals("not_found")).isPresent();
+  }
+
   Optional<JsonNode> problem() {
     return problem;
   }

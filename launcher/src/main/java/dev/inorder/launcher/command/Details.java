@@ -20,19 +20,20 @@ final class Details {
       lines.addAll(ExactJson.indented(parent.remove(name)));
     }
     var table = new Table(Column.text(""), Column.word(""));
-    add(table, "", members);
+    members.properties().forEach(member -> add(table, member.getKey(), member.getValue()));
     lines.addAll(0, table.lines(terminal));
     return lines;
   }
 
-  private static void add(Table table, String prefix, JsonNode thing) {
-    for (var member : thing.properties()) {
-      var name = prefix + member.getKey();
-      if (member.getValue().isObject()) {
-        add(table, name + ".", member.getValue());
-      } else {
-        table.row(name, member.getValue().asText());
+  private static void add(Table table, String name, JsonNode value) {
+    if (value.isObject()) {
+      value.properties().forEach(each -> add(table, name + "." + each.getKey(), each.getValue()));
+    } else if (value.isArray()) {
+      for (int i = 0; i < value.size(); i++) {
+        add(table, name + "[" + i + "]", value.get(i));
       }
+    } else {
+      table.row(name, value.asText());
     }
   }
 }

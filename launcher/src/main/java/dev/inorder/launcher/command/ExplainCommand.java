@@ -1,6 +1,7 @@
 package dev.inorder.launcher.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
     header = "Explain what a flow is waiting for.",
     description =
         "Show who a flow is waiting on, for how long and why, the action that advances it, and what"
-            + " happens next.",
+            + " happens next. Then show what each subscription has handled.",
     footer = {"", "Example: ./inorder explain A"})
 final class ExplainCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
@@ -27,8 +28,29 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var answer = ask(servers.producer(), flow);
-    output.print(answer, () -> lines(answer, output.terminal()));
+    output.print(lines(answer, output.terminal()));
+    try {
+      addSubscriptions(answer);
+    } catch (CommandFailed e) {
+      // A consumer that is down is often what needs explaining.
+      output.warn("subscriptions are not shown: " + e.getMessage());
+    }
+    output.print(answer, List::of);
     return ExitCode.DONE.code();
+  }
+
+  /** Naming the source makes another producer's consumer refuse, and not show its own flow. */
+  private void addSubscriptions(JsonNode explanation) {
+    var found =
+        servers
+            .consumer()
+            .find(Query.of("/projection/", flow).with("source", servers.producerSource()))
+            .map(projection -> projection.get("subscriptions"));
+    if (found.isPresent() && explanation instanceof ObjectNode members) {
+      members.set("subscriptions", found.get());
+      var text = new SubscriptionText(output.terminal(), servers.source());
+      found.get().forEach(progress -> output.print(text.ofFlow(progress)));
+    }
   }
 
   static JsonNode ask(Server producer, String flow) {

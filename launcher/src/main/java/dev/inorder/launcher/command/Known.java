@@ -25,6 +25,8 @@ enum Known {
   OUTBOX(Group.ASK),
   INBOX(Group.ASK),
   PROJECTION(Group.ASK),
+  SUBSCRIPTIONS(Group.ASK),
+  LISTEN(Group.ASK),
   RETRY(Group.RESOLVE),
   VOID(Group.RESOLVE),
   EVICT(Group.RESOLVE),
@@ -97,6 +99,8 @@ enum Known {
       case OUTBOX -> new OutboxCommand();
       case INBOX -> new InboxCommand();
       case PROJECTION -> new ProjectionCommand();
+      case SUBSCRIPTIONS -> new SubscriptionsCommand();
+      case LISTEN -> new ListenCommand();
       case RETRY -> new RetryCommand();
       case VOID -> new InterventionCommand.VoidEvent();
       case EVICT -> new InterventionCommand.Evict();

@@ -23,10 +23,14 @@ final class Listing {
       description = "Maximum number of items, 1 to " + MOST + ". Default: ${DEFAULT-VALUE}.")
   private int limit;
 
-  int show(Server server, Query list, Output output, Function<Stream<JsonNode>, Table> table) {
+  static void checkLimit(int limit) {
     if (limit < 1 || limit > MOST) {
       throw new CommandFailed(ExitCode.WRONG_USE, "--limit must be 1 to " + MOST);
     }
+  }
+
+  int show(Server server, Query list, Output output, Function<Stream<JsonNode>, Table> table) {
+    checkLimit(limit);
     if (id.isPresent()) {
       var found = server.get(list.item(id.get()));
       output.print(found, () -> Details.lines(found, output.terminal()));

@@ -85,6 +85,14 @@ final class Server {
     return requireDone(ask("PUT", query, Optional.of(body))).body();
   }
 
+  JsonNode delete(Query query) {
+    return requireDone(ask("DELETE", query, Optional.empty())).body();
+  }
+
+  URI url() {
+    return url;
+  }
+
   /** The first {@code limit} items of a list, all in memory. */
   List<JsonNode> list(Query query, int limit) {
     List<JsonNode> items = new ArrayList<>();

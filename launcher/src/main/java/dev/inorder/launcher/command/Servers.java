@@ -57,7 +57,11 @@ final class Servers {
   /** The producer's source id, if the consumer has several sources to choose from. */
   Optional<String> source() {
     return consumer().get(new Query("/sources")).path("sources").size() > 1
-        ? Optional.of(producer().get(new Query("/epoch")).path("source").asText())
+        ? Optional.of(producerSource())
         : Optional.empty();
+  }
+
+  String producerSource() {
+    return producer().get(new Query("/epoch")).path("source").asText();
   }
 }
