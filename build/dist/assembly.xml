@@ -24,6 +24,7 @@
         <include>SECURITY.md</include>
         <include>THIRD-PARTY.md</include>
         <include>docs/**</include>
+        <include>examples/**</include>
         <include>flows/**</include>
         <include>observability/**</include>
       </includes>
