@@ -11,6 +11,7 @@ import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Surroundings;
 import dev.inorder.scratch.FreePort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,7 +30,8 @@ class SubscriptionCommandsIT extends StackTest {
   private static final String REASON = "--reason=ticket 42";
 
   private final List<Process> processes = new ArrayList<>();
-  private final HttpServer receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer receiver =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   SubscriptionCommandsIT() throws IOException {
     receiver.createContext("/", SubscriptionCommandsIT::rejectAllButSeqOne);

@@ -10,6 +10,7 @@ import dev.inorder.event.SealingSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +34,8 @@ class SubscriptionErrorsTest {
       new ConcurrentHashMap<>(Map.of("GET /inbox", "{\"items\":[]}", "GET /sources", "{}"));
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final StringWriter output = new StringWriter();
-  private final HttpServer services = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer services =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   SubscriptionErrorsTest() throws IOException {
     services.createContext("/", this::respond);
