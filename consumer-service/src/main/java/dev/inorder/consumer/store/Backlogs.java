@@ -57,9 +57,20 @@ record Backlogs(Snapshot view, Subscription subscription, long start) {
   private static final String NOT_QUEUED =
       """
       SELECT count(*), min(at), kind FROM (
-        SELECT flow_id, kind, at, voided_to FROM effect WHERE position > ?1 ORDER BY position LIMIT (SELECT ?2)
-      ) AS applied WHERE voided_to IS NULL AND ?3 IN ('', flow_id) GROUP BY kind\
+        SELECT kind, at, voided_to FROM effect WHERE position > ?1 %s LIMIT (SELECT ?2)
+      ) AS applied WHERE voided_to IS NULL GROUP BY kind\
       """;
+
+  private static final String ALL_NOT_QUEUED = NOT_QUEUED.formatted("ORDER BY position");
+
+  /** A flow has no more effects past a position than all flows together, which bounds its seqs. */
+  private static final String FLOW_NOT_QUEUED =
+      NOT_QUEUED.formatted(
+          """
+          AND flow_id = ?3 AND seq > (SELECT last_seq FROM projection WHERE flow_id = ?3)
+            - ((SELECT max(position) FROM effect) - ?1) ORDER BY seq\
+          """);
+
   private static final String HANDLED =
       "SELECT seq FROM subscription_cursor WHERE subscription = ? AND flow_id = ?";
 
@@ -70,7 +81,7 @@ record Backlogs(Snapshot view, Subscription subscription, long start) {
     return view.find(QUEUED, Backlogs::counted, subscription.id(), Backlog.COUNTED_UP_TO)
         .orElseThrow()
         .plus(view.find(FAILED, failed, subscription.id()).orElseThrow())
-        .plus(notQueued(""));
+        .plus(notQueued(Optional.empty()));
   }
 
   Backlog.OfFlow of(FlowId flow) {
@@ -83,7 +94,7 @@ record Backlogs(Snapshot view, Subscription subscription, long start) {
         view.find(QUEUED_OF_FLOW, Backlogs::counted, id, flow.value(), Backlog.COUNTED_UP_TO)
             .orElseThrow()
             .plus(failed.orElse(Backlog.NONE))
-            .plus(notQueued(flow.value())));
+            .plus(notQueued(Optional.of(flow))));
   }
 
   List<Failure> failing(Optional<FlowId> after, int limit) {
@@ -95,15 +106,19 @@ record Backlogs(Snapshot view, Subscription subscription, long start) {
     return failures(FAILURE_OF_FLOW, subscription.id(), flow.value()).stream().findFirst();
   }
 
-  /** Of one flow, or of all if the ID is empty. */
-  private Backlog notQueued(String flow) {
+  /** Of one flow, or of all. */
+  private Backlog notQueued(Optional<FlowId> flow) {
     long position =
         SubscriptionFeedTable.find(view, subscription.id())
             .map(SubscriptionFeedTable.Feed::position)
             .orElse(start);
     Row.Reader<Backlog> matching =
         row -> subscription.definition().matches(row.text(3)) ? counted(row) : Backlog.NONE;
-    return view.list(NOT_QUEUED, matching, position, Backlog.COUNTED_UP_TO, flow).stream()
+    int limit = Backlog.COUNTED_UP_TO;
+    return flow
+        .map(id -> view.list(FLOW_NOT_QUEUED, matching, position, limit, id.value()))
+        .orElseGet(() -> view.list(ALL_NOT_QUEUED, matching, position, limit))
+        .stream()
         .reduce(Backlog.NONE, Backlog::plus);
   }
 
