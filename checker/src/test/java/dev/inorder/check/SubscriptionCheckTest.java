@@ -114,7 +114,8 @@ class SubscriptionCheckTest {
           VALUES ('mail', 7, '{"kinds":["re*","confirmed"]}', 0, '{}')\
           """);
       audit("create", "mail");
-      audit("update", "mail2");
+      audit("update", "mail");
+      audit("change_kinds", "mail2");
     }
 
     @AfterEach
@@ -150,8 +151,8 @@ class SubscriptionCheckTest {
     }
 
     @Test
-    void updatedSubscriptionIsCheckedExceptForMissingEvents() {
-      audit("update", "mail");
+    void subscriptionWithChangedKindsIsCheckedExceptForMissingEvents() {
+      audit("change_kinds", "mail");
       assertThat(first.faultsAfter(LOSE_B)).isEmpty();
       assertThat(first.faultsAfter(STRAND_A)).hasSize(1);
       audit("create", "mail");

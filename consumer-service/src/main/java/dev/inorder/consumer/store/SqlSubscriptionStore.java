@@ -103,7 +103,11 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
         wanted.definition().json().toString(),
         wanted.isDeclared(),
         JSON.valueToTree(wanted.starts()).toString());
-    audit(tx, stored.isPresent() ? "update" : "create", wanted);
+    // inorder check can find missing events only while the kinds have never changed.
+    var kinds = wanted.definition().kinds();
+    var update =
+        stored.map(old -> old.definition().kinds().equals(kinds) ? "update" : "change_kinds");
+    audit(tx, update.orElse("create"), wanted);
     return stored.isPresent() ? Result.UPDATED : Result.CREATED;
   }
 
