@@ -1,6 +1,7 @@
 package dev.inorder.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.check.Backup;
@@ -106,6 +107,7 @@ class SubscriptionDataIT extends StackTest {
     applyInEachSource(Stream.of(event("A", 1), event("B", 1), event("B", 2)));
     awaitBacklog("mail", 4, 2);
     await().until(() -> consumerTables().count("subscription_event") == BACKLOG + 4);
+    var relayPosition = consumer().get("/progress").body().path("next").asText();
     assertThat(stack.process(Service.CONSUMER).stop()).isZero();
     var queue = "SELECT flow_id, seq, position, attempts, error FROM subscription_event";
     var before = consumerTables().rows(queue);
@@ -117,6 +119,8 @@ class SubscriptionDataIT extends StackTest {
     assertThat(new Tables(url).rows(queue)).containsExactlyInAnyOrderElementsOf(before);
     refusesB = false;
     stack.start(Service.CONSUMER, Map.of("CONSUMER_DB", url));
+    var progress = consumer().get("/progress?after=" + relayPosition).body();
+    assertThat(progress.path("from_start").asBoolean()).isTrue();
     applyInEachSource(Stream.of(event("A", 2)));
     awaitBacklog("mail", 0, 0);
     assertThat(status("mail").path("state").asText()).isEqualTo("active");

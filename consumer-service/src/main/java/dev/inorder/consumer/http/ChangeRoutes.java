@@ -8,6 +8,7 @@ import dev.inorder.kit.http.Route;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** What changed in the flows here, for whoever follows them. */
 public final class ChangeRoutes {
@@ -17,16 +18,16 @@ public final class ChangeRoutes {
 
   private final ChangeFeed feed;
 
-  private final Runnable refillBegins;
+  private final Consumer<String> unknownPosition;
 
   /**
    * Prepares the route.
    *
-   * @param refillBegins run before a relay learns that its position is unknown here, which makes
-   *     the producer resend what is missing
+   * @param unknownPosition gets a relay's position before the relay learns that it is unknown here,
+   *     which makes the producer resend what is missing
    */
-  public ChangeRoutes(ChangeFeed feed, Runnable refillBegins) {
-    this.refillBegins = refillBegins;
+  public ChangeRoutes(ChangeFeed feed, Consumer<String> unknownPosition) {
+    this.unknownPosition = unknownPosition;
     this.feed = feed;
   }
 
@@ -37,9 +38,10 @@ public final class ChangeRoutes {
   private Answer read(Request request) throws InterruptedException {
     int limit = request.whole("limit", 1, LARGEST_LIMIT).orElse(LARGEST_LIMIT);
     int wait = request.whole("wait_ms", 0, LONGEST_WAIT_MS).orElse(0);
-    var page = feed.read(request.query().getOrDefault("after", ""), limit, Duration.ofMillis(wait));
+    var after = request.query().getOrDefault("after", "");
+    var page = feed.read(after, limit, Duration.ofMillis(wait));
     if (page.isFromStart() && request.hasRole(Role.RELAY)) {
-      refillBegins.run();
+      unknownPosition.accept(after);
     }
     return Answer.json(200, ConsumerJson.changes(page));
   }

@@ -48,6 +48,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** What belongs to one source, from its file up to its routes. */
@@ -176,10 +177,17 @@ record Lane(
   /** All its routes. Some need the subscriptions, which exist only once the first lane does. */
   List<Route> routes(Subscriptions subscriptions) {
     var flows = new SubscriptionFlowRoutes(subscriptions, queue);
+    var changes = new SqlChanges(database);
+    Consumer<String> unknownPosition =
+        position -> {
+          if (changes.lacks(position)) {
+            subscriptions.refillBegins(queue);
+          }
+        };
     return Stream.of(
             routes,
             new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
-            new ChangeRoutes(feed, () -> subscriptions.refillBegins(queue)).routes(),
+            new ChangeRoutes(feed, unknownPosition).routes(),
             flows.routes())
         .flatMap(List::stream)
         .toList();

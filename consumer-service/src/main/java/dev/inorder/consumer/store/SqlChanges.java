@@ -57,6 +57,18 @@ public final class SqlChanges implements Changes {
         isFromStart);
   }
 
+  /**
+   * Whether the effect that a position names is missing here. A migrated database has it, although
+   * it never gave that position.
+   */
+  public boolean lacks(String position) {
+    var parts = TEXT.matcher(position);
+    return !parts.matches()
+        || !database
+            .read(view -> EffectTable.markOf(view, Long.parseLong(parts.group(2))))
+            .equals(parts.group(3));
+  }
+
   /** The position that a text names, if this database ever gave it. */
   private Optional<Position> parse(Snapshot view, String text) {
     var parts = TEXT.matcher(text);
