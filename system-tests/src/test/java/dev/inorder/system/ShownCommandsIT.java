@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,8 +62,14 @@ class ShownCommandsIT {
     terminals.forEach(terminal -> terminal.onExit().join());
   }
 
+  @Test
+  @ExtendWith(NeedsPython.class)
+  void tutorialPrintsWhatIsShown() throws Exception {
+    eachPrintsWhatIsShown("docs/tutorial.md");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/tutorial.md", "docs/flow-types.md"})
+  @ValueSource(strings = {"README.md", "docs/flow-types.md"})
   void eachPrintsWhatIsShown(String page) throws Exception {
     var text = Files.readString(StackTest.HOME.resolve(page));
     for (var file : FLOW_FILE.matcher(text).results().toList()) {

@@ -1,0 +1,13 @@
+package dev.inorder.system;
+
+/** The tutorial's webhook receiver is written in Python. */
+final class NeedsPython extends Needed {
+  NeedsPython() {
+    super("Python 3.9 or newer");
+  }
+
+  @Override
+  protected boolean isThere() {
+    return succeeds("python3", "-c", "''.removeprefix('')");
+  }
+}
