@@ -87,8 +87,7 @@ services:
       CONSUMER_FLOW_LIMIT:
       CONSUMER_RATE_LIMIT:
       CONSUMER_KEEP_DAYS:
-      # A path in the container: flows/subscriptions/all.yaml is
-      # /etc/inorder/flows/subscriptions/all.yaml. Files directly in flows/ are read as flow types.
+      # A path in the container. Mount the file in docker-compose.override.yml.
       CONSUMER_SUBSCRIPTIONS:
       # The default, loopback, is the consumer's own container.
       CONSUMER_WEBHOOK_HOSTS:
