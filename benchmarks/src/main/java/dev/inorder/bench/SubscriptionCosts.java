@@ -174,7 +174,7 @@ final class SubscriptionCosts {
     long before = applied();
     new Clients(stand.url(Service.PRODUCER), 2, FlowIds.ordered("q")).advanceInBatches(flows);
     stand.await(this::applied, before + events, POLL_NANOS);
-    var figures = new Figures().put("events", events);
+    var figures = new Figures().put("events", (double) events);
     for (var subscriber : subscribers) {
       try (subscriber) {
         long begin = System.nanoTime();
