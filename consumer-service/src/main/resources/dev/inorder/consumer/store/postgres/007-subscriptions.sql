@@ -16,10 +16,14 @@ CREATE TABLE subscription (
   lease_until   timestamptz
 );
 
+-- The last three columns belong to subscription_count_rollbacks.
 CREATE TABLE subscription_feed (
   subscription bigint NOT NULL PRIMARY KEY,
   position     bigint NOT NULL,
-  incarnation  text   NOT NULL
+  incarnation  text   NOT NULL,
+  watched      bigint,
+  watched_xmax text,
+  held_until   bigint
 );
 
 -- A later row of a flow can be ready too, if it was queued while a worker held the row before it.

@@ -66,6 +66,8 @@ DECLARE
   heads refcursor;
   queued record;
   taken integer := 0;
+  may_retake boolean := NOT EXISTS (
+    SELECT FROM subscription_feed WHERE subscription = own AND held_until > subscription_now());
 BEGIN
   source := (SELECT origin.source FROM source AS origin WHERE one = 1);
   -- A failed event is taken alone, so that it cannot roll back others. It goes first in one call of four.
@@ -73,12 +75,13 @@ BEGIN
   FOR turn IN (CASE WHEN random() < 0.25 THEN 0 ELSE 1 END) .. 2 LOOP
     IF turn = 1 THEN
       OPEN heads FOR SELECT head.flow_id FROM subscription_event AS head
-      WHERE subscription = own AND ready = 1 AND head.seq = (
+      WHERE subscription = own AND ready = 1 AND (may_retake OR head.xmax = '0' OR head.xmax = head.xmin) AND head.seq = (
         SELECT e.seq FROM subscription_event AS e WHERE e.subscription = own AND e.flow_id = head.flow_id ORDER BY 1 LIMIT 1)
       ORDER BY position FOR UPDATE SKIP LOCKED;
     ELSE
       OPEN heads FOR SELECT head.flow_id FROM subscription_event AS head
-      WHERE subscription = own AND retry_at <= (SELECT subscription_now()) AND head.seq = (
+      WHERE subscription = own AND retry_at <= (SELECT subscription_now()) AND (head.xmax = '0' OR head.xmax = head.xmin)
+      AND head.seq = (
         SELECT e.seq FROM subscription_event AS e WHERE e.subscription = own AND e.flow_id = head.flow_id ORDER BY 1 LIMIT 1)
       ORDER BY retry_at FOR UPDATE SKIP LOCKED;
     END IF;
@@ -116,11 +119,19 @@ END $$;
 
 -- Backs off an event if this schema has it. Without may_write it only tells whether it does.
 CREATE FUNCTION subscription_fail(own bigint, flow text, number bigint, why text, origin text, may_write boolean)
-RETURNS boolean LANGUAGE plpgsql SET search_path FROM CURRENT SET enable_seqscan = off AS $$
+RETURNS boolean LANGUAGE plpgsql SET search_path FROM CURRENT SET enable_seqscan = off
+SET enable_bitmapscan = off SET enable_sort = off AS $$
+DECLARE
+  taker xid;
 BEGIN
-  PERFORM FROM subscription_event WHERE subscription = own AND flow_id = flow AND seq = number
+  SELECT xmax INTO taker FROM subscription_event WHERE subscription = own AND flow_id = flow AND seq = number
   AND (origin IS NULL OR origin = (SELECT source FROM source WHERE one = 1));
   IF FOUND AND may_write THEN
+    -- The rest of the batch is not to blame for the rollback. Rewriting its rows clears their xmax.
+    UPDATE subscription_event SET ready = 1 WHERE taker <> '0' AND ctid = ANY (ARRAY(
+      SELECT ctid FROM subscription_event WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 5000))
+      AND xmax = taker FOR UPDATE SKIP LOCKED));
     -- The consumer may have counted the rollback before this call.
     UPDATE subscription_event
     SET attempts = attempts + (error IS DISTINCT FROM subscription_rollback_error())::integer,
@@ -141,6 +152,8 @@ CREATE FUNCTION subscription_count_rollbacks(own bigint) RETURNS void LANGUAGE p
 SET enable_bitmapscan = off SET enable_sort = off AS $$
 DECLARE
   flow text;
+  oldest bigint;
+  taker text;
 BEGIN
   FOR flow IN
     SELECT flow_id FROM subscription_event WHERE ctid = ANY (ARRAY(
@@ -159,6 +172,14 @@ BEGIN
         SELECT ctid FROM subscription_event WHERE subscription = own AND flow_id = flow ORDER BY seq LIMIT 1000))
       AND xmax <> '0' AND xmax <> xmin FOR UPDATE SKIP LOCKED));
   END LOOP;
+  -- A worker that takes the same events again at once keeps them locked. If the oldest taken row has a new taker since
+  -- the last call, take leaves rolled-back rows alone until they are counted.
+  SELECT position, xmax::text INTO oldest, taker FROM (
+    SELECT position, xmin, xmax FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 5000
+  ) AS first WHERE xmax <> '0' AND xmax <> xmin LIMIT 1;
+  UPDATE subscription_feed SET watched = oldest, watched_xmax = taker, held_until = CASE
+    WHEN watched = oldest AND (watched_xmax <> taker OR held_until IS NOT NULL) THEN subscription_now() + 5000 END
+  WHERE subscription = own AND coalesce(watched, oldest) IS NOT NULL;
 END $$;
 
 CREATE FUNCTION take(subscription text, max_events integer DEFAULT 100)
