@@ -50,7 +50,7 @@ final class SubscriptionTelemetry {
               why ->
                   log.warn(
                       "the endpoint of subscription {} is down and is being probed: {}", name, why),
-              () -> log.info("the endpoint of subscription {} is up again", name));
+              () -> log.info("the endpoint of subscription {} is no longer considered down", name));
       case SubscriptionEvent.LoopFailed(var cause) ->
           log.error("background work for subscriptions failed; will retry", cause);
     }

@@ -27,7 +27,9 @@ final class QueuedEvents {
       )\
       """;
 
-  /** Scalar subqueries always go by index. Large bodies are left out, as for {@link LazyEntry}. */
+  /**
+   * Scalar subqueries always go by index. Bodies over {@link QueuedEvent#SMALL_BYTES} are left out.
+   */
   private static final String NEXT =
       """
       SELECT flow_id, seq, attempts,
@@ -89,10 +91,9 @@ final class QueuedEvents {
     List<QueuedEvent> events = new ArrayList<>();
     long bytes = 0;
     for (var found : view.list(sql, Found::read, id, busy, wanted.limit(), now.toEpochMilli())) {
-      events.add(load(view, found));
-      bytes += events.getLast().bytes();
-      if (bytes >= wanted.bytes()) {
-        break;
+      if (found.body.isPresent() || bytes < wanted.bytes()) {
+        events.add(load(view, found));
+        bytes += events.getLast().largeBytes();
       }
     }
     return events;

@@ -63,8 +63,8 @@ public final class SqlChanges implements Changes {
    */
   public boolean lacks(String position) {
     var parts = TEXT.matcher(position);
-    return !parts.matches()
-        || !database
+    return parts.matches()
+        && !database
             .read(view -> EffectTable.markOf(view, Long.parseLong(parts.group(2))))
             .equals(parts.group(3));
   }

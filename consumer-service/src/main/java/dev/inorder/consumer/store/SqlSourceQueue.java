@@ -102,6 +102,11 @@ public final class SqlSourceQueue implements SourceQueue {
   }
 
   @Override
+  public boolean isEmpty(Subscription subscription) {
+    return database.read(view -> SubscriptionEventTable.isEmpty(view, subscription.id()));
+  }
+
+  @Override
   public void countRollbacks(Subscription subscription) {
     write(tx -> SubscriptionEventTable.countRollbacks(tx, subscription.id()));
   }
@@ -147,11 +152,15 @@ public final class SqlSourceQueue implements SourceQueue {
   }
 
   @Override
-  public void purge(long id) {
-    write(tx -> {
-      if (!SubscriptionEventTable.purge(tx, id)) {
+  public boolean purge(long id) {
+    return database.writeReadCommitted(tx -> {
+      if (!SubscriptionEventTable.isEmpty(tx, id)) {
+        return SubscriptionEventTable.purgeEvents(tx, id);
+      }
+      if (!SubscriptionEventTable.purgeCursors(tx, id)) {
         SubscriptionFeedTable.delete(tx, id);
       }
+      return true;
     });
   }
 

@@ -3,6 +3,7 @@ package dev.inorder.consumer.store;
 import dev.inorder.consumer.store.SubscriptionFeedTable.Applied;
 import dev.inorder.consumer.subscription.Attempt;
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Sql;
 import dev.inorder.kit.database.Transaction;
 import java.util.ArrayList;
@@ -74,6 +75,9 @@ final class SubscriptionEventTable {
       UPDATE subscription_event SET retry_at = failed_at
       WHERE subscription = ? AND flow_id = ? AND seq = ?\
       """;
+  private static final String ANY =
+      "SELECT 1 FROM subscription_event WHERE subscription = ? ORDER BY flow_id LIMIT 1";
+
   private static final String COUNT_ROLLBACKS = "SELECT subscription_count_rollbacks(?)";
 
   private static final Sql PURGE_EVENTS = purging("subscription_event");
@@ -124,10 +128,18 @@ final class SubscriptionEventTable {
     tx.defer(COUNT_ROLLBACKS, id);
   }
 
-  /** Returns false if nothing was left. Events go first, because a worker may still hold one. */
-  static boolean purge(Transaction tx, long id) {
-    return tx.change(PURGE_EVENTS.in(tx), id, PURGED_AT_ONCE) > 0
-        || tx.change(PURGE_CURSORS.in(tx), id, PURGED_AT_ONCE) > 0;
+  static boolean isEmpty(Snapshot view, long id) {
+    return view.find(ANY, _ -> true, id).isEmpty();
+  }
+
+  /** Returns whether it deleted any. It does not wait for workers. */
+  static boolean purgeEvents(Transaction tx, long id) {
+    return tx.change(PURGE_EVENTS.in(tx), id, PURGED_AT_ONCE) > 0;
+  }
+
+  /** Returns whether it deleted any. */
+  static boolean purgeCursors(Transaction tx, long id) {
+    return tx.change(PURGE_CURSORS.in(tx), id, PURGED_AT_ONCE) > 0;
   }
 
   private static Sql purging(String table) {
@@ -135,7 +147,8 @@ final class SubscriptionEventTable {
     return new Sql(
         "DELETE FROM %s WHERE subscription = ?1 AND (flow_id, seq) IN (SELECT flow_id, seq%s)"
             .formatted(table, first),
-        "DELETE FROM %s WHERE ctid = ANY (ARRAY(SELECT ctid%s))".formatted(table, first));
+        "DELETE FROM %s WHERE ctid = ANY (ARRAY(SELECT ctid%s FOR UPDATE SKIP LOCKED))"
+            .formatted(table, first));
   }
 
   /** Removes first rows of flows, makes their successors ready, and returns the removed keys. */

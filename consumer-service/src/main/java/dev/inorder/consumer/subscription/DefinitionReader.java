@@ -29,6 +29,9 @@ public final class DefinitionReader {
   private static final int MIN_TIMEOUT_MS = 100;
   private static final int MAX_TIMEOUT_MS = 120_000;
 
+  /** No other kind without a dot is ever applied. */
+  private static final Set<String> UNTYPED = Set.of("*", "reserved", "confirmed", "released");
+
   private static final String KIND_RULE =
       "must be a kind such as order.paid, a prefix such as order.*, or *";
   private static final String URL_RULE =
@@ -56,7 +59,8 @@ public final class DefinitionReader {
             ? fields.value("webhook").flatMap(value -> webhook(value, fields))
             : Optional.empty();
     if (!fields.faults().isEmpty()) {
-      throw new InvalidSubscription(name, fields.faults());
+      throw new InvalidSubscription(
+          name, fields.faults().stream().map(DefinitionReader::masked).toList());
     }
     return new Definition(name, kinds, from.orElseThrow(), webhook);
   }
@@ -67,6 +71,11 @@ public final class DefinitionReader {
       case StrictJson.Reading.NotJson(var fault) ->
           throw new InvalidSubscription(name, List.of(fault));
     };
+  }
+
+  /** A slip in YAML can turn a secret into the name of a field. */
+  private static Fault masked(Fault fault) {
+    return new Fault(fault.pointer().replaceFirst("whsec_.*", "whsec_…"), fault.detail());
   }
 
   private static Optional<Webhook> webhook(Json json, Fields parent) {
@@ -99,7 +108,8 @@ public final class DefinitionReader {
   }
 
   private static boolean isPattern(String text) {
-    return text.equals("*") || Kind.parse(text.replaceFirst("\\.\\*$", ".x")).isPresent();
+    return UNTYPED.contains(text)
+        || (text.contains(".") && Kind.parse(text.replaceFirst("\\.\\*$", ".x")).isPresent());
   }
 
   private static Optional<Integer> number(Fields fields, String name, int min, int max) {

@@ -22,7 +22,11 @@ public record QueuedEvent(
     int attempts,
     Optional<TraceParent> trace) {
 
-  public int bytes() {
-    return event.map(Event::bytes).orElse(0);
+  /** Events up to this size are limited by their number alone. */
+  public static final int SMALL_BYTES = 4_096;
+
+  /** Its size, or 0 if it is small. */
+  public int largeBytes() {
+    return event.map(Event::bytes).filter(bytes -> bytes > SMALL_BYTES).orElse(0);
   }
 }

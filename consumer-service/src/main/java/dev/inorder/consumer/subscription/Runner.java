@@ -140,8 +140,16 @@ public final class Runner implements AutoCloseable {
       if (!holdsLease()) {
         // Another consumer may have sent the buffered events, or paused the subscription.
         changes.incrementAndGet();
+        sender
+            .get()
+            .setOutage(context.store.find(subscription.name()).flatMap(Subscription::outage));
       }
       leaseEnd = start + SubscriptionStore.LEASE.toNanos();
+      // Without an event to probe with, an outage could never end.
+      if (sender.get().outage().isPresent()
+          && queues.stream().allMatch(queue -> queue.isEmpty(subscription))) {
+        sender.get().setOutage(Optional.empty());
+      }
     }
   }
 

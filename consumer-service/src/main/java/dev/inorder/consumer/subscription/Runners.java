@@ -16,6 +16,8 @@ public final class Runners implements AutoCloseable {
   /** Every change wakes the loop, so it need not poll. */
   private static final Duration IDLE = Duration.ofHours(1);
 
+  private static final Duration AWAIT_WORKER = Duration.ofSeconds(1);
+
   private final Map<Long, Runner> runners = new ConcurrentHashMap<>();
   private volatile Optional<Loop> loop = Optional.empty();
 
@@ -64,8 +66,14 @@ public final class Runners implements AutoCloseable {
     }
     stored.forEach(each -> runners.computeIfAbsent(each.id(), _ -> new Runner(each, context)));
     context.events().accept(new SubscriptionEvent.Loaded(stored));
-    used.forEach(
-        (queue, own) -> own.stream().filter(id -> !ids.contains(id)).forEach(queue::purge));
-    return used.values().stream().allMatch(ids::containsAll) ? IDLE : Duration.ZERO;
+    var wait = IDLE;
+    for (var source : used.entrySet()) {
+      for (long id : source.getValue()) {
+        if (!ids.contains(id)) {
+          wait = source.getKey().purge(id) || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
+        }
+      }
+    }
+    return wait;
   }
 }

@@ -23,6 +23,9 @@ public interface Sender extends AutoCloseable {
 
   Optional<Condition> outage();
 
+  /** Replaces what it has learned about the endpoint. */
+  void setOutage(Optional<Condition> outage);
+
   boolean hasBeenDownFor(Duration duration);
 
   /** Starts the grace period for the requests in flight. */

@@ -45,11 +45,14 @@ public interface SourceQueue {
    * A bounded request for next events.
    *
    * @param busy flows to leave out
-   * @param bytes the event that exceeds this budget is the last
+   * @param bytes the budget for large events; the one that exceeds it is the last of them
    */
   record Wanted(Selection selection, Collection<FlowId> busy, int limit, long bytes) {}
 
   List<QueuedEvent> next(Subscription subscription, Wanted wanted);
+
+  /** Whether no event is queued. */
+  boolean isEmpty(Subscription subscription);
 
   /** Counts an attempt for events that a SQL worker took and rolled back. */
   void countRollbacks(Subscription subscription);
@@ -77,6 +80,8 @@ public interface SourceQueue {
   /** The IDs of the subscriptions that have rows here. */
   List<Long> subscriptionIds();
 
-  /** Deletes some rows of a deleted subscription. */
-  void purge(long id);
+  /**
+   * Deletes some rows of a deleted subscription. Returns false if a worker holds all that are left.
+   */
+  boolean purge(long id);
 }

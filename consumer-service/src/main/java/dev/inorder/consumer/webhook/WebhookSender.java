@@ -45,9 +45,9 @@ final class WebhookSender implements Sender {
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Window window = new Window();
-  private final CircuitBreaker breaker;
   private volatile WebhookClient client;
   private volatile long stopAt = System.nanoTime();
+  private CircuitBreaker breaker;
   private Optional<String> gone = Optional.empty();
   private Instant lastRetryAt = Instant.EPOCH;
   private int workers;
@@ -74,18 +74,15 @@ final class WebhookSender implements Sender {
     }
   }
 
-  /** A reachable endpoint is probed with the newest event, since the older ones may all be bad. */
   private synchronized List<Selection> selections() {
-    return breaker.isOpen() && !breaker.isUnreachable()
-        ? List.of(Selection.NEWEST, Selection.RETRIES)
-        : List.of(Selection.RETRIES, Selection.OLDEST);
+    return List.of(Selection.RETRIES, breaker.nextTrial());
   }
 
   private void read(SourceQueue queue, Selection selection) {
     wanted(queue, selection)
         .map(wanted -> queue.next(runner.subscription(), wanted))
         .filter(events -> !events.isEmpty())
-        .ifPresent(events -> start(queue, queue.source(), events));
+        .ifPresent(events -> start(queue, queue.source(), selection, events));
   }
 
   private synchronized Optional<SourceQueue.Wanted> wanted(SourceQueue queue, Selection selection) {
@@ -96,19 +93,34 @@ final class WebhookSender implements Sender {
 
   private int capacity(Selection selection) {
     if (breaker.isOpen()) {
-      boolean isDue = !breaker.untilProbe(webhooks.clock().instant()).isPositive();
-      return isDue && window.size() == 0 ? 1 : 0;
+      return mayProbe(selection) ? 1 : 0;
     }
     return selection == Selection.RETRIES
         ? Math.max(1, webhook().concurrency() / RETRY_SHARE) - window.retries()
         : READ_AHEAD - window.waiting();
   }
 
+  private boolean mayProbe(Selection selection) {
+    var now = webhooks.clock().instant();
+    boolean isDue = !breaker.untilProbe(now).isPositive();
+    if (breaker.isUnreachable()) {
+      return isDue && window.size() == 0;
+    }
+    return selection == Selection.RETRIES
+        ? isDue && window.retries() == 0
+        : breaker.isTrialDue(now) && window.size() < webhook().concurrency();
+  }
+
   private synchronized void start(
-      SourceQueue queue, Optional<SourceId> source, List<QueuedEvent> events) {
-    // The breaker may have opened during the read.
-    if (breaker.isOpen() && (events.size() > 1 || capacity(Selection.OLDEST) == 0)) {
-      return;
+      SourceQueue queue, Optional<SourceId> source, Selection selection, List<QueuedEvent> events) {
+    if (breaker.isOpen()) {
+      // It may have opened during the read.
+      if (events.size() > 1 || !mayProbe(selection)) {
+        return;
+      }
+      if (selection != Selection.RETRIES) {
+        breaker.trialStarted(webhooks.clock().instant());
+      }
     }
     events.forEach(event -> window.add(new Outgoing(queue, source, event)));
     for (int left = window.waiting(); left > 0 && workers < webhook().concurrency(); left--) {
@@ -202,6 +214,11 @@ final class WebhookSender implements Sender {
   @Override
   public synchronized Optional<Condition> outage() {
     return breaker.outage();
+  }
+
+  @Override
+  public synchronized void setOutage(Optional<Condition> outage) {
+    breaker = new CircuitBreaker(outage, random);
   }
 
   @Override

@@ -21,7 +21,7 @@ import java.util.Set;
  * at most one, which keeps it in order. Not thread-safe.
  */
 final class Window {
-  /** The event that exceeds this is still read. */
+  /** For large events, of which retries get half. The event that exceeds it is still read. */
   private static final int BYTES = 2 << 20;
 
   private final Deque<Outgoing> waiting = new ArrayDeque<>();
@@ -30,6 +30,7 @@ final class Window {
   private int size;
   private int retries;
   private long bytes;
+  private long retryBytes;
 
   int size() {
     return size;
@@ -45,8 +46,10 @@ final class Window {
 
   /** What to read, if there is capacity for it. */
   Optional<Wanted> wanted(SourceQueue queue, Selection selection, int limit) {
-    return limit > 0 && bytes < BYTES
-        ? Optional.of(new Wanted(selection, List.copyOf(busy(queue)), limit, BYTES - bytes))
+    long budget =
+        Math.min(BYTES - bytes, selection == Selection.RETRIES ? BYTES / 2 - retryBytes : BYTES);
+    return limit > 0
+        ? Optional.of(new Wanted(selection, List.copyOf(busy(queue)), limit, budget))
         : Optional.empty();
   }
 
@@ -92,8 +95,11 @@ final class Window {
 
   private void count(QueuedEvent event, int sign) {
     size += sign;
-    bytes += (long) sign * event.bytes();
-    retries += event.attempts() > 0 ? sign : 0;
+    bytes += (long) sign * event.largeBytes();
+    if (event.attempts() > 0) {
+      retries += sign;
+      retryBytes += (long) sign * event.largeBytes();
+    }
   }
 
   private Set<FlowId> busy(SourceQueue queue) {

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -156,6 +157,29 @@ class BadReceiverTest extends SubscriptionFixture {
       release.countDown();
       awaitHandled("stuck");
     }
+  }
+
+  @Test
+  void largeHangingEventsAreBoundedAndDelayNoSmallOne() {
+    var never = new CountDownLatch(1);
+    receiver.behave((request, exchange) -> {
+      if (request.flow().startsWith("L")) {
+        never.await();
+      }
+      exchange.sendResponseHeaders(200, -1);
+    });
+    subscribe("mail", receiver.webhook(",\"concurrency\":64,\"timeout_ms\":120000"));
+    var large = "{\"text\":\"" + "x".repeat(200_000) + "\"}";
+    apply(
+        IntStream.range(0, 20)
+            .mapToObj(i -> event("L" + i, 1, "log.noted", large))
+            .toArray(String[]::new));
+    eventually(() -> assertThat(receiver.received()).hasSize(11));
+
+    apply(logged("A", 1));
+
+    awaitStatus("mail", "/lag", 20);
+    assertThat(receiver.steps()).hasSize(12).contains("A1");
   }
 
   @Test

@@ -28,6 +28,8 @@ class SubscriptionDefinitionTest extends SubscriptionFixture {
           {"kinds":"order.*",HOOK}                                | /kinds
           {"kinds":[],HOOK}                                       | /kinds
           {"kinds":["order.paid","*.paid"],HOOK}                  | /kinds/1
+          {"kinds":["order"],HOOK}                                | /kinds/0
+          {"webhook":{"url":URL,"whsec_hunter2":null}}            | /webhook/whsec_…
           {"from":"yesterday",HOOK}                               | /from
           {"from":"beginning",HOOK}                               | /from
           {}                                                      | /webhook

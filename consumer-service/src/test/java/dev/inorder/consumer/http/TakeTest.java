@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,6 +190,63 @@ class TakeTest extends SubscriptionFixture {
     assertThat(consumer.post("/subscriptions/stock/flows/poison/skip", BY).word())
         .isEqualTo("skipped");
     awaitHandled("stock");
+  }
+
+  @Test
+  void workerThatRetakesAtOnceAfterEachRollbackStarvesNoOtherFlow() throws SQLException {
+    queue("", logged("poison", 1), logged("A", 1), logged("B", 1));
+    List<String> handled = new ArrayList<>();
+    var worker = worker();
+    worker.setAutoCommit(true);
+    // One round trip, so that the rows are unlocked only for an instant.
+    var retake = "BEGIN; SELECT flow_id FROM %s.take('stock')".formatted(schema);
+    var end = new AtomicReference<>("ROLLBACK; ");
+
+    eventually(() -> {
+      try (var statement = worker.createStatement()) {
+        statement.execute(end.get() + retake);
+        var _ = statement.getMoreResults();
+        var _ = statement.getMoreResults();
+        List<String> taken = new ArrayList<>();
+        for (var rows = statement.getResultSet(); rows.next(); ) {
+          taken.add(rows.getString(1));
+        }
+        end.set(taken.contains("poison") ? "ROLLBACK; " : "COMMIT; ");
+        handled.addAll(taken.contains("poison") ? List.of() : taken);
+      }
+      assertThat(handled).containsExactlyInAnyOrder("A", "B");
+    });
+  }
+
+  @Test
+  void failClearsTheRestOfItsBatchOfTheRollback() throws SQLException {
+    queue("", logged("A", 1), logged("B", 1));
+    var worker = worker();
+    consumer.stop();
+    take(worker, 10);
+    worker.rollback();
+
+    query(worker, "SELECT $.fail('stock', 'A', 1, 'why')");
+    worker.commit();
+
+    consumer.tables().rows("SELECT subscription_count_rollbacks(id) FROM subscription");
+    assertThat(consumer.tables().rows("SELECT flow_id || attempts FROM subscription_event"))
+        .containsExactlyInAnyOrder("A1", "B0");
+  }
+
+  @Test
+  void deletingUnderAnOpenTransactionPurgesTheRestFirst() throws SQLException {
+    queue("", logged("A", 1), logged("B", 1));
+    var worker = worker();
+    take(worker, 1);
+
+    consumer.delete("/subscriptions/stock");
+
+    var rows =
+        "SELECT flow_id FROM subscription_event UNION ALL SELECT flow_id FROM subscription_cursor";
+    eventually(() -> assertThat(consumer.tables().rows(rows)).containsExactly("A"));
+    worker.commit();
+    eventually(() -> assertThat(consumer.tables().rows(rows)).isEmpty());
   }
 
   @Test

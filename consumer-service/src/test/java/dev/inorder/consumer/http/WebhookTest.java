@@ -256,15 +256,39 @@ class WebhookTest extends SubscriptionFixture {
   }
 
   @Test
-  void endpointThatFailsEverythingIsProbedWithTheNewestEvent() {
+  void endpointThatRejectsEveryEventSoFarStillGetsAGoodOneAmongThem() {
     receiver.respondWith(request -> request.flow().equals("good") ? 200 : 500);
     subscribe("mail", receiver.webhook(",\"concurrency\":2"));
     applyFlows("F", 300);
     awaitStatus("mail", "/state", "down");
-    assertThat(receiver.steps()).hasSizeLessThan(100);
+    assertThat(receiver.steps()).hasSizeLessThan(250);
 
     apply(logged("good", 1));
+    applyFlows("G", 20);
     eventually(() -> assertThat(receiver.steps()).contains("good1"));
+  }
+
+  @Test
+  void outageEndsWhenNothingIsLeftToProbeWith() {
+    receiver.stop();
+    subscribe("mail", receiver.webhook(""));
+    apply(logged("A", 1));
+    awaitStatus("mail", "/state", "down");
+    awaitStatus("mail", "/failing_flows", 1);
+
+    consumer.post("/subscriptions/mail/flows/A/skip", BY);
+
+    awaitStatus("mail", "/state", "active");
+  }
+
+  @Test
+  void malformedProgressPositionDoesNotPause() {
+    subscribe("mail", receiver.webhook(""));
+    consumer.get("/progress?after=null");
+
+    apply(logged("A", 1));
+
+    awaitHandled("mail");
   }
 
   @Test

@@ -60,6 +60,19 @@ class CircuitBreakerTest {
     assertThat(breaker.untilProbe(NOW.plusSeconds(90)).toMillis()).isBetween(7_500L, 10_000L);
   }
 
+  @Test
+  void whileOpenTrialsAreSpacedAndRetryAfterHoldsThemForAMinuteAtMost() {
+    IntStream.range(0, 16).forEach(_ -> breaker.record(FAILURE, 0, NOW));
+    breaker.trialStarted(NOW);
+    assertThat(breaker.isTrialDue(NOW.plusMillis(99))).isFalse();
+    assertThat(breaker.isTrialDue(NOW.plusMillis(100))).isTrue();
+
+    breaker.record(new Response(Result.FAILURE, "status 429", Duration.ofHours(1)), 0, NOW);
+
+    assertThat(breaker.isTrialDue(NOW.plusSeconds(59))).isFalse();
+    assertThat(breaker.isTrialDue(NOW.plusSeconds(60))).isTrue();
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 1000", "2, 2000", "8, 128000", "9, 180000", "2147483647, 180000"})
   void flowBackoffDoublesUpToThreeMinutesWithJitter(int failures, long fullMs) {
