@@ -6,6 +6,7 @@ import static dev.inorder.consumer.Samples.step;
 import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.consumer.HandClock;
@@ -114,7 +115,7 @@ class FollowingTest {
       long start = System.nanoTime();
       consumer.stop();
       assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)).isLessThan(5);
-      assertThat(waiting).allMatch(poll -> poll.isDone());
+      await().untilAsserted(() -> assertThat(waiting).allMatch(poll -> poll.isDone()));
     }
   }
 

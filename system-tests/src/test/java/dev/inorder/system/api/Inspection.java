@@ -2,6 +2,7 @@ package dev.inorder.system.api;
 
 import static java.util.Comparator.comparing;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
@@ -13,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,12 +66,19 @@ final class Inspection implements AutoCloseable {
     List<CompletableFuture<Void>> left = new ArrayList<>();
     for (var asked : requests) {
       if (asked.isLeft()) {
-        left.add(CompletableFuture.runAsync(() -> askLater(asked)));
+        // These are redeliveries. The next request must not overtake the recording of one.
+        var before = operatorActions();
+        left.add(CompletableFuture.runAsync(() -> askLater(asked), Thread::startVirtualThread));
+        await().pollInterval(Duration.ofMillis(5)).until(() -> !operatorActions().equals(before));
       } else {
         ask(asked);
       }
     }
     left.forEach(CompletableFuture::join);
+  }
+
+  private String operatorActions() throws IOException, InterruptedException {
+    return send(request("/acts").GET()).text();
   }
 
   private void askLater(Asked asked) {
