@@ -120,7 +120,7 @@ class SubscriptionDataIT extends StackTest {
     refusesB = false;
     stack.start(Service.CONSUMER, Map.of("CONSUMER_DB", url));
     var progress = consumer().get("/progress?after=" + relayPosition).body();
-    assertThat(progress.path("from_start").asBoolean()).isTrue();
+    assertThat(progress.path("from_start").asText()).isEqualTo("false");
     applyInEachSource(Stream.of(event("A", 2)));
     awaitBacklog("mail", 0, 0);
     assertThat(status("mail").path("state").asText()).isEqualTo("active");

@@ -58,8 +58,8 @@ public final class SqlChanges implements Changes {
   }
 
   /**
-   * Whether the effect that a position names is missing here. A migrated database has it, although
-   * it never gave that position.
+   * Whether the effect that a position names is missing here. A position can be unknown for other
+   * reasons, such as a typing error or a copy that has lost nothing.
    */
   public boolean lacks(String position) {
     var parts = TEXT.matcher(position);
