@@ -66,10 +66,7 @@ public final class Subscriptions {
           throw new InvalidSubscription(
               definition.name(), "/webhook/url", policy.hosts.refusal(url));
         });
-    var subscription =
-        new Subscription(
-            newId(), definition, false, starts(definition), Optional.empty(), Optional.empty());
-    return put(List.of(subscription)).getFirst();
+    return put(List.of(created(definition, false))).getFirst();
   }
 
   /**
@@ -78,13 +75,7 @@ public final class Subscriptions {
    * @throws InvalidSubscription if one is refused
    */
   void declare(List<Definition> definitions) {
-    var _ =
-        put(
-            definitions.stream()
-                .map(each ->
-                    new Subscription(
-                        newId(), each, true, starts(each), Optional.empty(), Optional.empty()))
-                .toList());
+    var _ = put(definitions.stream().map(each -> created(each, true)).toList());
   }
 
   public boolean delete(Subscription subscription) {
@@ -157,7 +148,9 @@ public final class Subscriptions {
     };
   }
 
-  private static long newId() {
-    return IDS.nextLong(1, 1L << 48);
+  private Subscription created(Definition definition, boolean isDeclared) {
+    long id = IDS.nextLong(1, 1L << 48);
+    return new Subscription(
+        id, definition, isDeclared, starts(definition), Optional.empty(), Optional.empty());
   }
 }
