@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Hands requests of the page on to a service, and its answers back as they are. What is not listed
@@ -45,6 +46,7 @@ final class Forwarding {
     return List.of(
         to.get("/health/ready"),
         to.get("/overview", "show", "type", "starts_with", "limit"),
+        to.get("/epoch"),
         to.get("/flow-types"),
         to.get("/timeline", "limit"),
         to.get("/flows/{flow_id}"),
@@ -59,27 +61,32 @@ final class Forwarding {
 
   static List<Route> toConsumer(Side side) {
     var to = new Forwarding("consumer", side);
-    return List.of(
-        to.get("/health/ready"),
-        to.get("/overview"),
-        to.get("/schemas"),
-        to.get("/projection/{flow_id}"),
-        to.get("/inbox", "flow_id", "after_seq", "limit", "cursor"),
-        to.get("/inbox/{event_id}"),
-        to.get("/effects", "flow_id", "after_seq", "limit", "cursor"),
-        to.get("/acts", "flow_id", "limit", "cursor"),
-        to.get("/evicted", "flow_id", "limit", "cursor"),
-        to.get("/sources"),
-        to.get("/subscriptions"),
-        to.get("/subscriptions/{name}/flows", "source", "limit", "cursor"),
-        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/pause"),
-        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/resume"),
-        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/retry", "source"),
-        to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/skip", "source"),
-        to.act(Role.OPERATE, "POST", "/inbox/{event_id}/void"),
-        to.act(Role.OPERATE, "POST", "/inbox/{event_id}/evict"),
-        to.act(Role.OPERATE, "POST", "/projection/{flow_id}/apply"),
-        to.act(Role.OPERATE, "PUT", "/schemas/{schema}"));
+    var shared =
+        Stream.of(
+            to.get("/health/ready"),
+            to.get("/sources"),
+            to.get("/subscriptions"),
+            to.act(Role.OPERATE, "POST", "/subscriptions/{name}/pause"),
+            to.act(Role.OPERATE, "POST", "/subscriptions/{name}/resume"));
+    var perSource =
+        Stream.of(
+            to.get("/overview"),
+            to.get("/schemas"),
+            to.get("/projection/{flow_id}"),
+            to.get("/inbox", "flow_id", "after_seq", "limit", "cursor"),
+            to.get("/inbox/{event_id}"),
+            to.get("/effects", "flow_id", "after_seq", "limit", "cursor"),
+            to.get("/acts", "flow_id", "limit", "cursor"),
+            to.get("/evicted", "flow_id", "limit", "cursor"),
+            to.get("/subscriptions/{name}/flows", "limit", "cursor"),
+            to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/retry"),
+            to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/skip"),
+            to.act(Role.OPERATE, "POST", "/inbox/{event_id}/void"),
+            to.act(Role.OPERATE, "POST", "/inbox/{event_id}/evict"),
+            to.act(Role.OPERATE, "POST", "/projection/{flow_id}/apply"),
+            to.act(Role.OPERATE, "PUT", "/schemas/{schema}"));
+    return Stream.concat(shared, perSource.map(route -> route.with("source", route.endpoint())))
+        .toList();
   }
 
   private Route get(String path, String... parameters) {
@@ -90,7 +97,7 @@ final class Forwarding {
         request -> answer(() -> asked(request).get(path(path, request) + query(request), LONGEST)));
   }
 
-  private Route act(Role role, String method, String path, String... parameters) {
+  private Route act(Role role, String method, String path) {
     int limit = path.endsWith("/advance") ? Limits.TYPED_BODY_BYTES : Limits.BODY_BYTES;
     Route.Endpoint endpoint =
         request -> {
@@ -100,7 +107,7 @@ final class Forwarding {
         };
     return method.equals("PUT")
         ? Route.put(role, address(path), endpoint)
-        : Route.post(role, address(path), Set.of(parameters), endpoint);
+        : Route.post(role, address(path), endpoint);
   }
 
   /** With the rights of whoever asks. */

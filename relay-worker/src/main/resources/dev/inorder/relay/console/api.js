@@ -2,6 +2,8 @@
 import { parseKeepingData } from './json.js';
 
 const PATIENCE_MS = 10_000;
+const SOURCE_REUSE_MS = 5000;
+const PER_SOURCE = /^api\/consumer\/(overview|schemas|projection|inbox|effects|acts|evicted)\b/;
 
 /** The answer was not what was asked for, or there was none (status 0). */
 export class Trouble extends Error {
@@ -50,7 +52,33 @@ export async function find(path) {
   }
 }
 
-async function ask(path, options, parse = parseKeepingData) {
+let source;
+let sourceLookup;
+let sourceExpires = 0;
+
+/** The source ID of this relay's producer; undefined until the producer has responded once. */
+export async function ownSource() {
+  if (performance.now() >= sourceExpires) {
+    sourceExpires = Infinity;
+    sourceLookup = get('api/producer/epoch')
+      .then(epoch => (source = epoch.source))
+      .catch(() => undefined)
+      .finally(() => (sourceExpires = source ? performance.now() + SOURCE_REUSE_MS : 0));
+  }
+  return source ?? sourceLookup;
+}
+
+/** Names the producer's source in a consumer's path, which would otherwise mean its first source. */
+export async function withOwnSource(path) {
+  if (!PER_SOURCE.test(path) || /[?&]source=/.test(path)) return path;
+  const own = await ownSource();
+  if (own) return `${path}${path.includes('?') ? '&' : '?'}source=${encodeURIComponent(own)}`;
+  if ((await get('api/consumer/sources')).sources.length === 1) return path;
+  throw new Trouble(409, { detail: 'the producer is not responding, so its source is unknown' });
+}
+
+async function ask(address, options, parse = parseKeepingData) {
+  const path = await withOwnSource(address);
   const signal = AbortSignal.timeout(PATIENCE_MS);
   let status = 0;
   let body = { detail: 'the relay is not responding' };

@@ -1,6 +1,6 @@
 // The buttons of a flow, and what came of them. An answer stays with its flow until it is put away.
 import { bad, offered } from './acts.js';
-import { send } from './api.js';
+import { send, withOwnSource } from './api.js';
 import { ask } from './ask.js';
 import { el } from './dom.js';
 
@@ -44,6 +44,8 @@ export async function run(id, act) {
   isAsking = true;
   try {
     const prepared = { send, ...(await act.prepare()) };
+    // The dialog shows the request as a command, which must name the source too.
+    prepared.path = await withOwnSource(prepared.path);
     const wanted = await ask(act.name, prepared);
     if (wanted) carryOut(id, wanted, prepared);
   } catch (trouble) {

@@ -1,6 +1,6 @@
 // Loads the overview's subscriptions. Counting their backlogs is expensive, so a result is reused.
 import { read } from './address.js';
-import { get, items } from './api.js';
+import { get, items, ownSource } from './api.js';
 
 const REUSE_MS = 2000;
 const UNSUPPORTED_REUSE_MS = 60_000;
@@ -14,22 +14,33 @@ export function invalidate() {
   cached = undefined;
 }
 
-/** `{items, actions, sources, failing}`, the last for the subscription that the address names. */
+/** `{items, actions, own, failing}`, the last for the subscription that the address names. */
 export async function subscriptions() {
   const all = await list();
   if (all.length === 0) return { items: [], actions: [] };
-  const [actions, { sources }] = await Promise.all([
-    items('consumer/acts', {}, MAX_ACTIONS),
-    get('api/consumer/sources'),
-  ]);
+  const [{ sources }, id] = await Promise.all([get('api/consumer/sources'), ownSource()]);
   const names = sources.map(({ source }) => source);
+  // An unnamed first source may be any producer's. With null, no source is known to be ours.
+  const isFirst = id ? !names[0] && !names.includes(id) : names.length === 1;
+  const own = isFirst ? names[0] : (id ?? null);
   const chosen = all.find(({ name }) => name === read().subscription);
   return {
     items: all,
-    actions: actions.filter(({ subscription }) => subscription),
-    sources: names,
+    actions: await operatorActions(names, own),
+    own,
     failing: chosen && { name: chosen.name, items: await failingFlows(chosen, names) },
   };
+}
+
+/** Pauses and resumes are stored with the first source, retries and skips with their flow's. */
+async function operatorActions(sources, own) {
+  const wanted = sources.filter((source, index) => source === own || (index === 0 && source));
+  const lists = wanted.map(async source =>
+    (await items('consumer/acts', source ? { source } : {}, MAX_ACTIONS)).filter(
+      action => action.subscription && (source === own || !action.flow_id),
+    ),
+  );
+  return (await Promise.all(lists)).flat();
 }
 
 function list() {

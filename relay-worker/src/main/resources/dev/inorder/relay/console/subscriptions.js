@@ -12,22 +12,22 @@ const LAG_COUNTED_UP_TO = 1_000_000;
 /** The subscription whose failing flows are shown. */
 let opened;
 
-export function showSubscriptions({ items = [], sources = [], failing } = {}) {
+export function showSubscriptions({ items = [], own, failing } = {}) {
   byId('subscriptions').hidden = items.length === 0;
-  const rows = items.map(subscription => ({ subscription, sources }));
+  const rows = items.map(subscription => ({ subscription, own }));
   list(byId('subscription-rows'), rows, ({ subscription }) => subscription.name, overviewRow);
   const results = [answerOf(RESULT)].filter(Boolean);
   list(byId('subscription-result'), results, () => 'result', () => answer(RESULT));
   byId('failing').hidden = !failing;
-  if (failing) showFailing(items.find(({ name }) => name === failing.name), failing.items, sources);
+  if (failing) showFailing(items.find(({ name }) => name === failing.name), failing.items, own);
   if (failing && failing.name !== opened) byId('failing').scrollIntoView({ block: 'nearest' });
   opened = failing?.name;
 }
 
-function showFailing({ name, state, failing_flows: total }, failures, sources) {
+function showFailing({ name, state, failing_flows: total }, failures, own) {
   say(byId('failing-title'), `Failing flows of ${name}`);
   byId('failing-close').href = changed({ subscription: '' });
-  const rows = failures.map(failure => ({ subscription: { name, state }, failure, sources }));
+  const rows = failures.map(failure => ({ subscription: { name, state }, failure, own }));
   const key = ({ failure }) => `${failure.source}/${failure.flow_id}`;
   list(byId('failing-rows'), rows, key, failingRow);
   byId('failing-table').hidden = rows.length === 0;
@@ -46,13 +46,13 @@ export function subscriptionProgress(id, subscriptions) {
   );
 }
 
-function overviewRow({ subscription, sources }) {
+function overviewRow({ subscription, own }) {
   const { name, failing_flows: failing, last_error: last } = subscription;
   return row(subscription, {
     progress: el('small', subscription.webhook?.url ?? 'SQL'),
     status: last && [
       el('a', { href: changed({ subscription: name }) }, plural(failing, 'failing flow')),
-      el('p', 'Last: ', flowName(last, sources), `, ${attempts(last)}`),
+      el('p', 'Last: ', flowName(last, own), `, ${attempts(last)}`),
       error(last),
     ],
     buttons: [button(RESULT, pauseOrResume(subscription))],
@@ -85,11 +85,11 @@ function row(subscription, { progress, status, buttons }) {
   );
 }
 
-const failingRow = ({ subscription, failure, sources }) =>
+const failingRow = ({ subscription, failure, own }) =>
   el(
     'tr',
     { class: 'failing' },
-    el('th', { scope: 'row' }, flowName(failure, sources)),
+    el('th', { scope: 'row' }, flowName(failure, own)),
     el('td', { class: 'why' }, el('p', attempts(failure)), error(failure)),
     el(
       'td',
@@ -98,9 +98,9 @@ const failingRow = ({ subscription, failure, sources }) =>
     ),
   );
 
-/** A flow's page shows the consumer's first source, so only its flows are links. */
-const flowName = ({ flow_id: id, source }, [first]) =>
-  source === first
+/** A flow's page shows the source of this relay's producer, so only its flows are links. */
+const flowName = ({ flow_id: id, source }, own) =>
+  source === own
     ? el('a', { class: 'id', href: link({ flow: id }) }, id)
     : el('span', el('span', { class: 'id' }, id), el('small', ` of source ${source}`));
 

@@ -6,11 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.inorder.launcher.Service;
+import dev.inorder.launcher.Stack;
 import dev.inorder.launcher.Step;
+import dev.inorder.launcher.Surroundings;
+import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Operating subscriptions in the console. Each test has its own subscription and flow type. */
 class SubscriptionConsoleIT extends BrowserTest {
@@ -154,6 +161,39 @@ class SubscriptionConsoleIT extends BrowserTest {
     awaitText("#subscription-result", "Skipped event 1 of flow X for multi");
     eventually(() -> assertThat(browser.has(row)).isFalse());
     assertThat(consumer().get("/subscriptions/multi/flows").body().path("items")).hasSize(1);
+  }
+
+  @Test
+  void secondProducersConsoleShowsAndSkipsItsOwnFlow(@TempDir Path folder) {
+    subscribe("twin");
+    refused.add("W#1");
+    appendEvents("twin", "W", 1);
+    var surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
+    try (var second = new Stack(surroundings, (_, _) -> {})) {
+      second.startAll().kill(Service.RELAY);
+      var producer = second.client(Service.PRODUCER);
+      var source = producer.get("/epoch").body().path("source").asText();
+      assertThat(consumer().put("/sources/" + source, "{}").status()).isEqualTo(200);
+      second.start(Service.RELAY, Map.of("RELAY_CONSUMER_URL", consumer().url().toString()));
+      assertThat(producer.put("/flow-types/twin", "type: twin").status()).isEqualTo(201);
+      for (int i = 0; i < 3; i++) {
+        var event = "{\"kind\":\"twin.noted\",\"payload\":{}}";
+        assertThat(producer.post("/flows/W/advance?event_id=new", event).status()).isEqualTo(201);
+      }
+
+      browser.open(second.client(Service.RELAY).url() + "/console/#subscription=twin");
+      awaitText("#failing-rows", "W of source ");
+      eventually(() -> browser.find("#failing-rows [data-key='%s/W'] a".formatted(source)).click());
+      awaitText(PROGRESS, "3 unhandled", "event 1 failed");
+      ask(PROGRESS, "skip", "second source");
+      awaitText("#ask", "skip?source=" + source);
+      browser.press("#ask", "skip");
+      awaitText(PROGRESS, "last handled: event 3", "0 unhandled");
+      awaitText(".audit", "tester skip event 1 for twin: second source");
+      assertThat(consumer().get("/subscriptions/twin/flows").body().path("items")).hasSize(1);
+      assertThat(browser.complaints()).isEmpty();
+      browser.open("about:blank");
+    }
   }
 
   @Test
