@@ -156,6 +156,7 @@ class CommandLineIT {
         complete_words ./inorder advance A conf
         complete_words ./inorder subscriptions sk
         complete_words ./inorder listen --from b
+        complete_words ./inorder schema con
         complete_words ./inorder experiment --
         complete_words ./inorder relay --
         """
@@ -170,6 +171,7 @@ class CommandLineIT {
             confirmed
             skip
             beginning
+            consumer
             --check --help --output
             --once --help --event-id
             """);

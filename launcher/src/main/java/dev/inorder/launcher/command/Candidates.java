@@ -22,6 +22,12 @@ abstract class Candidates implements Iterable<String> {
     }
   }
 
+  static final class DatabaseOwners extends Candidates {
+    DatabaseOwners() {
+      super("producer", "consumer");
+    }
+  }
+
   static final class Kinds extends Candidates {
     Kinds() {
       super("reserved", "confirmed", "released");

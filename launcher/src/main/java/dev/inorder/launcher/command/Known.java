@@ -37,6 +37,7 @@ enum Known {
   RESTORE(Group.KEEP),
   RESUME(Group.KEEP),
   MIGRATE(Group.KEEP),
+  SCHEMA(Group.KEEP),
   EXPERIMENT(Group.MEASURE),
   BENCH(Group.MEASURE),
   LOAD(Group.MEASURE),
@@ -111,6 +112,7 @@ enum Known {
       case RESTORE -> new RestoreCommand();
       case RESUME -> new ResumeCommand();
       case MIGRATE -> new MigrateCommand();
+      case SCHEMA -> new SchemaCommand();
       case COMPLETION -> new CompletionCommand();
       case PRODUCER, CONSUMER -> service();
       case RELAY ->

@@ -11,7 +11,7 @@ import org.postgresql.util.PSQLException;
 
 /** Describes a failure in one line, without SQL: the cause and, where one is known, the remedy. */
 final class Diagnosis {
-  static final String RECREATE = "drop it, start the service, and create it again";
+  private static final String RECREATE = "drop it, start the service, and create it again";
 
   private Diagnosis() {}
 
@@ -23,6 +23,7 @@ final class Diagnosis {
           "the host %s cannot be resolved; correct the URL".formatted(host.getMessage());
       case PSQLException e when SqlState.of(e).code().equals("2BP01") ->
           "%s (%s); %s".formatted(cause(e), firstDetail(e), RECREATE);
+      case PSQLException e when SqlState.of(e).code().equals(Ddl.REFUSED) -> cause(e);
       case SQLException e -> cause(e) + "; " + remedy(e);
       default -> String.valueOf(failure.getMessage());
     };

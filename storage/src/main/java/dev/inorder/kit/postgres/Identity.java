@@ -14,18 +14,14 @@ import dev.inorder.kit.database.Transaction;
 record Identity(
     String id, String origin, String cluster, long service, int version, boolean isWhole) {
   private static final String FIND = "SELECT id, cluster, service, version, is_whole FROM identity";
-  private static final String CLUSTER =
+  static final String CLUSTER =
       """
       SELECT system_identifier || '-' || (SELECT oid FROM pg_database WHERE datname = current_database())
       FROM pg_control_system()\
       """;
 
-  static String currentCluster(Snapshot view) {
-    return view.find(CLUSTER, row -> row.text(1)).orElseThrow();
-  }
-
   static Identity read(Snapshot view) {
-    var cluster = currentCluster(view);
+    var cluster = view.find(CLUSTER, row -> row.text(1)).orElseThrow();
     return view.find(
             FIND,
             row ->

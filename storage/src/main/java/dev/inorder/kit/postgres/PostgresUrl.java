@@ -25,7 +25,7 @@ public final class PostgresUrl {
   private static final String SCHEMA = "currentSchema";
 
   /** In bytes; PostgreSQL truncates longer names. */
-  private static final int LONGEST_SCHEMA = 63;
+  public static final int LONGEST_SCHEMA = 63;
 
   private final String hosts;
   private final String database;
@@ -61,13 +61,18 @@ public final class PostgresUrl {
    */
   public static String beside(String place, String source) {
     var first = SchemaChoice.names(new PostgresUrl(place).searchPath().orElseThrow()).getFirst();
+    return withSchema(place, schemaOfSource(first, source));
+  }
+
+  /** The name of an additional source's schema. */
+  public static String schemaOfSource(String first, String source) {
     var schema = first + "_" + source.replace('-', '_');
     if (schema.getBytes(UTF_8).length > LONGEST_SCHEMA) {
       throw new DatabaseUnusable(
           "the schema %s cannot be created: its name exceeds %d bytes; give the schema %s a shorter name"
               .formatted(schema, LONGEST_SCHEMA, first));
     }
-    return withSchema(place, schema);
+    return schema;
   }
 
   static String withSchema(String url, String schema) {

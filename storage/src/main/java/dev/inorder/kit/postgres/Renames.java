@@ -1,9 +1,6 @@
 package dev.inorder.kit.postgres;
 
-import dev.inorder.kit.database.DatabaseUnusable;
-import dev.inorder.kit.database.SqlFailure;
-import dev.inorder.kit.database.Statements;
-import java.util.Map;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -11,65 +8,71 @@ import java.util.regex.Pattern;
  * users' grants and views with the table, so this moves them to the view. Columns can be dropped
  * from the table in a later script.
  */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 final class Renames {
   private static final Pattern RENAME =
       Pattern.compile("(?m)^ALTER TABLE (\\w+) RENAME TO (\\w+);");
 
-  /** Grants of SELECT, unless the table has row-level security, which the view would bypass. */
-  private static final String GRANTS =
+  private static final String MOVE =
       """
-      SELECT format('GRANT SELECT %s ON %I TO %s', columns, ?1::text,
-        CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
-      FROM (
-        SELECT '' AS columns, relacl AS acl FROM pg_class WHERE oid = to_regclass(?2)
-        UNION ALL
-        SELECT format('(%I)', attname), attacl FROM pg_attribute
-        WHERE attrelid = to_regclass(?2)
-        AND attname IN (SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(?1))
-      ) AS granted, aclexplode(acl)
-      WHERE privilege_type = 'SELECT'
-      AND NOT (SELECT relrowsecurity FROM pg_class WHERE oid = to_regclass(?2))\
+      DO $$
+      DECLARE
+        old_name constant text := '%s';
+        new_name constant text := '%s';
+        own_views constant name[] := %s;
+        dependent text;
+        ddl text;
+      BEGIN
       """;
 
-  /** The views that read the table, except the script's own. */
-  private static final String VIEWS =
+  private static final String GRANTS_AND_VIEWS =
       """
-      SELECT DISTINCT reader.oid::regclass::text,
-        format('CREATE OR REPLACE VIEW %s %s AS %s', reader.oid::regclass,
-        'WITH (' || array_to_string(reloptions, ',') || ')',
-        regexp_replace(pg_get_viewdef(reader.oid), '\\m' || ?2 || '\\M', ?1, 'g'))
-      FROM pg_depend JOIN pg_rewrite ON pg_rewrite.oid = objid
-      JOIN pg_class AS reader ON reader.oid = ev_class
-      WHERE classid = 'pg_rewrite'::regclass AND refobjid = to_regclass(?2) AND relkind = 'v'
-      AND NOT (pg_table_is_visible(reader.oid) AND relname::text IN (?3))\
+        -- Grants of SELECT, unless the table has row-level security, which the view would bypass.
+        FOR ddl IN
+          SELECT format('GRANT SELECT %s ON %I TO %s', columns, old_name,
+            CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+          FROM (
+            SELECT '' AS columns, relacl AS acl FROM pg_class WHERE oid = to_regclass(new_name)
+            UNION ALL
+            SELECT format('(%I)', attname), attacl FROM pg_attribute
+            WHERE attrelid = to_regclass(new_name)
+            AND attname IN (SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(old_name))
+          ) AS granted, aclexplode(acl)
+          WHERE privilege_type = 'SELECT'
+          AND NOT (SELECT relrowsecurity FROM pg_class WHERE oid = to_regclass(new_name))
+        LOOP
+          EXECUTE ddl;
+        END LOOP;
+        -- The views that read the table, except the migration's own.
+        FOR dependent, ddl IN
+          SELECT DISTINCT reader.oid::regclass::text,
+            format('CREATE OR REPLACE VIEW %s %s AS %s', reader.oid::regclass,
+            'WITH (' || array_to_string(reloptions, ',') || ')',
+            regexp_replace(pg_get_viewdef(reader.oid), '\\m' || new_name || '\\M', old_name, 'g'))
+          FROM pg_depend JOIN pg_rewrite ON pg_rewrite.oid = objid
+          JOIN pg_class AS reader ON reader.oid = ev_class
+          WHERE classid = 'pg_rewrite'::regclass AND refobjid = to_regclass(new_name) AND relkind = 'v'
+          AND NOT (pg_table_is_visible(reader.oid) AND relname = ANY (own_views))
+        LOOP
+          BEGIN
+            EXECUTE ddl;
+          EXCEPTION WHEN syntax_error_or_access_rule_violation OR data_exception THEN
+            RAISE 'the migration cannot keep the view %', dependent USING DETAIL = SQLERRM,
+              ERRCODE = 'dependent_objects_still_exist', HINT = 'Drop it, migrate, and create it again.';
+          END;
+        END LOOP;
+      END $$\
       """;
-
-  private static final Pattern VIEW = Pattern.compile("(?m)^CREATE (?:OR REPLACE )?VIEW (\\w+)");
 
   private Renames() {}
 
-  /** Call after the script has run. */
-  static void moveDependents(Statements tx, String script) {
-    var own = VIEW.matcher(script).results().map(view -> view.group(1)).toList();
-    for (var rename : RENAME.matcher(script).results().toList()) {
-      Object[] arguments = {rename.group(1), rename.group(2), own};
-      tx.list(GRANTS, row -> row.text(1), arguments).forEach(tx::runScript);
-      tx.list(VIEWS, row -> Map.entry(row.text(1), row.text(2)), arguments)
-          .forEach(view -> replace(tx, view.getKey(), view.getValue()));
-    }
-  }
-
-  private static void replace(Statements tx, String view, String ddl) {
-    try {
-      tx.runScript(ddl);
-    } catch (SqlFailure e) {
-      if (!SqlState.of(e).isOfTheStatement()) {
-        throw e;
-      }
-      throw new DatabaseUnusable(
-          "the migration cannot keep the view %s (%s); %s"
-              .formatted(
-                  view, SqlFailure.reason(e).lines().findFirst().orElse(""), Diagnosis.RECREATE));
-    }
+  /** The statements to run after the script. */
+  static List<String> moveDependents(String script) {
+    var own = Ddl.names(Ddl.VIEW, script);
+    return RENAME
+        .matcher(script)
+        .results()
+        .map(rename -> MOVE.formatted(rename.group(1), rename.group(2), own) + GRANTS_AND_VIEWS)
+        .toList();
   }
 }

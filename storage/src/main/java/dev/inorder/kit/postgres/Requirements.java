@@ -12,15 +12,22 @@ import java.util.regex.Pattern;
 
 /** What a database must offer. Each check throws {@link DatabaseUnusable} with the remedy. */
 final class Requirements {
-  private static final String OLD_VERSION =
-      """
-      SELECT current_setting('server_version')
-      WHERE CAST(current_setting('server_version_num') AS integer) < 130000\
-      """;
-  private static final String NARROW_ENCODING =
-      "SELECT getdatabaseencoding() WHERE getdatabaseencoding() NOT IN ('UTF8', 'SQL_ASCII')";
-  private static final String IS_READ_ONLY =
-      "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'";
+  static final Check VERSION =
+      new Check(
+          """
+          SELECT current_setting('server_version')
+          WHERE CAST(current_setting('server_version_num') AS integer) < 130000\
+          """,
+          "the server runs PostgreSQL %s; upgrade it to 13 or newer");
+  static final Check UNICODE =
+      new Check(
+          "SELECT getdatabaseencoding() WHERE getdatabaseencoding() NOT IN ('UTF8', 'SQL_ASCII')",
+          "its encoding %s cannot store every payload; create the database with ENCODING 'UTF8'");
+  private static final Check WRITABLE =
+      new Check(
+          "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'",
+          "the server is read-only; connect to the primary, with default_transaction_read_only off");
+
   private static final String TABLES =
       """
       SELECT relname, has_table_privilege(oid, 'SELECT') AND has_table_privilege(oid, 'INSERT, UPDATE')
@@ -32,19 +39,19 @@ final class Requirements {
 
   private Requirements() {}
 
-  static void requireWritableServer(Snapshot tx) {
-    refuse(tx, OLD_VERSION, "the server runs PostgreSQL %s; upgrade it to 13 or newer");
-    refuse(
-        tx,
-        IS_READ_ONLY,
-        "the server is read-only; connect to the primary, with default_transaction_read_only off");
+  /** Fails if the query returns a value, which replaces {@code %s} in the message. */
+  record Check(String query, String message) {
+    void require(Snapshot tx) {
+      var found = tx.find(query, row -> row.text(1));
+      if (found.isPresent()) {
+        throw new DatabaseUnusable(message.replace("%s", found.get()));
+      }
+    }
   }
 
-  static void requireUnicode(Snapshot tx) {
-    refuse(
-        tx,
-        NARROW_ENCODING,
-        "its encoding %s cannot store every payload; create the database with ENCODING 'UTF8'");
+  static void requireWritableServer(Snapshot tx) {
+    VERSION.require(tx);
+    WRITABLE.require(tx);
   }
 
   static void requireTables(Snapshot tx, Schema schema) {
@@ -58,8 +65,8 @@ final class Requirements {
       }
       if (!isUsable.get(table)) {
         throw new DatabaseUnusable(
-            "the database user lacks privileges on the table %s; grant SELECT, INSERT, UPDATE and DELETE on it"
-                .formatted(table));
+            "the database user lacks privileges on the table %s; grant SELECT, INSERT, UPDATE and DELETE on it, or use inorder schema --from %d --grant ROLE"
+                .formatted(table, schema.version()));
       }
     }
   }
@@ -84,12 +91,5 @@ final class Requirements {
       }
     }
     return tables;
-  }
-
-  private static void refuse(Snapshot tx, String query, String message) {
-    var found = tx.find(query, row -> row.text(1));
-    if (found.isPresent()) {
-      throw new DatabaseUnusable(message.replace("%s", found.get()));
-    }
   }
 }

@@ -8,11 +8,10 @@ import dev.inorder.kit.database.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Makes the tables of a service, or brings them up to date. */
 final class Setup {
@@ -26,65 +25,27 @@ final class Setup {
       WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout', 'enable_seqscan')\
       """;
 
-  /** Of several processes that start at once one does it, and the others find it done. */
-  private static final String LOCK = "SELECT pg_advisory_xact_lock(?)";
-
   private static final String MAY_USE_SCHEMA =
       "SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = ?";
 
-  private static final String MAKE =
+  private static final String MAY_MIGRATE =
       """
-      CREATE TABLE identity (
-        one        integer NOT NULL PRIMARY KEY CONSTRAINT identity_is_one_row CHECK (one = 1),
-        id         text    NOT NULL,
-        cluster    text    NOT NULL,
-        service    integer NOT NULL,
-        version    integer NOT NULL,
-        is_whole   smallint NOT NULL CONSTRAINT identity_is_whole_is_a_flag CHECK (is_whole IN (0, 1)),
-        -- Which opening of the file that this was filled from was the last.
-        opening    bigint,
-        created_at text    NOT NULL
-      );
-      -- The elements of a JSON array, and a part of one, by the names that SQLite has for them.
-      CREATE FUNCTION json_each(list text) RETURNS TABLE (value text) LANGUAGE sql IMMUTABLE
-      AS 'SELECT json_array_elements_text(list::json)';
-      CREATE FUNCTION json_extract(element text, path text) RETURNS text LANGUAGE sql IMMUTABLE
-      AS 'SELECT jsonb_path_query_first(element::jsonb, path::jsonpath) #>> ''{}''';
+      SELECT 1 FROM pg_class WHERE oid = to_regclass('identity')
+      AND pg_has_role(relowner, 'USAGE') AND has_schema_privilege(relnamespace, 'CREATE')\
       """;
-
-  private static final String INSERT =
-      """
-      INSERT INTO identity (one, id, cluster, service, version, is_whole, created_at)
-      VALUES (1, ?, ?, ?, 0, ?, ?)\
-      """;
-
-  private static final String MOVE = "UPDATE identity SET version = ?";
-
-  /**
-   * A function with a search path of its own may run with its owner's rights, so it must see only
-   * this schema, also after the schema was renamed.
-   */
-  private static final String PIN_SEARCH_PATHS =
-      """
-      SELECT format('ALTER FUNCTION %s SET search_path = %I, pg_temp', oid::regprocedure, current_schema())
-      FROM pg_proc, unnest(proconfig) AS setting
-      WHERE pronamespace = to_regnamespace(quote_ident(current_schema())) AND CAST(proname AS text) IN (?)
-      AND starts_with(setting, 'search_path=') AND pg_has_role(proowner, 'USAGE')
-      AND setting <> format('search_path=%I, pg_temp', current_schema())\
-      """;
-
-  private static final Pattern FUNCTION = Pattern.compile("(?m)^CREATE FUNCTION (\\w+)");
 
   /** PostgreSQL reports a deadlock after a second; the other instance gives up after five. */
   private static final int DEADLOCK_ATTEMPTS = 30;
 
   private final Schema schema;
+  private final Ddl ddl;
   private final String name;
   private final PostgresUrl url;
   private final Consumer<DatabaseEvent> events;
 
   Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
     this.schema = schema;
+    this.ddl = new Ddl(schema);
     this.name = PostgresUrl.name(url);
     this.url = new PostgresUrl(url);
     this.events = events;
@@ -112,7 +73,7 @@ final class Setup {
       var tx = open.statements();
       Requirements.requireWritableServer(tx);
       tx.list(LIFT_LIMITS, _ -> true);
-      tx.find(LOCK, _ -> true, schema.applicationId());
+      tx.runScript(ddl.lock());
       var onDefaultPath =
           Connector.isPooled(connection)
               ? SchemaChoice.installed(tx, schema.applicationId())
@@ -124,24 +85,14 @@ final class Setup {
         create(tx, home, filledFrom, now);
       }
       var found = Identity.read(tx);
-      migrate(tx, found);
+      migrate(tx, found, home);
       requireFilling(found, filledFrom);
       Requirements.requireTables(tx, schema);
-      pinSearchPaths(tx);
+      tx.runScript(ddl.pinSearchPaths());
       tx.find(Monitor.WRITE_TO_WAL, _ -> true);
       open.commit();
       return new Ready(home, how(found.id(), isNew, found.isCopy()));
     }
-  }
-
-  private void pinSearchPaths(Statements tx) {
-    var functions =
-        IntStream.rangeClosed(1, schema.version())
-            .mapToObj(schema::script)
-            .flatMap(script -> FUNCTION.matcher(script).results())
-            .map(found -> found.group(1))
-            .toList();
-    tx.list(PIN_SEARCH_PATHS, row -> row.text(1), functions).forEach(tx::runScript);
   }
 
   private static void requireFilling(Identity found, Optional<String> filledFrom) {
@@ -163,7 +114,7 @@ final class Setup {
   }
 
   private void create(Statements tx, SchemaChoice home, Optional<String> filledFrom, Instant now) {
-    Requirements.requireUnicode(tx);
+    Requirements.UNICODE.require(tx);
     var mayUse = tx.find(MAY_USE_SCHEMA, row -> row.flag(1), home.name());
     if (mayUse.isEmpty()) {
       createSchema(tx, SchemaChoice.quote(home.name()));
@@ -172,12 +123,11 @@ final class Setup {
           "the database user lacks privileges on the schema %s; grant USAGE and CREATE on it"
               .formatted(home.name()));
     }
-    tx.runScript(MAKE);
+    tx.runScript(ddl.requireOwnerOfFirstSource());
+    tx.runScript(Ddl.CREATE_IDENTITY);
     tx.changeOne(
-        INSERT,
+        ddl.insertIdentity("?", "?", "?"),
         filledFrom.orElseGet(() -> UUID.randomUUID().toString()),
-        Identity.currentCluster(tx),
-        schema.applicationId(),
         filledFrom.isEmpty(),
         now.toString());
   }
@@ -187,7 +137,8 @@ final class Setup {
       tx.runScript("CREATE SCHEMA " + quoted);
     } catch (SqlFailure e) {
       throw new DatabaseUnusable(
-          "the schema %s is missing and cannot be created: %s".formatted(quoted, Diagnosis.of(e)),
+          "the schema %s is missing and cannot be created: %s, or create it with inorder schema"
+              .formatted(quoted, Diagnosis.of(e)),
           e);
     }
   }
@@ -199,7 +150,7 @@ final class Setup {
     return isCopy ? new DatabaseEvent.Restored(name, id) : new DatabaseEvent.Opened(name, id);
   }
 
-  private void migrate(Statements tx, Identity found) {
+  private void migrate(Statements tx, Identity found, SchemaChoice home) {
     if (found.service() != schema.applicationId()) {
       throw new DatabaseUnusable(
           "it belongs to another service; give each service its own database or currentSchema");
@@ -210,11 +161,15 @@ final class Setup {
               .formatted(found.version(), schema.version()));
     }
     if (found.version() > 0 && found.version() < schema.version()) {
+      if (tx.find(MAY_MIGRATE, _ -> true).isEmpty()) {
+        throw new DatabaseUnusable(
+            "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run the script of inorder schema --from %2$d"
+                .formatted(home.name(), found.version(), schema.version()));
+      }
       events.accept(new DatabaseEvent.Migrating(name, found.version(), schema.version()));
     }
     for (int version = found.version() + 1; version <= schema.version(); version++) {
-      runScript(tx, schema.script(version));
-      tx.changeOne(MOVE, version);
+      runWithRetries(tx, ddl.migration(version));
     }
   }
 
@@ -223,12 +178,11 @@ final class Setup {
    * the work and the locks of earlier scripts, so a retry does not recreate the deadlock from the
    * start.
    */
-  private static void runScript(Statements tx, String script) {
+  private static void runWithRetries(Statements tx, List<String> scripts) {
     tx.run("SAVEPOINT script");
     for (int attempt = 1; ; attempt++) {
       try {
-        tx.runScript(script);
-        Renames.moveDependents(tx, script);
+        scripts.forEach(tx::runScript);
         return;
       } catch (SqlFailure e) {
         if (!SqlState.of(e).isDeadlock() || attempt == DEADLOCK_ATTEMPTS) {
