@@ -17,6 +17,7 @@
     <module>test-fixtures/scratch-kafka</module>
     <module>service-kit</module>
     <module>storage</module>
+    <module>flow-rules</module>
     <module>flow-types</module>
     <module>producer-service</module>
     <module>consumer-service</module>
@@ -24,6 +25,7 @@
     <module>checker</module>
     <module>backup-restore</module>
     <module>launcher</module>
+    <module>libraries</module>
     <module>benchmarks</module>
     <module>system-tests</module>
   </modules>
@@ -133,7 +135,17 @@
       </dependency>
       <dependency>
         <groupId>dev.inorder</groupId>
+        <artifactId>flow-rules</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
         <artifactId>flow-types</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>inorder-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -706,7 +718,7 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs>
-            <arg>-Xlint:all,-path,-processing,-serial,-requires-automatic,-classfile</arg>
+            <arg>-Xlint:all,-options,-path,-processing,-serial,-requires-automatic,-classfile</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>

@@ -8,8 +8,8 @@ lock=$home/launcher/target/lock
 # Whether the runtime modules and the given ones have jars that are newer than their sources.
 is_built() {
   local module jar
-  for module in event-contract flow-types service-kit storage checker backup-restore launcher \
-    "${services[@]}" "$@"; do
+  for module in event-contract flow-rules flow-types service-kit storage checker backup-restore \
+    launcher "${services[@]}" "$@"; do
     jar=$(find "$home/$module/target" -maxdepth 1 -name '*.jar' -print -quit 2>/dev/null)
     [ -n "$jar" ] || return 1
     [ -z "$(find "$home/$module/src/main" -type f -newer "$jar" -print -quit)" ] || return 1

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.inorder</groupId>
-      <artifactId>event-contract</artifactId>
+      <artifactId>flow-rules</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
@@ -23,14 +23,6 @@
     <dependency>
       <groupId>dev.inorder</groupId>
       <artifactId>storage</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>

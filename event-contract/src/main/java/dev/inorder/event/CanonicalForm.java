@@ -49,7 +49,7 @@ final class CanonicalForm {
 
   private void write(Payload payload) {
     char separator = '{';
-    for (var member : payload.members().entrySet()) {
+    for (var member : payload.asMap().entrySet()) {
       out.append(separator);
       quote(out, member.getKey());
       out.append(':');
@@ -60,11 +60,14 @@ final class CanonicalForm {
   }
 
   private void write(Scalar scalar) {
-    switch (scalar) {
-      case Scalar.Text(var text) -> quote(out, text);
-      case Scalar.Whole(var value) -> out.append(value);
-      case Scalar.Flag(var value) -> out.append(value);
-      case Scalar.Nothing() -> out.append("null");
+    if (scalar instanceof Scalar.Text text) {
+      quote(out, text.value());
+    } else if (scalar instanceof Scalar.Whole whole) {
+      out.append(whole.value());
+    } else if (scalar instanceof Scalar.Flag flag) {
+      out.append(flag.value());
+    } else {
+      out.append("null");
     }
   }
 

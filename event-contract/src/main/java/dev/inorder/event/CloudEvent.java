@@ -51,12 +51,12 @@ public final class CloudEvent {
 
   /** Reads a CloudEvent in structured mode. */
   public static EventReader.Reading read(byte[] utf8) {
-    return switch (StrictJson.read(utf8)) {
-      case StrictJson.Reading.Read(Json.Members object) -> read(structured(object));
-      case StrictJson.Reading.Read(var other) -> read(Fields.ofAnswer(other));
-      case StrictJson.Reading.NotJson(var fault) ->
-          new EventReader.Reading.NotAnEvent(List.of(fault));
-    };
+    return StrictJson.read(
+        utf8,
+        value ->
+            read(
+                value instanceof Json.Members object ? structured(object) : Fields.ofAnswer(value)),
+        fault -> new EventReader.Reading.NotAnEvent(List.of(fault)));
   }
 
   private static EventReader.Reading read(Fields fields) {
@@ -128,21 +128,22 @@ public final class CloudEvent {
   }
 
   private static void setData(Fields fields, byte[] json) {
-    switch (StrictJson.read(json)) {
-      case StrictJson.Reading.NotJson(var fault) -> fields.fault(fault.within("/" + DATA));
-      case StrictJson.Reading.Read(var value) -> {
-        var text = StrictJson.withoutBom(new String(json, UTF_8));
-        var members = (ParsedMembers) fields.members();
-        members.put(DATA, value);
-        members.setSource(DATA, new ParsedMembers.Source(text, 0, text.length(), 0));
-      }
+    var reading = StrictJson.read(json);
+    if (reading instanceof StrictJson.Reading.NotJson invalid) {
+      fields.fault(invalid.fault().within("/" + DATA));
+      return;
     }
+    var text = StrictJson.withoutBom(new String(json, UTF_8));
+    var members = (ParsedMembers) fields.members();
+    members.put(DATA, ((StrictJson.Reading.Read) reading).value());
+    members.setSource(DATA, new ParsedMembers.Source(text, 0, text.length(), 0));
   }
 
   /** SDKs send an integer attribute as a number or as a string. */
   private static Fields withNumber(Fields fields, String name) {
-    if (fields.members().get(name) instanceof Json.Text(var text) && text.matches("[0-9]{1,32}")) {
-      fields.members().put(name, new Json.Numeral(text.replaceFirst("^0+(?=.)", "")));
+    if (fields.members().get(name) instanceof Json.Text text
+        && text.value().matches("[0-9]{1,32}")) {
+      fields.members().put(name, new Json.Numeral(text.value().replaceFirst("^0+(?=.)", "")));
     }
     return fields;
   }
@@ -157,7 +158,7 @@ public final class CloudEvent {
   private static Optional<byte[]> base64(String text) {
     try {
       return Optional.of(Base64.getDecoder().decode(text));
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }

@@ -31,6 +31,16 @@ public final class Data {
     return DataReader.read(json);
   }
 
+  /** Why {@link #of(String)} refuses a text; empty if it does not. */
+  public static Optional<Fault> fault(String json) {
+    try {
+      var unused = DataReader.read(json);
+      return Optional.empty();
+    } catch (DataReader.Invalid e) {
+      return Optional.of(e.fault);
+    }
+  }
+
   /** Converts a payload of the built-in flow. */
   public static Data of(Payload payload) {
     return new Data(CanonicalForm.of(payload), payload);
@@ -46,8 +56,8 @@ public final class Data {
     if (flat != null) {
       return Optional.of(flat);
     }
-    return StrictJson.read(text.getBytes(UTF_8)) instanceof StrictJson.Reading.Read(var value)
-        ? Fields.ofAnswer(value).payloadOf("payload", value)
+    return StrictJson.read(text.getBytes(UTF_8)) instanceof StrictJson.Reading.Read read
+        ? Fields.ofAnswer(read.value()).payloadOf("payload", read.value())
         : Optional.empty();
   }
 

@@ -20,25 +20,23 @@ public record DeliveredEvent(EventReader.Reading reading, Optional<Signature> vo
   }
 
   public static DeliveredEvent read(byte[] utf8) {
-    return switch (StrictJson.read(utf8)) {
-      case StrictJson.Reading.Read(var value) -> read(value);
-      case StrictJson.Reading.NotJson(var fault) ->
-          new DeliveredEvent(new EventReader.Reading.NotAnEvent(List.of(fault)));
-    };
+    return StrictJson.read(
+        utf8,
+        DeliveredEvent::read,
+        fault -> new DeliveredEvent(new EventReader.Reading.NotAnEvent(List.of(fault))));
   }
 
   public static DeliveredEvent read(Json value) {
-    if (!(value instanceof Json.Members(var members, var repeated, int size))
-        || !members.containsKey(MEMBER)) {
+    if (!(value instanceof Json.Members object) || !object.members().containsKey(MEMBER)) {
       return new DeliveredEvent(EventReader.read(value));
     }
-    var marker = Fields.of(members.get(MEMBER), Set.of("actor", "reason"));
+    var marker = Fields.of(object.members().get(MEMBER), Set.of("actor", "reason"));
     var by = Signature.read(marker);
     var faults = marker.faults().stream().map(fault -> fault.within("/" + MEMBER)).toList();
-    var event = ParsedMembers.without(members, MEMBER);
+    var event = ParsedMembers.without(object.members(), MEMBER);
     return new DeliveredEvent(
         faults.isEmpty()
-            ? EventReader.read(new Json.Members(event, repeated, size - 1))
+            ? EventReader.read(new Json.Members(event, object.repeated(), object.size() - 1))
             : new EventReader.Reading.NotAnEvent(faults),
         by);
   }
@@ -53,8 +51,8 @@ public record DeliveredEvent(EventReader.Reading reading, Optional<Signature> vo
   }
 
   public Optional<Event> event() {
-    return reading instanceof EventReader.Reading.Read(var event)
-        ? Optional.of(event)
+    return reading instanceof EventReader.Reading.Read read
+        ? Optional.of(read.event())
         : Optional.empty();
   }
 

@@ -19,14 +19,14 @@ public final class EventFields {
   }
 
   static boolean isTyped(@Nullable Json kind) {
-    return kind instanceof Json.Text(var text) && text.contains(".");
+    return kind instanceof Json.Text text && text.value().contains(".");
   }
 
   /** Whether a request body is over {@link Limits#BODY_BYTES} without naming a typed kind. */
   public static boolean isOversized(byte[] body, String kind) {
     return body.length > Limits.BODY_BYTES
-        && !(StrictJson.read(body) instanceof StrictJson.Reading.Read(var value)
-            && new EventFields(Fields.ofAnswer(value), kind).isTyped);
+        && !(StrictJson.read(body) instanceof StrictJson.Reading.Read read
+            && new EventFields(Fields.ofAnswer(read.value()), kind).isTyped);
   }
 
   public boolean isTyped() {

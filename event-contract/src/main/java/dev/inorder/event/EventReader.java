@@ -26,10 +26,8 @@ public final class EventReader {
 
   /** Reads the text of one event. */
   public static Reading read(byte[] utf8) {
-    return switch (StrictJson.read(utf8)) {
-      case StrictJson.Reading.Read(var value) -> read(value);
-      case StrictJson.Reading.NotJson(var fault) -> new Reading.NotAnEvent(List.of(fault));
-    };
+    return StrictJson.read(
+        utf8, EventReader::read, fault -> new Reading.NotAnEvent(List.of(fault)));
   }
 
   /** Reads one event out of a larger text. */
@@ -72,10 +70,10 @@ public final class EventReader {
 
   /** The event of a canonical form that this system wrote itself. */
   public static Event readStored(String body) {
-    return switch (read(body.getBytes(UTF_8))) {
-      case Reading.Read(var event) -> event;
-      case Reading.NotAnEvent(var faults) ->
-          throw new IllegalStateException("a stored body is not a valid event: " + faults);
-    };
+    var reading = read(body.getBytes(UTF_8));
+    if (reading instanceof Reading.NotAnEvent invalid) {
+      throw new IllegalStateException("a stored body is not a valid event: " + invalid.faults());
+    }
+    return ((Reading.Read) reading).event();
   }
 }

@@ -25,7 +25,7 @@ public final class ExactNumber {
       long scale = number.scale();
       long digits = Math.max(number.precision() - scale, 1) + Math.max(scale, 0);
       return digits <= Limits.NUMBER_DIGITS ? Optional.of(number) : Optional.empty();
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException e) {
       return Optional.empty();
     }
   }

@@ -27,20 +27,20 @@ public final class Fields {
 
   /** The fields of {@code value}, of which {@code known} are all that there may be. */
   public static Fields of(Json value, Set<String> known) {
-    if (!(value instanceof Json.Members(var members, var repeated, var size))) {
+    if (!(value instanceof Json.Members object)) {
       var none = new Fields(Map.of());
       boolean passedOver = value instanceof Json.PassedOver;
       none.faults.add(new Fault("", passedOver ? TOO_MUCH : "must be a JSON object"));
       return none;
     }
-    var fields = new Fields(members);
-    for (var name : members.keySet()) {
+    var fields = new Fields(object.members());
+    for (var name : object.members().keySet()) {
       if (!known.contains(name)) {
         fields.fault(name, "is not a field of this object");
       }
     }
-    repeated.forEach(name -> fields.fault(name, "must not be given twice"));
-    if (size > StrictJson.KEPT_MEMBERS) {
+    object.repeated().forEach(name -> fields.fault(name, "must not be given twice"));
+    if (object.size() > StrictJson.KEPT_MEMBERS) {
       fields.faults.add(new Fault("", "has too many members"));
     }
     return fields;
@@ -51,8 +51,8 @@ public final class Fields {
    * be newer.
    */
   public static Fields ofAnswer(Json value) {
-    return value instanceof Json.Members(var members, _, _)
-        ? new Fields(members)
+    return value instanceof Json.Members object
+        ? new Fields(object.members())
         : of(value, Set.of());
   }
 
@@ -113,8 +113,8 @@ public final class Fields {
   public Optional<Boolean> flag(String name) {
     return value(name)
         .flatMap(value -> {
-          if (value instanceof Json.Flag(var flag)) {
-            return Optional.of(flag);
+          if (value instanceof Json.Flag flag) {
+            return Optional.of(flag.value());
           }
           return refused(name, "must be true or false");
         });
@@ -124,10 +124,10 @@ public final class Fields {
   public Optional<List<Json>> elements(String name, int least, int most) {
     return value(name)
         .flatMap(value -> {
-          if (value instanceof Json.Elements(var elements, var size)
-              && least <= size
-              && size <= most) {
-            return Optional.of(elements);
+          if (value instanceof Json.Elements array
+              && least <= array.size()
+              && array.size() <= most) {
+            return Optional.of(array.elements());
           }
           return refused(name, "must be an array of " + least + " to " + most + " elements");
         });
@@ -142,7 +142,7 @@ public final class Fields {
     return value(name)
         .flatMap(value -> {
           Optional<W> word =
-              value instanceof Json.Text(var text) ? Word.parse(set, text) : Optional.empty();
+              value instanceof Json.Text text ? Word.parse(set, text.value()) : Optional.empty();
           return word.or(() -> refused(name, Word.rule(set)));
         });
   }
@@ -161,13 +161,13 @@ public final class Fields {
 
   /** The same, out of a list of them. */
   public Optional<TraceParent> trace(String name, int at) {
-    return members.get(name) instanceof Json.Elements(var elements, _) && at < elements.size()
-        ? trace(elements.get(at))
+    return members.get(name) instanceof Json.Elements array && at < array.elements().size()
+        ? trace(array.elements().get(at))
         : Optional.empty();
   }
 
   private static Optional<TraceParent> trace(@Nullable Json value) {
-    return value instanceof Json.Text(var text) ? TraceParent.parse(text) : Optional.empty();
+    return value instanceof Json.Text text ? TraceParent.parse(text.value()) : Optional.empty();
   }
 
   /** Notes a fault that was found elsewhere. */
@@ -185,40 +185,48 @@ public final class Fields {
   }
 
   Optional<Payload> payloadOf(String name, Json value) {
-    if (!(value instanceof Json.Members(var given, var repeated, var size))) {
+    if (!(value instanceof Json.Members object)) {
       return refused(name, "must be an object");
     }
     int before = faults.size();
-    if (size > Limits.PAYLOAD_MEMBERS) {
+    if (object.size() > Limits.PAYLOAD_MEMBERS) {
       fault(name, PayloadRule.MEMBERS);
     }
     SortedMap<String, Scalar> scalars = new TreeMap<>();
     var pointer = Fault.pointer("", name);
-    given.forEach((member, json) -> {
-      var at = Fault.pointer(pointer, member);
-      if (repeated.contains(member)) {
-        faults.add(new Fault(at, "must not be given twice"));
-      }
-      if (!PayloadRule.isName(member)) {
-        faults.add(new Fault(pointer, PayloadRule.NAME));
-      }
-      scalar(at, json).ifPresent(scalar -> scalars.put(member, scalar));
-    });
-    return faults.size() == before ? Optional.of(new Payload(scalars)) : Optional.empty();
+    object
+        .members()
+        .forEach((member, json) -> {
+          var at = Fault.pointer(pointer, member);
+          if (object.repeated().contains(member)) {
+            faults.add(new Fault(at, "must not be given twice"));
+          }
+          if (!PayloadRule.isName(member)) {
+            faults.add(new Fault(pointer, PayloadRule.NAME));
+          }
+          scalar(at, json).ifPresent(scalar -> scalars.put(member, scalar));
+        });
+    return faults.size() == before ? Optional.of(Payload.of(scalars)) : Optional.empty();
   }
 
   private Optional<Scalar> scalar(String pointer, Json value) {
-    var scalar =
-        switch (value) {
-          case Json.Text(var text) -> new Scalar.Text(text);
-          case Json.Flag(var flag) -> new Scalar.Flag(flag);
-          case Json.Nothing() -> new Scalar.Nothing();
-          case Json.Numeral(var spelling) -> integer(spelling).map(Scalar.Whole::new).orElse(null);
-          case Json.Elements _, Json.Members _, Json.PassedOver _ -> null;
-        };
+    var scalar = asScalar(value);
     var fault = scalar == null ? Optional.of(scalarRule(value)) : PayloadRule.fault(scalar);
     fault.ifPresent(detail -> faults.add(new Fault(pointer, detail)));
     return fault.isPresent() ? Optional.empty() : Optional.ofNullable(scalar);
+  }
+
+  private static @Nullable Scalar asScalar(Json value) {
+    if (value instanceof Json.Text text) {
+      return new Scalar.Text(text.value());
+    }
+    if (value instanceof Json.Flag flag) {
+      return new Scalar.Flag(flag.value());
+    }
+    if (value instanceof Json.Numeral number) {
+      return integer(number.spelling()).map(Scalar.Whole::new).orElse(null);
+    }
+    return value instanceof Json.Nothing ? new Scalar.Nothing() : null;
   }
 
   private static String scalarRule(Json value) {
@@ -228,7 +236,7 @@ public final class Fields {
   private <T> Optional<T> parsed(
       String name, String rule, Function<String, Optional<T>> parse, Json value) {
     Optional<T> parsed =
-        value instanceof Json.Text(var text) ? parse.apply(text) : Optional.empty();
+        value instanceof Json.Text text ? parse.apply(text.value()) : Optional.empty();
     if (parsed.isEmpty()) {
       fault(name, rule);
     }
@@ -237,7 +245,7 @@ public final class Fields {
 
   private Optional<Long> within(String name, String rule, LongPredicate isWithin, Json value) {
     Optional<Long> integer =
-        value instanceof Json.Numeral(var spelling) ? integer(spelling) : Optional.empty();
+        value instanceof Json.Numeral number ? integer(number.spelling()) : Optional.empty();
     var within = integer.filter(isWithin::test);
     if (within.isEmpty()) {
       fault(name, rule);

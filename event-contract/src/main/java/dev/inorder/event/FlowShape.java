@@ -126,11 +126,11 @@ public final class FlowShape {
     if (member == null) {
       return new Meaning.UnknownSchema();
     }
-    if (payload.get(member).orElse(null) instanceof Scalar.Whole(var amount)
-        && 1 <= amount
-        && amount <= LARGEST_AMOUNT
-        && payload.members().size() == 1) {
-      return new Meaning.Amount(amount);
+    if (payload.get(member).orElse(null) instanceof Scalar.Whole amount
+        && 1 <= amount.value()
+        && amount.value() <= LARGEST_AMOUNT
+        && payload.asMap().size() == 1) {
+      return new Meaning.Amount(amount.value());
     }
     var detail =
         "must match schema %d: exactly one member, %s, an integer from 1 to %d"

@@ -27,7 +27,7 @@ public record History(String text) {
 
   /** The digest, where there is one. */
   public Optional<String> digest() {
-    return Optional.of(text).filter(_ -> isKnown());
+    return Optional.of(text).filter(unused -> isKnown());
   }
 
   private boolean isKnown() {

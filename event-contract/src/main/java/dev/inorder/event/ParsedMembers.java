@@ -36,7 +36,7 @@ final class ParsedMembers extends LinkedHashMap<String, Json> {
 
   void setSource(String name, Source source) {
     if (sources.isEmpty()) {
-      sources = HashMap.newHashMap(1);
+      sources = new HashMap<>(2);
     }
     sources.put(name, source);
   }

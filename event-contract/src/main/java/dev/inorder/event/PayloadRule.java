@@ -21,16 +21,22 @@ final class PayloadRule {
 
   /** What is out of bounds in a value, if anything is. */
   static Optional<String> fault(Scalar scalar) {
-    return switch (scalar) {
-      case Scalar.Text(var text) when hasLoneSurrogate(text) -> Optional.of(SURROGATE);
-      case Scalar.Text(var text)
-          when text.codePointCount(0, text.length()) > Limits.PAYLOAD_STRING_CHARACTERS ->
-          Optional.of(TEXT);
-      case Scalar.Whole(var value)
-          when value < -Limits.LARGEST_INTEGER || Limits.LARGEST_INTEGER < value ->
-          Optional.of(WHOLE);
-      case Scalar.Text _, Scalar.Whole _, Scalar.Flag _, Scalar.Nothing _ -> Optional.empty();
-    };
+    if (scalar instanceof Scalar.Text text) {
+      return fault(text.value());
+    }
+    return scalar instanceof Scalar.Whole whole
+            && (whole.value() < -Limits.LARGEST_INTEGER || Limits.LARGEST_INTEGER < whole.value())
+        ? Optional.of(WHOLE)
+        : Optional.empty();
+  }
+
+  private static Optional<String> fault(String text) {
+    if (hasLoneSurrogate(text)) {
+      return Optional.of(SURROGATE);
+    }
+    return text.codePointCount(0, text.length()) > Limits.PAYLOAD_STRING_CHARACTERS
+        ? Optional.of(TEXT)
+        : Optional.empty();
   }
 
   static boolean hasLoneSurrogate(String text) {

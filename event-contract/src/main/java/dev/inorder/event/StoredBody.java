@@ -37,9 +37,9 @@ public interface StoredBody {
 
   /** Empty unless the text is an event in canonical form. */
   static Optional<Event> parse(String body) {
-    return EventReader.read(body.getBytes(UTF_8)) instanceof EventReader.Reading.Read(var event)
-            && event.body().equals(body)
-        ? Optional.of(event)
+    return EventReader.read(body.getBytes(UTF_8)) instanceof EventReader.Reading.Read read
+            && read.event().body().equals(body)
+        ? Optional.of(read.event())
         : Optional.empty();
   }
 }

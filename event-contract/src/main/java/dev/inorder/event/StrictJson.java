@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Reads JSON text (RFC 8259) to the letter: UTF-8 alone, one value and nothing behind it, no
@@ -77,8 +78,16 @@ public final class StrictJson {
   public static Reading read(byte[] utf8) {
     return decode(utf8)
         .map(StrictJson::withoutBom)
-        .map(StrictJson::read)
+        .map(StrictJson::parse)
         .orElseGet(() -> new Reading.NotJson(new Fault("", "is not valid UTF-8")));
+  }
+
+  /** Reads a whole text, and converts either its value or its fault. */
+  static <T> T read(byte[] utf8, Function<Json, T> onValue, Function<Fault, T> onFault) {
+    var reading = read(utf8);
+    return reading instanceof Reading.NotJson invalid
+        ? onFault.apply(invalid.fault())
+        : onValue.apply(((Reading.Read) reading).value());
   }
 
   static String withoutBom(String text) {
@@ -92,7 +101,7 @@ public final class StrictJson {
     return isValid ? Optional.of(text) : Optional.empty();
   }
 
-  private static Reading read(String text) {
+  private static Reading parse(String text) {
     try (var parser = FACTORY.createParser(text)) {
       if (parser.nextToken() == null) {
         return new Reading.NotJson(new Fault("", "is empty; expected a JSON object"));
@@ -102,7 +111,7 @@ public final class StrictJson {
         return new Reading.NotJson(new Fault("", "has trailing content after the JSON value"));
       }
       return new Reading.Read(value);
-    } catch (StreamConstraintsException _) {
+    } catch (StreamConstraintsException e) {
       return new Reading.NotJson(
           new Fault("", "is nested more than " + DEEPEST_READ + " levels deep"));
     } catch (JsonProcessingException e) {

@@ -17,6 +17,7 @@ import java.sql.Connection;
 class StructureTest {
   private static final String CONTRACT = "dev.inorder.event..";
   private static final String KIT = "dev.inorder.kit..";
+  private static final String CLIENT = "dev.inorder.client..";
   private static final String RELAY = "dev.inorder.relay..";
   private static final String SYSTEM_TESTS = "dev.inorder.system..";
 
@@ -138,6 +139,7 @@ class StructureTest {
                       "dev.inorder.kit.sqlite..",
                       "dev.inorder.kit.postgres..",
                       "dev.inorder.scratch..",
+                      CLIENT,
                       SYSTEM_TESTS)))
           .should()
           .dependOnClassesThat()
@@ -205,7 +207,7 @@ class StructureTest {
   @ArchTest
   static final ArchRule nobodyCallsTheTransactionMethodsOfJdbc =
       noClasses()
-          .that(not(resideInAPackage("dev.inorder.kit.postgres..")))
+          .that(not(resideInAnyPackage("dev.inorder.kit.postgres..", CLIENT)))
           .should()
           .callMethod(Connection.class, "setAutoCommit", boolean.class)
           .orShould()

@@ -148,11 +148,13 @@ public final class FlowType {
   }
 
   private Validation amount(int version, Data payload) {
-    return switch (shape.read(version, payload.flat().orElseThrow())) {
-      case FlowShape.Meaning.Amount(long amount) -> new Validation.Valid(amount);
-      case FlowShape.Meaning.UnknownSchema() -> new Validation.UnknownVersion(shape.schemas());
-      case FlowShape.Meaning.NotTheSchemas(var fault) -> new Validation.Invalid(List.of(fault));
-    };
+    var meaning = shape.read(version, payload.flat().orElseThrow());
+    if (meaning instanceof FlowShape.Meaning.NotTheSchemas invalid) {
+      return new Validation.Invalid(List.of(invalid.fault()));
+    }
+    return meaning instanceof FlowShape.Meaning.Amount amount
+        ? new Validation.Valid(amount.value())
+        : new Validation.UnknownVersion(shape.schemas());
   }
 
   /**

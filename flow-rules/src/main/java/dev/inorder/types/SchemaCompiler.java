@@ -37,10 +37,10 @@ final class SchemaCompiler {
   static PayloadSchema compile(Element source, Budget budget) {
     var errors = META_SCHEMA.validate(source.node());
     if (!errors.isEmpty()) {
-      var at = source.at(errors.getFirst().getInstanceLocation().toString());
+      var at = source.at(errors.get(0).getInstanceLocation().toString());
       boolean hasNull = at.node().isNull() || at.node().valueStream().anyMatch(JsonNode::isNull);
       throw at.invalid(
-          "invalid schema at %s: %s".formatted(at.pointer(), errors.getFirst().getMessage())
+          "invalid schema at %s: %s".formatted(at.pointer(), errors.get(0).getMessage())
               + (hasNull ? "; the type \"null\" must be quoted" : ""));
     }
     return budget.call(new SchemaCompiler(source)::build);
@@ -59,7 +59,7 @@ final class SchemaCompiler {
             dialect(),
             builder ->
                 builder
-                    .schemaLoader(loader -> loader.block(_ -> true))
+                    .schemaLoader(loader -> loader.block(iri -> true))
                     .schemaRegistryConfig(
                         config().regularExpressionFactory(LinearPattern::new).build()));
     var schema =
@@ -76,7 +76,7 @@ final class SchemaCompiler {
     // References resolve lazily. Trying each finds dangling ones and cycles, and may add more.
     for (int i = 0; i < referring.size(); i++) {
       var probe = new PayloadSchema(referring.get(i));
-      var _ =
+      var unused =
           reportAt(
               probe.schema().getSchemaNode(),
               "$ref",
@@ -91,7 +91,8 @@ final class SchemaCompiler {
             .specificationVersion(DRAFT.getSpecificationVersion())
             .idKeyword("$id")
             .keyword(new NonValidationKeyword("definitions"))
-            .unknownKeywordFactory((name, _) -> new CheckedKeyword(new AnnotationKeyword(name)));
+            .unknownKeywordFactory(
+                (name, context) -> new CheckedKeyword(new AnnotationKeyword(name)));
     DRAFT.getKeywords().values().stream()
         .filter(keyword -> !keyword.getValue().equals("format"))
         .map(CheckedKeyword::new)

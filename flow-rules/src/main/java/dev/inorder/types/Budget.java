@@ -1,5 +1,7 @@
 package dev.inorder.types;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.function.Supplier;
 
 /**
@@ -10,7 +12,7 @@ final class Budget {
   private static final int STEPS = 2_000_000;
 
   /** The validator gives regular expressions no context to carry the budget in. */
-  private static final ScopedValue<Budget> CURRENT = ScopedValue.newInstance();
+  private static final ThreadLocal<Budget> CURRENT = new ThreadLocal<>();
 
   private long left = STEPS;
 
@@ -21,12 +23,18 @@ final class Budget {
     }
   }
 
+  /** Calls must not be nested. */
   <T> T call(Supplier<T> work) {
-    return ScopedValue.where(CURRENT, this).call(work::get);
+    CURRENT.set(this);
+    try {
+      return work.get();
+    } finally {
+      CURRENT.remove();
+    }
   }
 
   static void spend(long steps) {
-    var budget = CURRENT.get();
+    var budget = requireNonNull(CURRENT.get());
     budget.left -= steps;
     if (budget.left < 0) {
       throw new Exceeded("the schema exceeds the limit of " + STEPS + " evaluation steps");

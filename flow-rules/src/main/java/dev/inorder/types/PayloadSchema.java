@@ -31,7 +31,10 @@ record PayloadSchema(Schema schema) {
             Budget.spend(STEPS_PER_ERROR);
             // Keywords compare error counts, so the list must grow; repeating an entry costs no
             // memory.
-            super.addError(getErrors().size() < REPORTED_FAULTS ? error : getErrors().getLast());
+            super.addError(
+                getErrors().size() < REPORTED_FAULTS
+                    ? error
+                    : getErrors().get(REPORTED_FAULTS - 1));
           }
         };
     schema.validate(context, tree);

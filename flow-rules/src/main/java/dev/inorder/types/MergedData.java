@@ -28,7 +28,7 @@ public final class MergedData {
   public static Optional<MergedData> ofStored(String json) {
     try {
       return Optional.of(new MergedData(json)).filter(data -> data.tree.isObject());
-    } catch (RuntimeException _) {
+    } catch (RuntimeException e) {
       return Optional.empty();
     }
   }

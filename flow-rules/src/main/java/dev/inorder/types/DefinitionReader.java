@@ -164,7 +164,7 @@ final class DefinitionReader {
       }
       for (var schema : event.members()) {
         schemas
-            .computeIfAbsent(kind(event), _ -> new TreeMap<>())
+            .computeIfAbsent(kind(event), unused -> new TreeMap<>())
             .put(version(schema), SchemaCompiler.compile(schema, budget));
         rules.put(
             "schema %s of event %s".formatted(schema.key(), event.key()),

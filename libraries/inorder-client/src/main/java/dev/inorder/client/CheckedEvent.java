@@ -1,0 +1,58 @@
+package dev.inorder.client;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.inorder.client.AppendRefusedException.Reason;
+import dev.inorder.event.Data;
+import dev.inorder.event.EventId;
+import dev.inorder.event.Fault;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Kind;
+import dev.inorder.event.TraceParent;
+import java.util.List;
+import java.util.Optional;
+
+/** An event whose text can be sent unchanged, with its payload in canonical form. */
+record CheckedEvent(FlowId flowId, Kind kind, Data payload, Optional<String> traceparent) {
+  static CheckedEvent of(NewEvent event) throws AppendRefusedException {
+    var flowId = FlowId.parse(event.flowId()).orElseThrow(() -> invalid("/flow_id", FlowId.RULE));
+    if (event.eventId() != null && EventId.parse(event.eventId()).isEmpty()) {
+      throw invalid("/event_id", EventId.RULE);
+    }
+    var traceparent =
+        Optional.ofNullable(event.traceparent())
+            .flatMap(TraceParent::parse)
+            .map(TraceParent::value);
+    return new CheckedEvent(flowId, kind(event.kind()), payload(event.payload()), traceparent);
+  }
+
+  private static Kind kind(String kind) throws AppendRefusedException {
+    try {
+      return new Kind(kind);
+    } catch (IllegalArgumentException e) {
+      throw invalid("/kind", String.valueOf(e.getMessage()).replaceFirst("^kind ", ""));
+    }
+  }
+
+  private static Data payload(String json) throws AppendRefusedException {
+    try {
+      return Data.of(json);
+    } catch (IllegalArgumentException e) {
+      throw invalid(List.of(Data.fault(json).orElseThrow().within("/payload")));
+    }
+  }
+
+  static AppendRefusedException invalid(String pointer, String detail) {
+    return invalid(List.of(new Fault(pointer, detail)));
+  }
+
+  static AppendRefusedException invalid(List<Fault> faults) {
+    var violations =
+        faults.stream().map(fault -> new Violation(fault.pointer(), fault.detail())).toList();
+    var message =
+        violations.stream()
+            .map(Violation::toString)
+            .collect(joining("; ", "The event is invalid: ", ""));
+    return new AppendRefusedException(Reason.INVALID_REQUEST, message, violations, null);
+  }
+}

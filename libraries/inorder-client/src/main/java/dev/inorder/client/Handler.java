@@ -1,0 +1,20 @@
+package dev.inorder.client;
+
+import java.sql.Connection;
+
+/**
+ * Your code for the events of a subscription. With a concurrency above 1 it must be thread-safe.
+ */
+@FunctionalInterface
+public interface Handler {
+  /**
+   * Handles one event. Writes on the connection take effect exactly once. Anything else that the
+   * method does may be repeated, because another event can roll back the batch.
+   *
+   * @param connection the transaction that took the event; {@code close} is ignored, and {@code
+   *     commit} and {@code rollback} throw, but savepoints work
+   * @param event the next event of its flow
+   * @throws Exception to have the event retried with backoff; its flow waits meanwhile
+   */
+  void handle(Connection connection, ReceivedEvent event) throws Exception;
+}

@@ -1,0 +1,101 @@
+package dev.inorder.client;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The SQL that a worker runs for one subscription. */
+record Inbox(SchemaName schema, String subscription) {
+  private static final String TAKE =
+      "SELECT source, flow_id, seq, event_id, kind, schema, payload, txid_current() FROM %s.take(?, ?)";
+  private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
+  private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock(hashtextextended(?, 0))";
+  private static final String TRANSACTION = "SELECT txid_current()";
+
+  /** As many as the consumer stores. */
+  private static final int ERROR_CHARACTERS = 1000;
+
+  /** Events, and the ID of the transaction that took them. */
+  record Taken(List<ReceivedEvent> events, long transaction) {}
+
+  Taken take(Connection connection, int limit) throws SQLException {
+    try (var statement = connection.prepareStatement(schema.in(TAKE))) {
+      statement.setString(1, subscription);
+      statement.setInt(2, limit);
+      List<ReceivedEvent> events = new ArrayList<>();
+      long transaction = 0;
+      try (var row = statement.executeQuery()) {
+        while (row.next()) {
+          events.add(
+              new ReceivedEvent(
+                  row.getString(1),
+                  row.getString(2),
+                  row.getLong(3),
+                  row.getString(4),
+                  row.getString(5),
+                  row.getInt(6),
+                  row.getString(7)));
+          transaction = row.getLong(8);
+        }
+      }
+      return new Taken(List.copyOf(events), transaction);
+    } catch (SQLException e) {
+      throw explain(e);
+    }
+  }
+
+  /**
+   * Throws if the transaction has failed, because a driver may report its commit as a success, or
+   * has been replaced by another.
+   */
+  void requireIntact(Connection connection, Taken taken) throws SQLException {
+    try (var statement = connection.prepareStatement(TRANSACTION);
+        var row = statement.executeQuery()) {
+      if (!row.next() || row.getLong(1) != taken.transaction()) {
+        throw new SQLException(
+            "A handler ended the worker's transaction. If it committed, the rest of its batch counts as handled",
+            "2D000");
+      }
+    } catch (SQLException e) {
+      throw SqlErrors.followsEarlierError(e)
+          ? new SQLException(
+              "A handler caught an SQL error, so the transaction cannot commit. Rethrow it, or roll back to a savepoint",
+              e.getSQLState(),
+              e)
+          : e;
+    }
+  }
+
+  void fail(Connection connection, ReceivedEvent event, Throwable cause) throws SQLException {
+    var error = SqlErrors.describe(cause);
+    try (var statement = connection.prepareStatement(schema.in(FAIL))) {
+      statement.setString(1, subscription);
+      statement.setString(2, event.flowId());
+      statement.setLong(3, event.seq());
+      statement.setString(
+          4,
+          error
+              .substring(0, Math.min(error.length(), ERROR_CHARACTERS))
+              .replaceAll("\\p{Cc}+", " "));
+      statement.setString(5, event.source());
+      statement.execute();
+    } catch (SQLException e) {
+      throw explain(e);
+    }
+  }
+
+  /** Until the transaction ends, excludes the workers of any process that also call this. */
+  boolean tryLock(Connection connection) throws SQLException {
+    try (var statement = connection.prepareStatement(TRY_LOCK)) {
+      statement.setString(1, "inorder worker " + schema.quoted() + "." + subscription);
+      try (var row = statement.executeQuery()) {
+        return row.next() && row.getBoolean(1);
+      }
+    }
+  }
+
+  private SQLException explain(SQLException error) {
+    return schema.explain(error, "consumer", "take", "fail");
+  }
+}

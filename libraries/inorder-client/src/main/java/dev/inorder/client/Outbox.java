@@ -1,0 +1,149 @@
+package dev.inorder.client;
+
+import dev.inorder.client.AppendRefusedException.Reason;
+import dev.inorder.event.Fault;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.InvalidFlowType;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends events in your own PostgreSQL transaction, so that they commit or roll back with it.
+ *
+ * <pre>{@code
+ * connection.setAutoCommit(false);
+ * markPaid(connection, 42);
+ * outbox.append(connection, "order:42", "order.paid", "{\"total\":12.50}");
+ * connection.commit();
+ * }</pre>
+ *
+ * <p>Payloads are validated against the flow type's stored JSON Schema. An instance caches the
+ * definitions and is thread-safe, so share one. An append is one round trip, plus one when its
+ * definition is new or has changed. The flow stays locked until the transaction ends.
+ */
+public final class Outbox {
+  /** A definition would have to change between every two calls to use these up. */
+  private static final int CALLS = 5;
+
+  private static final String APPEND =
+      "SELECT seq, definition FROM %s.append_validated(?, ?, CAST(? AS json), ?, ?, ?, ?, ?)";
+
+  private final SchemaName schema;
+  private final String sql;
+  private final Map<String, FlowType> types = new ConcurrentHashMap<>();
+
+  /** Uses the producer in the schema {@code outbox}. */
+  public Outbox() {
+    this("outbox");
+  }
+
+  /** Uses the producer in the given schema. The name is case-sensitive and not quoted. */
+  public Outbox(String schema) {
+    this.schema = new SchemaName(schema);
+    this.sql = this.schema.in(APPEND);
+  }
+
+  /** The seq of the event, or the current definition if nothing was written. */
+  private record Response(long seq, @Nullable String definition) {}
+
+  /** Short for {@link #append(Connection, NewEvent)} with {@link NewEvent#of}. */
+  public long append(Connection connection, String flowId, String kind, String payload)
+      throws SQLException {
+    return append(connection, NewEvent.of(flowId, kind, payload));
+  }
+
+  /**
+   * Appends an event. It is delivered only if the transaction commits.
+   *
+   * @return the event's seq in its flow
+   * @throws AppendRefusedException if the event is invalid or does not fit its flow
+   * @throws SQLException if the connection is in autocommit mode (SQLSTATE 25P01), or the database
+   *     fails
+   */
+  public long append(Connection connection, NewEvent event) throws SQLException {
+    if (connection.getAutoCommit()) {
+      throw new SQLException(
+          "The connection is in autocommit mode, so the event would commit without your other changes. Call setAutoCommit(false) first",
+          "25P01");
+    }
+    var checked = CheckedEvent.of(event);
+    var name =
+        checked
+            .kind()
+            .type()
+            .orElseThrow(
+                () -> CheckedEvent.invalid("/kind", "must name a flow type, like order.placed"));
+    var type = types.get(name);
+    for (int call = 0; call < CALLS; call++) {
+      List<Fault> faults =
+          type == null
+              ? List.of()
+              : type.validate(checked.kind(), event.schema(), checked.payload()).faults();
+      // The cached definition may be outdated, so only one that was just read may refuse.
+      if (call > 0 && !faults.isEmpty()) {
+        throw CheckedEvent.invalid(faults);
+      }
+      var response =
+          call(connection, event, checked, type != null && faults.isEmpty() ? type.digest() : null);
+      if (response.definition() == null) {
+        return response.seq();
+      }
+      type =
+          type != null && type.json().equals(response.definition())
+              ? type
+              : compile(name, response.definition());
+      types.put(name, type);
+    }
+    throw new SQLException("Flow type " + name + " keeps changing; retry the transaction", "40001");
+  }
+
+  private Response call(
+      Connection connection, NewEvent event, CheckedEvent checked, @Nullable String digest)
+      throws SQLException {
+    try (var statement = connection.prepareStatement(sql)) {
+      statement.setString(1, event.flowId());
+      statement.setString(2, event.kind());
+      statement.setString(3, checked.payload().text());
+      statement.setString(4, event.eventId());
+      statement.setObject(5, event.expectedSeq(), Types.BIGINT);
+      statement.setInt(6, event.schema());
+      statement.setString(7, checked.traceparent().orElse(null));
+      statement.setString(8, digest);
+      try (var row = statement.executeQuery()) {
+        row.next();
+        long seq = row.getLong(1);
+        return row.wasNull()
+            ? new Response(0, String.valueOf(row.getString(2)))
+            : new Response(seq, null);
+      }
+    } catch (SQLException e) {
+      throw translate(e);
+    }
+  }
+
+  private SQLException translate(SQLException error) {
+    for (var reason : Reason.values()) {
+      if (reason.sqlState.equals(error.getSQLState())) {
+        return new AppendRefusedException(reason, SqlErrors.summary(error), List.of(), error);
+      }
+    }
+    return schema.explain(error, "producer", "append", "append_validated");
+  }
+
+  private static FlowType compile(String name, String definition) throws SQLException {
+    try {
+      return FlowType.ofStored(definition);
+    } catch (InvalidFlowType e) {
+      throw new SQLException(
+          "Cannot read the stored definition of flow type %s; upgrade inorder-client to the producer's version"
+              .formatted(name),
+          "0A000",
+          e);
+    }
+  }
+}

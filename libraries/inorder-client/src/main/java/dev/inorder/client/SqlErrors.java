@@ -1,0 +1,56 @@
+package dev.inorder.client;
+
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Reads database errors without a dependency on the driver. */
+final class SqlErrors {
+  /** Causes can form a cycle. */
+  private static final int CAUSES = 20;
+
+  private SqlErrors() {}
+
+  /** The server's message without its severity and call stack. */
+  static String summary(SQLException error) {
+    return String.valueOf(error.getMessage())
+        .lines()
+        .findFirst()
+        .orElse("")
+        .replaceFirst("^ERROR: ", "");
+  }
+
+  /** A deadlock or a serialisation failure. */
+  static boolean isConflict(Throwable error) {
+    return hasState(error, "40001") || hasState(error, "40P01");
+  }
+
+  /** The transaction had failed before this statement. */
+  static boolean followsEarlierError(Throwable error) {
+    return hasState(error, "25P02");
+  }
+
+  static boolean isDisconnect(Throwable error) {
+    return hasState(error, "08") || hasState(error, "57P");
+  }
+
+  /** An error and, if its text omits that, its root cause. */
+  static String describe(Throwable error) {
+    var root = causes(error).reduce(error, (outer, inner) -> inner);
+    var text = error.toString();
+    return text.contains(String.valueOf(root.getMessage())) || root.equals(error)
+        ? text
+        : text + "; caused by " + root;
+  }
+
+  private static boolean hasState(Throwable error, String prefix) {
+    return causes(error)
+        .anyMatch(cause ->
+            cause instanceof SQLException sql
+                && String.valueOf(sql.getSQLState()).startsWith(prefix));
+  }
+
+  private static Stream<Throwable> causes(Throwable error) {
+    return Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(CAUSES);
+  }
+}

@@ -1,0 +1,186 @@
+package dev.inorder.client;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import dev.inorder.event.Limits;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+
+/**
+ * Handles the events of a subscription in your own PostgreSQL transactions, in order within each
+ * flow. Any number of workers, in any number of processes, may share a subscription.
+ *
+ * <pre>{@code
+ * Worker worker = Worker.builder(dataSource, "stock", (connection, event) -> reserve(connection, event)).start();
+ * }</pre>
+ *
+ * <p>One transaction takes a batch of events, calls the handler for each, and marks them as handled
+ * by committing. If an event fails, the batch rolls back, that event's flow is retried with
+ * backoff, and the other events are taken again. If batches deadlock, they run one at a time for a
+ * while. While the database or the subscription is missing, the worker logs that once and keeps
+ * trying.
+ *
+ * <p>The worker's threads keep the JVM alive until {@link #close}.
+ */
+public final class Worker implements AutoCloseable {
+  private final WorkerLoop.Shared shared;
+  private final Duration shutdownTimeout;
+  private final Map<Thread, WorkerLoop> threads = new LinkedHashMap<>();
+
+  private Worker(Builder builder) {
+    shared =
+        new WorkerLoop.Shared(
+            builder.transactions,
+            new Inbox(builder.schema, builder.subscription),
+            builder.handler,
+            new BatchPolicy(builder.batchSize),
+            new WorkerLog(builder.subscription, builder.listener),
+            builder.pollInterval,
+            new CountDownLatch(1));
+    shutdownTimeout = builder.shutdownTimeout;
+    for (int i = 1; i <= builder.concurrency; i++) {
+      var loop = new WorkerLoop(shared);
+      var thread = new Thread(loop, "inorder-" + builder.subscription + "-" + i);
+      thread.setDaemon(false);
+      threads.put(thread, loop);
+    }
+  }
+
+  /** Prepares a worker that borrows a connection for each transaction, so pass a pool. */
+  public static Builder builder(DataSource dataSource, String subscription, Handler handler) {
+    return builder(
+        new JdbcTransactions(requireNonNull(dataSource, "dataSource")), subscription, handler);
+  }
+
+  /** Prepares a worker whose transactions a framework manages. */
+  public static Builder builder(Transactions transactions, String subscription, Handler handler) {
+    return new Builder(transactions, subscription, handler);
+  }
+
+  /** Why events cannot be taken at present; empty if they can. A failing event is no outage. */
+  public Optional<Throwable> outage() {
+    return shared.log().outage();
+  }
+
+  /** Starts no further batch, and returns at once. */
+  public void stop() {
+    shared.stop().countDown();
+  }
+
+  /**
+   * Stops, and waits for the running batches. Those that exceed the shutdown timeout are rolled
+   * back, and their threads are interrupted. A handler that wants to end its own worker calls
+   * {@link #stop}.
+   */
+  @Override
+  public void close() {
+    stop();
+    long deadline = System.nanoTime() + shutdownTimeout.toNanos();
+    threads.forEach((thread, loop) -> {
+      if (!thread.equals(Thread.currentThread()) && !ends(thread, deadline)) {
+        shared.log().warn("rolling back a batch that is still running at shutdown", null);
+        loop.abort();
+        thread.interrupt();
+      }
+    });
+  }
+
+  private static boolean ends(Thread thread, long deadline) {
+    try {
+      NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return !thread.isAlive();
+  }
+
+  /** Observes a worker, for metrics. It is called on the worker's threads, outside transactions. */
+  public interface Listener {
+    /** A batch has committed, after running for the given time. */
+    default void handled(List<ReceivedEvent> events, Duration duration) {}
+
+    /** An event has failed, and will be retried with backoff. */
+    default void failed(ReceivedEvent event, Throwable error) {}
+
+    /** A batch was rolled back without blaming an event, for example after a deadlock. */
+    default void retrying(Throwable error) {}
+  }
+
+  /** The settings of a worker. A value out of range throws {@link IllegalArgumentException}. */
+  public static final class Builder {
+    private static final Pattern SUBSCRIPTION = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+    private static final int THREADS = 256;
+    private static final Duration LONGEST = Duration.ofHours(1);
+
+    private final Transactions transactions;
+    private final String subscription;
+    private final Handler handler;
+    private SchemaName schema = new SchemaName("inbox");
+    private int concurrency = 1;
+    private int batchSize = 100;
+    private Duration pollInterval = Duration.ofMillis(100);
+    private Duration shutdownTimeout = Duration.ofSeconds(20);
+    private Listener listener = new Listener() {};
+
+    private Builder(Transactions transactions, String subscription, Handler handler) {
+      if (!SUBSCRIPTION.matcher(subscription).matches()) {
+        throw new IllegalArgumentException(
+            "The subscription name \"%s\" must have 1 to 64 letters, digits, _ or -"
+                .formatted(subscription));
+      }
+      this.transactions = requireNonNull(transactions, "transactions");
+      this.subscription = subscription;
+      this.handler = requireNonNull(handler, "handler");
+    }
+
+    /** The consumer's schema, case-sensitive and not quoted. Default: {@code inbox}. */
+    public Builder schema(String name) {
+      schema = new SchemaName(name);
+      return this;
+    }
+
+    /** Threads, each with a connection while it runs a batch: 1 to 256. Default: 1. */
+    public Builder concurrency(int threads) {
+      concurrency = Ranges.require("concurrency", threads, 1, THREADS);
+      return this;
+    }
+
+    /** The limit of events in one transaction: 1 to 1,000. Default: 100. */
+    public Builder batchSize(int events) {
+      batchSize = Ranges.require("batch size", events, 1, Limits.BATCH_EVENTS);
+      return this;
+    }
+
+    /** The longest wait between two polls while idle: 1 ms to 1 hour. Default: 100 ms. */
+    public Builder pollInterval(Duration interval) {
+      pollInterval = Ranges.require("poll interval", interval, Duration.ofMillis(1), LONGEST);
+      return this;
+    }
+
+    /** How long {@link Worker#close} waits for running batches: up to 1 hour. Default: 20 s. */
+    public Builder shutdownTimeout(Duration timeout) {
+      shutdownTimeout = Ranges.require("shutdown timeout", timeout, Duration.ZERO, LONGEST);
+      return this;
+    }
+
+    /** Sets the listener. Failures are logged with or without one. */
+    public Builder listener(Listener listener) {
+      this.listener = requireNonNull(listener, "listener");
+      return this;
+    }
+
+    /** Starts a worker. It does not wait for the database. */
+    public Worker start() {
+      var worker = new Worker(this);
+      worker.threads.keySet().forEach(Thread::start);
+      return worker;
+    }
+  }
+}
