@@ -24,16 +24,26 @@ record Fold(long seq, Standing standing, History history, Optional<String> type)
 
   /** Where the flow stands after one more event; nothing where that does not follow. */
   Optional<Fold> after(Event event, StoredTypes types) {
-    var rules = types.of(event.kind());
-    if (event.seq() != seq + 1
-        || rules.isEmpty()
-        || !(rules.get().validate(event.kind(), event.schema(), event.data())
-            instanceof FlowType.Validation.Valid(long amount))) {
-      return Optional.empty();
-    }
+    return types
+        .of(event.kind())
+        .flatMap(rules ->
+            rules.validate(event.kind(), event.schema(), event.data())
+                    instanceof FlowType.Validation.Valid(long amount)
+                ? after(event, rules, amount)
+                : Optional.empty());
+  }
+
+  /** The same at the producer, where SQL may have appended a payload that violates its schema. */
+  Optional<Fold> afterCommit(Event event, StoredTypes types) {
+    return event.kind().type().isEmpty()
+        ? after(event, types)
+        : types.of(event.kind()).flatMap(rules -> after(event, rules, 0));
+  }
+
+  private Optional<Fold> after(Event event, FlowType rules, long amount) {
     return rules
-        .get()
         .step(type, standing, event, amount)
+        .filter(_ -> event.seq() == seq + 1)
         .map(next -> new Fold(seq + 1, next, history.then(event), event.kind().type()));
   }
 

@@ -38,7 +38,7 @@ final class ProducerFlow {
     }
     var event = StoredEvent.read(report, row.place(), row.event(), row.body());
     var before = fold;
-    fold = event.flatMap(step -> before.flatMap(stood -> stood.after(step, types)));
+    fold = event.flatMap(step -> before.flatMap(stood -> stood.afterCommit(step, types)));
     if (event.isPresent() && before.isPresent() && fold.isEmpty()) {
       report.add(
           Kind.ILLEGAL_STEP,

@@ -36,6 +36,10 @@ public final class Advancing {
     return commit(requests);
   }
 
+  public boolean isRestored() {
+    return recovery.isRestored();
+  }
+
   /** The same also where the producer was restored: for steps that the consumer has. */
   public List<AdvanceOutcome> commit(List<Advance> requests) {
     if (requests.isEmpty()) {

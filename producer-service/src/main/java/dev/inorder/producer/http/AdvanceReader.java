@@ -36,9 +36,18 @@ final class AdvanceReader {
   private static final Kind ANY_BUILT_IN = new Kind("reserved");
 
   private final FlowTypes types;
+  private final Schemas schemas;
 
-  AdvanceReader(FlowTypes types) {
+  /** What becomes of a typed payload that violates its JSON Schema. */
+  enum Schemas {
+    ENFORCE,
+    /** For recovered events, which SQL may have appended without validation. */
+    IGNORE
+  }
+
+  AdvanceReader(FlowTypes types, Schemas schemas) {
     this.types = types;
+    this.schemas = schemas;
   }
 
   /** What one of many turned out to be. */
@@ -166,6 +175,11 @@ final class AdvanceReader {
     var result = cached.get().validate(kind, version, payload);
     if (result instanceof FlowType.Validation.Valid(long amount)) {
       return Optional.of(new Validated(cached.get(), amount));
+    }
+    if (schemas == Schemas.IGNORE
+        && kind.type().isPresent()
+        && result instanceof FlowType.Validation.Invalid) {
+      return Optional.of(new Validated(cached.get(), 0));
     }
     if (kind.type()
         .flatMap(types::find)

@@ -35,12 +35,12 @@ public final class AdvanceRoutes {
   private static final String RECOVERED = "recovered";
 
   private final Advancing advancing;
-  private final AdvanceReader reader;
+  private final FlowTypes types;
   private final Watches watches;
   private final InstantSource clock;
 
   public AdvanceRoutes(Advancing advancing, FlowTypes types, Watches watches, InstantSource clock) {
-    this.reader = new AdvanceReader(types);
+    this.types = types;
     this.advancing = advancing;
     this.watches = watches;
     this.clock = clock;
@@ -60,7 +60,8 @@ public final class AdvanceRoutes {
     var flow = FlowRoutes.flowId(request);
     var advance =
         ExampleBody.forSingle(beside, clock)
-            .read(request, Limits.TYPED_BODY_BYTES, body -> reader.read(flow, beside, body));
+            .read(
+                request, Limits.TYPED_BODY_BYTES, body -> reader(request).read(flow, beside, body));
     var outcome = advancing.advance(List.of(advance)).getFirst();
     var event = outcome.onDisk();
     return awaited.isPresent() && event.isPresent()
@@ -89,10 +90,10 @@ public final class AdvanceRoutes {
   private List<Reading> readBatch(Request request) {
     var beside = BesideBody.ofMany(request);
     return ExampleBody.forBatch(clock)
-        .read(request, Limits.BATCH_BYTES, body -> readBatch(body, beside));
+        .read(request, Limits.BATCH_BYTES, body -> readBatch(body, beside, reader(request)));
   }
 
-  private List<Reading> readBatch(byte[] body, BesideBody beside) {
+  private static List<Reading> readBatch(byte[] body, BesideBody beside, AdvanceReader reader) {
     var fields = Fields.of(Bodies.parse(body), Set.of("advances"));
     var elements = fields.elements("advances", 1, Limits.BATCH_EVENTS);
     Bodies.requireNone(fields.faults());
@@ -105,7 +106,14 @@ public final class AdvanceRoutes {
   private Route.Lines advanceLines(Request request) {
     var beside = BesideBody.ofMany(request);
     var advance = advancing(request);
+    var reader = reader(request);
     return lines -> answer(lines.stream().map(line -> reader.read(line, beside)).toList(), advance);
+  }
+
+  private AdvanceReader reader(Request request) {
+    boolean isRecovering = advancing.isRestored() && request.query().containsKey(RECOVERED);
+    return new AdvanceReader(
+        types, isRecovering ? AdvanceReader.Schemas.IGNORE : AdvanceReader.Schemas.ENFORCE);
   }
 
   /** How many steps are advanced: as any others, or as those that the consumer has already. */
