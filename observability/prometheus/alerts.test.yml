@@ -271,6 +271,20 @@ tests:
         exp_samples:
           - {labels: '{alertname="InorderCallersRefused"}', value: 1}
 
+  - name: SQL appends have filled the backlog
+    interval: 15s
+    input_series:
+      - {series: 'inorder_outbox_backlog{job="producer-service"}', values: '999x3 1000+50x40'}
+      - {series: 'inorder_outbox_backlog_limit{job="producer-service"}', values: '1000x44'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m45s
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m15s
+        exp_samples:
+          - {labels: '{alertname="InorderBacklogFull"}', value: 1}
+
   - name: the disk has no room left
     interval: 15s
     input_series:

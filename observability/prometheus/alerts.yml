@@ -174,6 +174,15 @@ groups:
 
   - name: inorder-storage
     rules:
+      - alert: InorderBacklogFull
+        expr: inorder_outbox_backlog >= inorder_outbox_backlog_limit
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $value }} events are waiting to be accepted. HTTP advances are rejected, but SQL appends
+            keep filling the disk.
+          runbook: docs/operations.md#inorderbacklogfull
       - alert: InorderCallersRefused
         expr: >-
           sum by (job) (rate(inorder_database_refused_total[1m])) > 0

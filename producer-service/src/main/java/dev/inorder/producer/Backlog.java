@@ -35,6 +35,10 @@ public final class Backlog {
     events.set(found);
   }
 
+  public long limit() {
+    return most;
+  }
+
   public long events() {
     return events.get();
   }

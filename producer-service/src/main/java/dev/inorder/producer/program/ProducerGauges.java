@@ -53,7 +53,11 @@ final class ProducerGauges {
 
   void show(Backlog backlog) {
     new Gauges<>(registry, backlog::events)
-        .show("inorder.outbox.backlog", "Committed events not yet accepted", Long::doubleValue);
+        .show("inorder.outbox.backlog", "Committed events not yet accepted", Long::doubleValue)
+        .show(
+            "inorder.outbox.backlog.limit",
+            "The backlog at which HTTP advances are rejected",
+            _ -> backlog.limit());
   }
 
   void show(Recovery recovery) {
