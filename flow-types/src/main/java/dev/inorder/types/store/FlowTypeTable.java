@@ -1,6 +1,7 @@
 package dev.inorder.types.store;
 
 import dev.inorder.event.Kind;
+import dev.inorder.kit.database.Dialect;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.types.FlowType;
@@ -32,9 +33,12 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
 """;
 
   /**
-   * Makes a concurrent registration, which has not seen the event, conflict with this transaction.
+   * The first event of a kind and a change of its type exclude each other. First events share the
+   * lock, because an application's transaction may hold it for long.
    */
-  private static final String TOUCH = "UPDATE flow_type SET digest = digest WHERE type = ?";
+  private static final String SHARE = "SELECT digest FROM flow_type WHERE type = ? FOR SHARE";
+
+  private static final String LOCK = "SELECT 1 FROM flow_type WHERE type = ? FOR UPDATE";
 
   private static final String MARK_USED = "INSERT INTO flow_type_event (kind, type) VALUES (?, ?)";
   private static final String IS_TYPE_USED = "SELECT 1 FROM flow_type_event WHERE type = ? LIMIT 1";
@@ -85,6 +89,14 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
         .toList();
   }
 
+  /** Waits for other registrations, and for transactions with the first event of a kind. */
+  static void lock(Transaction tx, FlowType type) {
+    if (tx.dialect() == Dialect.POSTGRES) {
+      tx.lock("flow_type");
+      tx.defer(LOCK, type.name());
+    }
+  }
+
   static void put(Transaction tx, FlowType type) {
     tx.changeOne(PUT, type.name(), type.digest(), type.json());
   }
@@ -121,7 +133,7 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
     /** Records that a kind that was looked up has an event, so that its type may only grow. */
     public void markUsed(Kind kind) {
       if (unused.remove(kind)) {
-        tx.changeOne(TOUCH, kind.type());
+
         tx.changeOne(MARK_USED, kind.value(), kind.type());
       }
     }
@@ -130,8 +142,14 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
       var name = kind.type().orElseThrow();
       var stored =
           tx.find(OF_KIND, row -> new Stored(row.text(1), row.flag(2)), kind.value(), name);
-      stored.filter(row -> !row.isUsed).ifPresent(_ -> unused.add(kind));
-      return stored.map(row -> compiled(tx, name, row.digest));
+      var digest = stored.map(Stored::digest);
+      if (stored.isPresent() && !stored.get().isUsed) {
+        unused.add(kind);
+        if (tx.dialect() == Dialect.POSTGRES) {
+          digest = tx.find(SHARE, row -> row.text(1), name);
+        }
+      }
+      return digest.map(current -> compiled(tx, name, current));
     }
   }
 

@@ -67,13 +67,18 @@ public final class SqlFlowTypes implements FlowTypes {
 
   @Override
   public Registration register(FlowType type) {
-    var outcome = database.write(tx -> register(tx, type));
+    var outcome = database.writeReadCommitted(tx -> register(tx, type));
     outcomes.accept(outcome);
     return outcome;
   }
 
   private Registration register(Transaction tx, FlowType given) {
     var plan = plan(tx, given);
+    if (plan.outcome.isWritten()) {
+      // Locks only for a change, so that a restart does not wait for an application's transaction.
+      FlowTypeTable.lock(tx, given);
+      plan = plan(tx, given);
+    }
     var type = plan.type;
     var outcome = plan.outcome;
     if (outcome.isWritten()) {

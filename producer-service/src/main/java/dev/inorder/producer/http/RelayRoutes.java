@@ -6,7 +6,6 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
-import dev.inorder.event.Mark;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.RelayWord;
 import dev.inorder.event.SourceId;
@@ -96,10 +95,7 @@ public final class RelayRoutes {
     var body = ProducerJson.object().put("claim", claim.id());
     body.put("lease_ms", claim.lease().toMillis()).put("goes_on", claim.goesOn());
     body.put("source", source.value());
-    claim
-        .last()
-        .map(last -> new Mark(recovery.epoch().number(), last.position(), last.eventId()))
-        .ifPresent(mark -> body.put("mark", mark.toString()));
+    claim.mark(recovery.epoch().number()).ifPresent(mark -> body.put("mark", mark.toString()));
     var events = body.putArray("events");
     var voided = interventions.voided(claim.entries());
     for (var entry : claim.entries()) {

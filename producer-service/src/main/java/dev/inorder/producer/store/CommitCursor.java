@@ -55,6 +55,11 @@ record CommitCursor(List<Range> ranges) {
             .toList());
   }
 
+  /** Whether a transaction was still open when the cursor passed it. */
+  boolean isLate(long transaction) {
+    return transaction < ranges.getLast().first;
+  }
+
   /** The cursor after a query that has read everything it could see. */
   CommitCursor afterAll(Visibility seen) {
     return after(seen.next, 0, seen);

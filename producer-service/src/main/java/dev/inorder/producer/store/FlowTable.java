@@ -43,8 +43,8 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
 """;
 
   /**
-   * The last argument is the seq that the flow must be at. PostgreSQL needs no check for that: it
-   * rejects the transaction if the row has changed since it was read.
+   * The last argument is the seq that the flow must be at. PostgreSQL needs no check for that: if
+   * the flow has moved since it was read, the outbox's unique key rejects the transaction.
    */
   private static final Sql MOVE =
       new Sql(
@@ -61,10 +61,12 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
               ?1::text[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::text[], ?6::text[])
             ON CONFLICT (flow_id) DO UPDATE
             SET seq = excluded.seq, state = excluded.state, history = excluded.history
-            WHERE flow_state.seq < excluded.seq
             RETURNING 1
           )\
           """);
+
+  private static final String LOCK =
+      "SELECT 1 FROM flow_state WHERE flow_id = ANY (?1::text[]) ORDER BY flow_id FOR NO KEY UPDATE";
 
   private static final String FIND_APPLIED =
       "SELECT applied, applied_at FROM flow WHERE flow_id = ?";
@@ -143,6 +145,11 @@ WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id L
           (_, earlier) -> row(flow, earlier == null ? flow.seq() - 1 : (Long) earlier.getLast()));
     }
     tx.changeOneEach(MOVE, List.copyOf(rows.values()));
+  }
+
+  /** Waits for the transactions that have moved the flows. PostgreSQL only. */
+  static void lock(Transaction tx, List<FlowId> flows) {
+    tx.defer(LOCK, TextArray.of(flows, FlowId::value));
   }
 
   static Applied applied(Snapshot view, FlowId flow) {

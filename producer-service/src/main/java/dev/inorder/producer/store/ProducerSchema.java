@@ -38,7 +38,9 @@ public final class ProducerSchema {
               "postgres/004-typed-archive.sql",
               "postgres/005-interventions.sql",
               "postgres/006-narrow-queue.sql",
-              "postgres/007-drop-moved-columns.sql"));
+              "postgres/007-drop-moved-columns.sql",
+              "postgres/008-canonical-json.sql",
+              "postgres/009-append.sql"));
 
   private ProducerSchema() {}
 }

@@ -4,6 +4,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Row;
 import dev.inorder.kit.database.Transaction;
+import dev.inorder.producer.dispatch.Claim.LateMark;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.Report;
 import dev.inorder.producer.dispatch.Retries;
@@ -40,8 +41,9 @@ final class Schedule {
           """
           , (SELECT typed_events = 0 FROM consumer_position WHERE one = 1),
           (SELECT min(position) FROM dispatch_wakeup) IS NOT NULL,
-          (SELECT sum(in_flight) FROM dispatch_turn WHERE in_flight > 0 AND ready_at + 0 > (SELECT ?))\
-          """);
+          (SELECT sum(in_flight) FROM dispatch_turn WHERE in_flight > 0 AND ready_at + 0 > (SELECT ?)),
+          """
+              + LateMarkTable.LATEST);
 
   private static final String WAKE =
       """
@@ -82,9 +84,18 @@ final class Schedule {
   private boolean isChanged;
 
   private record Opened(
-      DispatchState state, boolean holdsTyped, boolean hasWakeups, long inFlight) {
+      DispatchState state,
+      boolean holdsTyped,
+      boolean hasWakeups,
+      long inFlight,
+      Optional<LateMark> late) {
     static Opened read(Row row) {
-      return new Opened(DispatchState.read(row), row.flag(11), row.flag(12), row.integer(13));
+      return new Opened(
+          DispatchState.read(row),
+          row.flag(11),
+          row.flag(12),
+          row.integer(13),
+          LateMarkTable.read(row, 14));
     }
   }
 
@@ -149,6 +160,10 @@ final class Schedule {
 
   private boolean isFull() {
     return opened.inFlight >= Dispatch.MOST_ON_THE_ROAD;
+  }
+
+  Optional<LateMark> lateMark() {
+    return opened.late;
   }
 
   boolean holdsTyped() {

@@ -8,6 +8,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.TextArray;
 import dev.inorder.producer.OutboxEntry;
+import dev.inorder.producer.dispatch.Claim.LateMark;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.Fairness;
 import dev.inorder.producer.dispatch.Retries;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** One claim on PostgreSQL, while it is filled. Its cost does not depend on the backlog. */
@@ -70,6 +72,7 @@ final class SharedClaim implements Fairness.Filling {
   private final int limit;
   private final List<OutboxEntry> entries = new ArrayList<>();
   private long bytes;
+  private long latePosition;
 
   SharedClaim(Schedule schedule, LeaseId lease, int limit) {
     this.schedule = schedule;
@@ -130,6 +133,10 @@ final class SharedClaim implements Fairness.Filling {
       var page = read(size, skipped);
       var passed = page.events.subList(0, offer(page.events, skipped));
       var cursor = schedule.cursor();
+      passed.stream()
+          .filter(event -> cursor.isLate(event.transaction))
+          .findFirst()
+          .ifPresent(event -> latePosition = event.position);
       if (passed.size() == page.events.size() && passed.size() < size) {
         schedule.advance(cursor.afterAll(page.seen), !passed.isEmpty());
         return;
@@ -147,6 +154,13 @@ final class SharedClaim implements Fairness.Filling {
       schedule.leases.write(lease);
     }
     return entries.stream().sorted(comparingLong(OutboxEntry::position)).toList();
+  }
+
+  /** Call once, after the claim is filled. */
+  Optional<LateMark> markLateEvent() {
+    return latePosition == 0
+        ? schedule.lateMark()
+        : LateMarkTable.add(schedule.tx, latePosition, schedule.now).or(schedule::lateMark);
   }
 
   private boolean mayRead(int reads, int upTo) {

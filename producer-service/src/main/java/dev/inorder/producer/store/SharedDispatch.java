@@ -64,7 +64,8 @@ public final class SharedDispatch implements Dispatch {
         });
   }
 
-  private record Claimed(LeaseId id, List<OutboxEntry> entries, Seen seen) {}
+  private record Claimed(
+      LeaseId id, List<OutboxEntry> entries, Optional<Claim.LateMark> late, Seen seen) {}
 
   @Override
   public void committed() {
@@ -85,7 +86,7 @@ public final class SharedDispatch implements Dispatch {
     } else {
       polling.reset();
     }
-    return new Claim(claimed.id.text(), lease, claimed.entries, !closed);
+    return new Claim(claimed.id.text(), lease, claimed.entries, !closed, claimed.late);
   }
 
   private Claimed claim(Schedule schedule, int limit) {
@@ -97,7 +98,7 @@ public final class SharedDispatch implements Dispatch {
     }
     var entries = claim.finish();
     schedule.noteAsked();
-    return new Claimed(id, entries, schedule.close());
+    return new Claimed(id, entries, claim.markLateEvent(), schedule.close());
   }
 
   @Override

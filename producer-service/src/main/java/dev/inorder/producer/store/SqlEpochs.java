@@ -57,11 +57,21 @@ public final class SqlEpochs implements Epochs {
       UPDATE epoch SET restored_at = NULL, restored = NULL
       WHERE number = (SELECT max(number) FROM epoch) AND restored = ?\
       """;
+
+  /** Tells the SQL function append that this very database was checked. See 009-append.sql. */
+  private static final String STAMP =
+      """
+      UPDATE epoch SET stamp = epoch_stamp(pg_current_xact_id()::xid, tableoid)
+      WHERE number = (SELECT max(number) FROM epoch) AND stamp IS DISTINCT FROM epoch_stamp(xmin, tableoid)\
+      """;
+
   private static final String HOLDS =
       """
       SELECT 1 FROM outbox WHERE position = ?1 AND event_id = ?2
       UNION ALL
-      SELECT 1 FROM archived WHERE position = ?1 AND event_id = ?2\
+      SELECT 1 FROM archived WHERE position = ?1 AND event_id = ?2
+      UNION ALL
+      SELECT 1 FROM late_mark WHERE position = ?1 AND event_id = ?2\
       """;
 
   /**
@@ -104,7 +114,7 @@ public final class SqlEpochs implements Epochs {
         database.isShared() && tx.find(IS_UPGRADED, row -> row.flag(1)).orElseThrow();
     var why = isUpgraded ? Restored.UPGRADED : "the database was restored from a copy";
     tx.change(RESTORE_COPY, now.toEpochMilli(), why, database.incarnation(), Restored.UPGRADED);
-    return present(tx);
+    return stamp(tx);
   }
 
   @Override
@@ -120,7 +130,7 @@ public final class SqlEpochs implements Epochs {
                 "producer",
                 "nothing was lost in pg_upgrade"));
       }
-      return present(tx);
+      return stamp(tx);
     });
   }
 
@@ -143,7 +153,7 @@ public final class SqlEpochs implements Epochs {
             .formatted(later.event());
     return database.write(tx -> {
       tx.change(RESTORE, now.toEpochMilli(), why, present.number());
-      return present(tx);
+      return stamp(tx);
     });
   }
 
@@ -154,8 +164,16 @@ public final class SqlEpochs implements Epochs {
           OPEN, number, database.incarnation(), now.toEpochMilli(), by.actor(), by.reason());
       var subject = "epoch " + number;
       AuditTable.add(tx, now, new Entry("go_on", subject, by.actor(), by.reason()));
-      return present(tx);
+      return stamp(tx);
     });
+  }
+
+  /** Ends each change of the epoch. */
+  private Epoch stamp(Transaction tx) {
+    if (database.isShared()) {
+      tx.defer(STAMP);
+    }
+    return present(tx);
   }
 
   private static Epoch present(Snapshot view) {

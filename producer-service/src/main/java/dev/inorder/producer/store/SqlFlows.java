@@ -1,6 +1,7 @@
 package dev.inorder.producer.store;
 
 import ch.qos.logback.core.filter.Filter;
+import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.kit.database.Database;
@@ -19,11 +20,15 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** The flows in the producer's database. */
 public final class SqlFlows implements Flows {
   /** A flow that another transaction has locked must not hold up the rest of a group. */
   private static final String DO_NOT_WAIT_LONG = "SET LOCAL lock_timeout = '100ms'";
+
+  private static final int OPTIMISTIC_ATTEMPTS = 2;
 
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
@@ -67,22 +72,44 @@ public final class SqlFlows implements Flows {
   }
 
   private List<AdvanceOutcome> advanceAlone(Request request) {
-    return database.write(tx -> advance(tx, List.of(request))).getFirst();
+    return write(List.of(request), _ -> {}).getFirst();
   }
 
   private List<List<AdvanceOutcome>> advanceTogether(List<Request> requests) {
-    return database.write(tx -> {
-      tx.defer(DO_NOT_WAIT_LONG);
-      return advance(tx, requests);
-    });
+    return write(requests, tx -> tx.defer(DO_NOT_WAIT_LONG));
+  }
+
+  /**
+   * Takes no locks at first, and is retried if a flow has moved meanwhile. SQL appends queue for
+   * the flow's lock and could win every time, so after a few attempts this queues too.
+   */
+  private List<List<AdvanceOutcome>> write(List<Request> requests, Consumer<Transaction> prepare) {
+    var attempts = new AtomicInteger();
+    Optional<List<List<AdvanceOutcome>>> outcomes =
+        database.write(tx -> {
+          if (database.isShared() && attempts.incrementAndGet() > OPTIMISTIC_ATTEMPTS) {
+            return Optional.empty();
+          }
+          prepare.accept(tx);
+          return Optional.of(advance(tx, requests));
+        });
+    return outcomes.orElseGet(() ->
+        database.writeReadCommitted(tx -> {
+          prepare.accept(tx);
+          FlowTable.lock(tx, events(requests).stream().map(Event::flowId).toList());
+          return advance(tx, requests);
+        }));
+  }
+
+  private static List<Event> events(List<Request> requests) {
+    return requests.stream().flatMap(each -> each.advances.stream()).map(Advance::event).toList();
   }
 
   private List<List<AdvanceOutcome>> advance(Transaction tx, List<Request> requests) {
     tx.reusePlans();
     var ledger = new CommittedLedger(tx, types.in(tx));
     if (database.isShared()) {
-      var advances = requests.stream().flatMap(request -> request.advances.stream());
-      ledger.prefetch(advances.map(Advance::event).toList());
+      ledger.prefetch(events(requests));
     }
     List<List<AdvanceOutcome>> outcomes = new ArrayList<>(requests.size());
     for (var request : requests) {
