@@ -14,10 +14,13 @@
 
   <modules>
     <module>inorder-client</module>
+    <module>inorder-spring-boot-starter</module>
   </modules>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-boot-4.version>4.2.0</spring-boot-4.version>
   </properties>
 
   <profiles>

@@ -1,0 +1,233 @@
+package dev.inorder.client;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import dev.inorder.event.EventId;
+import dev.inorder.event.TraceParent;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends events through a producer's HTTP API, which works on SQLite too. The producer commits
+ * them on its own; to commit an event with your own tables, use {@link Outbox}.
+ *
+ * <pre>{@code
+ * ProducerClient producer = ProducerClient.builder(URI.create("http://127.0.0.1:8081")).build();
+ * AdvanceResult result = producer.advance(NewEvent.of("order:42", "order.paid", "{}").withEventId("42-paid"));
+ * }</pre>
+ *
+ * <p>Transient failures are retried with the same event ID and body until the timeout, so an event
+ * is stored at most once. A generated ID does not survive a crash of your process; derive your own
+ * if that matters. An instance is thread-safe.
+ */
+public final class ProducerClient {
+  private static final long FIRST_BACKOFF_MILLIS = 50;
+  private static final long LONGEST_BACKOFF_MILLIS = 5_000;
+
+  /** An attempt gets this long, so that a dead connection does not use up the whole timeout. */
+  private static final long ATTEMPT_MILLIS = 10_000;
+
+  /** The producer waits this long for a stage, which leaves the attempt time for the response. */
+  private static final long WAIT_MILLIS = 5_000;
+
+  private final String base;
+  private final @Nullable String token;
+  private final Duration timeout;
+  private final HttpClient http;
+
+  private ProducerClient(Builder builder) {
+    base = builder.base;
+    token = builder.token;
+    timeout = builder.timeout;
+    http =
+        Objects.requireNonNullElseGet(
+            builder.http,
+            () -> HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+  }
+
+  /** Prepares a client for the producer at an HTTP or HTTPS URL. */
+  public static Builder builder(URI producer) {
+    return new Builder(producer);
+  }
+
+  /** Appends an event, and returns once it is committed or the timeout has passed. */
+  public AdvanceResult advance(NewEvent event) {
+    return advance(event, Stage.COMMITTED);
+  }
+
+  /**
+   * Appends an event and waits for a stage. At the timeout, the result is the stage that it is
+   * known to have reached. An interrupt acts like the timeout, and stays set.
+   */
+  public AdvanceResult advance(NewEvent event, Stage stage) {
+    var named =
+        event.eventId() != null
+            ? event
+            : event.withEventId(EventId.timeOrdered(Instant.now()).value());
+    var attempts = new AdvanceAttempts(named);
+    try {
+      retry(named, CheckedEvent.of(named), stage, attempts);
+    } catch (AppendRefusedException e) {
+      return new AdvanceResult.Refused(
+          400, "invalid_request", String.valueOf(e.getMessage()), e.violations());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      attempts.failed(e);
+    }
+    return attempts.result();
+  }
+
+  private void retry(NewEvent event, CheckedEvent checked, Stage stage, AdvanceAttempts attempts)
+      throws InterruptedException {
+    var request = request(event, checked);
+    var path = base + "/flows/" + checked.flowId().encoded() + "/advance";
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (long backoff = FIRST_BACKOFF_MILLIS;
+        ;
+        backoff = Math.min(2 * backoff, LONGEST_BACKOFF_MILLIS)) {
+      long left = millisUntil(deadline);
+      var query =
+          stage == Stage.COMMITTED
+              ? ""
+              : "?wait="
+                  + stage.name().toLowerCase(Locale.ROOT)
+                  + "&timeout_ms="
+                  + Math.min(left / 2, WAIT_MILLIS);
+      var response =
+          send(
+              request.uri(URI.create(path + query)).build(),
+              Math.min(left, ATTEMPT_MILLIS),
+              attempts);
+      long pause = pause(response, backoff);
+      if (attempts.isFinal() || pause + FIRST_BACKOFF_MILLIS >= millisUntil(deadline)) {
+        return;
+      }
+      Thread.sleep(pause);
+    }
+  }
+
+  private HttpRequest.Builder request(NewEvent event, CheckedEvent checked) {
+    var body =
+        WireJson.object()
+            .put("event_id", event.eventId())
+            .put("kind", event.kind())
+            .put("schema", event.schema());
+    body.putRawValue("payload", new RawValue(checked.payload().text()));
+    if (event.expectedSeq() != null) {
+      body.put("expected_seq", event.expectedSeq());
+    }
+    var request =
+        HttpRequest.newBuilder()
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(body.toString()));
+    checked.traceparent().ifPresent(value -> request.header(TraceParent.NAME, value));
+    return token == null ? request : request.header("Authorization", "Bearer " + token);
+  }
+
+  /** A request's own timeout would not cover the response body. */
+  private @Nullable HttpResponse<String> send(
+      HttpRequest request, long millis, AdvanceAttempts attempts) throws InterruptedException {
+    var pending = http.sendAsync(request, BodyHandlers.ofString());
+    try {
+      var response = pending.get(millis, MILLISECONDS);
+      attempts.responded(response.statusCode(), response.body());
+      return response;
+    } catch (ExecutionException | TimeoutException e) {
+      attempts.failed(Objects.requireNonNullElse(e.getCause(), e));
+      return null;
+    } finally {
+      pending.cancel(true);
+    }
+  }
+
+  private static long pause(@Nullable HttpResponse<String> response, long backoff) {
+    if (response != null && response.statusCode() == 202) {
+      return FIRST_BACKOFF_MILLIS; // The producer has done the waiting.
+    }
+    long jittered = ThreadLocalRandom.current().nextLong(backoff / 2, backoff + 1);
+    return response == null
+        ? jittered
+        : Math.max(
+            jittered, retryAfterMillis(response.headers().firstValue("Retry-After").orElse("0")));
+  }
+
+  private static long retryAfterMillis(String header) {
+    if (header.matches("[0-9]{1,12}")) {
+      return 1000 * Long.parseLong(header);
+    }
+    try {
+      return Duration.between(
+              Instant.now(), ZonedDateTime.parse(header, DateTimeFormatter.RFC_1123_DATE_TIME))
+          .toMillis();
+    } catch (DateTimeParseException e) {
+      return 0;
+    }
+  }
+
+  private static long millisUntil(long deadline) {
+    return Math.max(0, Duration.ofNanos(deadline - System.nanoTime()).toMillis());
+  }
+
+  /** The settings of a client. An invalid value throws {@link IllegalArgumentException}. */
+  public static final class Builder {
+    private final String base;
+    private @Nullable String token;
+    private Duration timeout = Duration.ofSeconds(30);
+    private @Nullable HttpClient http;
+
+    private Builder(URI producer) {
+      if (!String.valueOf(producer.getScheme()).matches("(?i)https?")
+          || producer.getHost() == null
+          || producer.getRawUserInfo() != null
+          || producer.getRawQuery() != null
+          || producer.getRawFragment() != null) {
+        throw new IllegalArgumentException(
+            "The producer's URL must be like http://127.0.0.1:8081, without user, query or fragment, and without _ in its host");
+      }
+      base = producer.toString().replaceFirst("/+$", "");
+    }
+
+    /** The bearer token, if the producer requires one. */
+    public Builder token(String token) {
+      if (!token.matches("[!-~]+")) {
+        throw new IllegalArgumentException("The token must be printable ASCII without white space");
+      }
+      this.token = token;
+      return this;
+    }
+
+    /** The limit for one call, with all its retries and waiting: 100 ms to 1 day. Default: 30 s. */
+    public Builder timeout(Duration timeout) {
+      this.timeout = Ranges.require("timeout", timeout, Duration.ofMillis(100), Duration.ofDays(1));
+      return this;
+    }
+
+    /** Your own HTTP client, for example with a proxy or a private certificate authority. */
+    public Builder httpClient(HttpClient client) {
+      http = requireNonNull(client, "client");
+      return this;
+    }
+
+    /** Creates the client. It does not contact the producer. */
+    public ProducerClient build() {
+      return new ProducerClient(this);
+    }
+  }
+}

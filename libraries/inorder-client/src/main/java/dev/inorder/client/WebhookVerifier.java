@@ -1,0 +1,93 @@
+package dev.inorder.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.inorder.event.Seal;
+import dev.inorder.event.SealingSecret;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies and parses a subscription's webhooks (Standard Webhooks). An instance is thread-safe.
+ *
+ * <pre>{@code
+ * Webhook webhook = verifier.verify(request::getHeader, request.getInputStream().readNBytes(1 << 20));
+ * }</pre>
+ */
+public final class WebhookVerifier {
+  private final List<SealingSecret> secrets;
+  private final Clock clock;
+
+  /**
+   * Accepts webhooks that are signed with any of the secrets. Pass two while you rotate them.
+   *
+   * @throws IllegalArgumentException if there is no secret, or one is not like {@code whsec_...}
+   */
+  public WebhookVerifier(String... secrets) {
+    this(Clock.systemUTC(), secrets);
+  }
+
+  /** The same with another clock, for tests. */
+  public WebhookVerifier(Clock clock, String... secrets) {
+    this.clock = clock;
+    this.secrets =
+        Arrays.stream(secrets).flatMap(secret -> SealingSecret.parse(secret).stream()).toList();
+    if (secrets.length == 0 || this.secrets.size() < secrets.length) {
+      throw new IllegalArgumentException(
+          "Pass at least one secret; each must be " + SealingSecret.RULE);
+    }
+  }
+
+  /**
+   * Verifies a request.
+   *
+   * @param headers returns the value of a header by its lower-case name, or null
+   * @param body the exact bytes that were received
+   * @throws InvalidWebhookException if no signature matches, the timestamp is more than 5 minutes
+   *     off, or the body is no event
+   */
+  public Webhook verify(Function<String, @Nullable String> headers, byte[] body)
+      throws InvalidWebhookException {
+    var seal =
+        Seal.read(name -> Optional.ofNullable(headers.apply(name)))
+            .orElseThrow(() ->
+                new InvalidWebhookException(
+                    "The header webhook-id, webhook-timestamp or webhook-signature is missing or malformed"));
+    if (!seal.signs(Instant.ofEpochSecond(Long.parseLong(seal.second())), body, secrets)) {
+      throw new InvalidWebhookException(
+          "No signature matches; check the secret, and pass the body's unchanged bytes");
+    }
+    long age = clock.instant().getEpochSecond() - Long.parseLong(seal.second());
+    if (Math.abs(age) > Seal.WINDOW.toSeconds()) {
+      throw new InvalidWebhookException(
+          "The timestamp is %d seconds off, and the limit is %d; check both clocks"
+              .formatted(age, Seal.WINDOW.toSeconds()));
+    }
+    return parse(seal.id(), new String(body, UTF_8));
+  }
+
+  private static Webhook parse(String id, String text) throws InvalidWebhookException {
+    var body = WireJson.read(text);
+    var event = body.path("event");
+    var payload = WireJson.cut(text, "/event/payload");
+    if (payload.isEmpty() || !event.path("seq").isIntegralNumber()) {
+      throw new InvalidWebhookException("The body is signed, but is not an Inorder event");
+    }
+    var received =
+        new ReceivedEvent(
+            body.path("source").textValue(),
+            event.path("flow_id").asText(),
+            event.path("seq").asLong(),
+            event.path("event_id").asText(),
+            event.path("kind").asText(),
+            event.path("schema").asInt(),
+            payload.get());
+    return new Webhook(
+        id, received, body.path("state").asText(), body.path("previous_seq").asLong());
+  }
+}

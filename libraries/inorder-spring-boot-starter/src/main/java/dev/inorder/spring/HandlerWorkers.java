@@ -1,0 +1,78 @@
+package dev.inorder.spring;
+
+import dev.inorder.client.Worker;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.SmartLifecycle;
+
+/** One worker per subscription. They start after all other beans, and stop before them. */
+final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle {
+  static final String RUNNING = "running";
+
+  private final HandlerScanner scanner;
+  private final SpringTransactions transactions;
+  private final InorderProperties properties;
+  private final Metrics metrics;
+  private final Map<String, Worker.Builder> builders = new TreeMap<>();
+  private volatile Map<String, Worker> workers = Map.of();
+
+  HandlerWorkers(
+      HandlerScanner scanner,
+      SpringTransactions transactions,
+      InorderProperties properties,
+      Metrics metrics) {
+    this.scanner = scanner;
+    this.transactions = transactions;
+    this.properties = properties;
+    this.metrics = metrics;
+  }
+
+  /** Validates all handlers and settings before any worker starts, also if they are disabled. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    var settings = properties.handlers();
+    scanner
+        .scan()
+        .forEach((name, subscription) ->
+            builders.put(
+                name,
+                Worker.builder(transactions, name, transactions.isolate(subscription))
+                    .schema(properties.inbox().schema())
+                    .concurrency(settings.concurrency())
+                    .batchSize(settings.batchSize())
+                    .pollInterval(settings.pollInterval())
+                    .shutdownTimeout(settings.shutdownTimeout())
+                    .listener(metrics.listener(name))));
+  }
+
+  @Override
+  public void start() {
+    if (properties.handlers().enabled()) {
+      Map<String, Worker> started = new TreeMap<>();
+      builders.forEach((name, builder) -> started.put(name, builder.start()));
+      workers = Collections.unmodifiableMap(started);
+    }
+  }
+
+  @Override
+  public void stop() {
+    workers.values().forEach(Worker::stop);
+    workers.values().forEach(Worker::close);
+    workers = Map.of();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return !workers.isEmpty();
+  }
+
+  /** For each running subscription, {@link #RUNNING} or why it cannot take events. */
+  Map<String, String> states() {
+    Map<String, String> states = new TreeMap<>();
+    workers.forEach((name, worker) ->
+        states.put(name, worker.outage().map(Throwable::toString).orElse(RUNNING)));
+    return states;
+  }
+}

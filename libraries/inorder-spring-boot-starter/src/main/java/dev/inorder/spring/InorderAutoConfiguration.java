@@ -1,0 +1,80 @@
+package dev.inorder.spring;
+
+import dev.inorder.client.Outbox;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Provides {@link InorderOutbox} and runs {@link InorderHandler} methods, on the application's
+ * primary transaction manager.
+ */
+// Beans are looked up when they are needed, not by conditions, so this class need not be ordered
+// after other auto-configurations, whose names differ between Spring Boot 3 and 4.
+@AutoConfiguration
+@EnableConfigurationProperties(InorderProperties.class)
+public final class InorderAutoConfiguration {
+  private static final String HEALTH_ENABLED = "management.health.inorder.enabled";
+
+  private final SpringTransactions transactions;
+  private final InorderProperties properties;
+
+  InorderAutoConfiguration(PlatformTransactionManager manager, InorderProperties properties) {
+    this.transactions = new SpringTransactions(manager);
+    this.properties = properties;
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  InorderOutbox inorderOutbox(BeanFactory beans) {
+    return new InorderOutbox(
+        new Outbox(properties.outbox().schema()),
+        transactions,
+        PayloadMapper.of(beans),
+        metrics(beans));
+  }
+
+  @Bean
+  HandlerWorkers inorderWorkers(ConfigurableListableBeanFactory beans) {
+    return new HandlerWorkers(
+        new HandlerScanner(beans, PayloadMapper.of(beans)),
+        transactions,
+        properties,
+        metrics(beans));
+  }
+
+  private static Metrics metrics(BeanFactory beans) {
+    return ClassUtils.isPresent(
+            "io.micrometer.core.instrument.MeterRegistry", Metrics.class.getClassLoader())
+        ? MicrometerMetrics.find(beans)
+        : Metrics.NONE;
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+  @ConditionalOnProperty(name = HEALTH_ENABLED, matchIfMissing = true)
+  static class OnBoot3 {
+    @Bean
+    Boot3Health inorderHealthIndicator(HandlerWorkers workers) {
+      return new Boot3Health(workers);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+  @ConditionalOnProperty(name = HEALTH_ENABLED, matchIfMissing = true)
+  static class OnBoot4 {
+    @Bean
+    Boot4Health inorderHealthIndicator(HandlerWorkers workers) {
+      return new Boot4Health(workers);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.inorder.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a bean's method as the handler of some events of a subscription.
+ *
+ * <pre>
+ * &#64;InorderHandler(subscription = "stock", kinds = "order.placed")
+ * void reserve(OrderPlaced order) { ... }
+ * </pre>
+ *
+ * <p>The method returns {@code void}. Its parameters are the payload, a {@link
+ * dev.inorder.client.ReceivedEvent}, both in this order, or none. The application's JSON mapper
+ * reads the payload into the parameter's type; a {@code String} gets the JSON text.
+ *
+ * <p>The method runs in the transaction that took the event, so its JDBC and JPA writes take effect
+ * exactly once. Other side effects may be repeated, because a transaction holds a batch of events.
+ * The JPA persistence context is flushed and cleared after each event. If the method throws, the
+ * event is retried with backoff, and later events of its flow wait.
+ *
+ * <p>An event that no method handles fails too, and is never skipped. To ignore kinds, narrow the
+ * subscription or add an empty method for them.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface InorderHandler {
+  /**
+   * The name of a subscription that is defined at the consumer; may be a <code>${property}</code>.
+   */
+  String subscription();
+
+  /**
+   * Kinds, prefixes such as {@code order.*}, or {@code *}. Of a subscription's methods, the most
+   * specific match gets the event.
+   */
+  String[] kinds() default "*";
+}

@@ -1,0 +1,103 @@
+package dev.inorder.spring;
+
+import static java.util.Objects.requireNonNullElseGet;
+
+import dev.inorder.client.AppendRefusedException;
+import dev.inorder.client.NewEvent;
+import dev.inorder.client.Outbox;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.function.Supplier;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.jdbc.support.SQLExceptionTranslator;
+import org.springframework.transaction.IllegalTransactionStateException;
+
+/**
+ * Appends events in the current Spring transaction, JDBC or JPA, so that they commit or roll back
+ * with it.
+ *
+ * <pre>
+ * &#64;Transactional
+ * public void place(Order order) {
+ *   orders.save(order);
+ *   outbox.append("order:" + order.id(), "order.placed", new OrderPlaced(order.total()));
+ * }
+ * </pre>
+ *
+ * <p>If an append fails, the transaction is marked rollback-only, so it cannot commit without its
+ * event.
+ */
+public class InorderOutbox {
+  private static final SQLExceptionTranslator TRANSLATOR = new SQLExceptionSubclassTranslator();
+
+  private final Outbox outbox;
+  private final SpringTransactions transactions;
+  private final PayloadMapper mapper;
+  private final Metrics metrics;
+
+  InorderOutbox(
+      Outbox outbox, SpringTransactions transactions, PayloadMapper mapper, Metrics metrics) {
+    this.outbox = outbox;
+    this.transactions = transactions;
+    this.mapper = mapper;
+    this.metrics = metrics;
+  }
+
+  /**
+   * Appends an event to the end of a flow.
+   *
+   * @param flowId such as {@code order:42}
+   * @param kind such as {@code order.placed}
+   * @param payload anything that the application's mapper writes as a JSON object; a {@code String}
+   *     is taken as JSON text
+   * @return the event's seq in its flow
+   * @throws EventRefusedException if the event is invalid or does not fit its flow
+   * @throws IllegalTransactionStateException outside a transaction of the application's primary
+   *     transaction manager
+   */
+  public long append(String flowId, String kind, Object payload) {
+    return inTransaction(() -> event(flowId, kind, payload));
+  }
+
+  /**
+   * Like {@link #append(String, String, Object)}, with options: {@code append(event(id, kind,
+   * payload).withExpectedSeq(0))}.
+   */
+  public long append(NewEvent event) {
+    return inTransaction(() -> event);
+  }
+
+  /** Converts a payload to JSON, and appends nothing. */
+  public NewEvent event(String flowId, String kind, Object payload) {
+    return NewEvent.of(flowId, kind, payload instanceof String json ? json : mapper.write(payload));
+  }
+
+  private long inTransaction(Supplier<NewEvent> event) {
+    var result = "error";
+    try {
+      long seq = transactions.join(status -> outbox.append(transactions.connection(), event.get()));
+      result = "appended";
+      return seq;
+    } catch (AppendRefusedException e) {
+      result = e.reason().name().toLowerCase(Locale.ROOT);
+      throw new EventRefusedException(e);
+    } catch (SQLException e) {
+      throw translate(e);
+    } finally {
+      metrics.appended(result);
+    }
+  }
+
+  private static DataAccessException translate(SQLException error) {
+    // Spring would replace the message of these, and with it the remedy, by "bad SQL grammar".
+    if (String.valueOf(error.getSQLState()).matches("(3F|42)...")) {
+      return new InvalidDataAccessResourceUsageException(error.getMessage(), error);
+    }
+    return requireNonNullElseGet(
+        TRANSLATOR.translate("Inorder append", null, error),
+        () -> new UncategorizedSQLException("Inorder append", null, error));
+  }
+}
