@@ -46,7 +46,7 @@ final class Renames {
         -- The views that read the table, except the migration's own.
         FOR dependent, ddl IN
           SELECT DISTINCT reader.oid::regclass::text,
-            format('CREATE OR REPLACE VIEW %s %s AS %s', reader.oid::regclass,
+            format('CREATE OR REPLACE VIEW %s.%I %s AS %s', relnamespace::regnamespace, relname,
             'WITH (' || array_to_string(reloptions, ',') || ')',
             regexp_replace(pg_get_viewdef(reader.oid), '\\m' || new_name || '\\M', old_name, 'g'))
           FROM pg_depend JOIN pg_rewrite ON pg_rewrite.oid = objid

@@ -136,9 +136,10 @@ final class Setup {
     try {
       tx.runScript("CREATE SCHEMA " + quoted);
     } catch (SqlFailure e) {
+      var alternative = SqlState.of(e).isDenied() ? ", or create it with inorder schema" : "";
       throw new DatabaseUnusable(
-          "the schema %s is missing and cannot be created: %s, or create it with inorder schema"
-              .formatted(quoted, Diagnosis.of(e)),
+          "the schema %s is missing and cannot be created: %s%s"
+              .formatted(quoted, Diagnosis.of(e), alternative),
           e);
     }
   }

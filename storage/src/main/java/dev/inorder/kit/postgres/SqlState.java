@@ -41,6 +41,10 @@ record SqlState(String code) {
     return code.equals("55P03");
   }
 
+  boolean isDenied() {
+    return code.equals("42501");
+  }
+
   boolean isDeadlock() {
     return code.equals("40P01");
   }

@@ -1,0 +1,1 @@
+CREATE VIEW template AS SELECT '${name}' AS text;
