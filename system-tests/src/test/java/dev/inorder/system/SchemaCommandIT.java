@@ -133,7 +133,7 @@ class SchemaCommandIT extends StackTest {
     psql(owner, script("producer", "--grant=service") + script("consumer", "--grant=service"));
     psql(
         owner,
-        "GRANT USAGE ON SCHEMA outbox, inbox TO app; GRANT EXECUTE ON FUNCTION inbox.take TO app");
+        "GRANT USAGE ON SCHEMA outbox, inbox TO app; GRANT EXECUTE ON FUNCTION outbox.append, inbox.take TO app");
     var before = dump(owner);
     var service = as("service", owner);
     start(in(service, "outbox"), in(service, "inbox"));
@@ -145,6 +145,8 @@ class SchemaCommandIT extends StackTest {
     assertThat(producer().post("/flows/A/advance?event_id=new", paid).status()).isEqualTo(201);
 
     awaitTaken(owner, "A|1");
+    assertThat(psql(as("app", owner), "SELECT outbox.append('A', 'order.shipped')")).isEqualTo("2");
+    awaitTaken(owner, "A|2");
     assertThat(dump(owner)).isEqualTo(before);
     assertThatThrownBy(() -> psql(service, "TABLE outbox.mine"))
         .hasMessageContaining("permission denied");
