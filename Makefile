@@ -5,6 +5,8 @@
 SHELL := bash
 ROUNDS := 200
 EVENTS := 100000
+ORDERS := 10000
+KILLS = $$(($(ORDERS) / 100))
 GRUELBOX := 7.0.707
 
 help: ## list the targets
@@ -13,7 +15,7 @@ help: ## list the targets
 check: ## build and run the everyday tests
 	mvn verify
 
-proof: ## run the slow tests: end to end, console, package, images, crashes, network and disk faults
+proof: examples ## run the slow tests: end to end, console, package, images, crashes, network and disk faults
 	time mvn verify -Pproof
 
 crash: ## kill the services at random; ROUNDS=200, and SEED=n repeats a run
@@ -25,6 +27,13 @@ handlers: ## kill consumers, SQL workers and webhook receivers; ROUNDS=200 on ea
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test=SubscriptionCrashIT \
 	  -Dfailsafe.timeout=$$((600 + 30 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
+
+orders: libraries ## kill every process of the example shop; ORDERS=10000, KILLS=100, SEED=n
+	mvn -q -f examples package -DskipTests
+	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test=OrdersCrashIT \
+	  -Dfailsafe.timeout=$$((600 + 30 * $(KILLS) + $(ORDERS) / 20)) \
+	  -Dinorder.orders=$(ORDERS) -Dinorder.rounds=$(KILLS) $(if $(SEED),-Dinorder.seed=$(SEED))
+	@grep -h '^orders: ' system-tests/target/failsafe-reports/*.OrdersCrashIT-output.txt
 
 storm: ## deliver EVENTS=100000 events through three relays while services are killed
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test='ManyRelaysIT#whatever*' \
@@ -68,6 +77,14 @@ dist: ## write the package, target/inorder-<version>.tar.gz
 	mvn -q package -Dquick -Pdist -am -pl build/dist
 	@ls target/inorder-*.tar.gz
 
+libraries: ## install the Java client and the Spring Boot starter into ~/.m2
+	mvn -q install -Dquick -pl libraries/inorder-spring-boot-starter -am
+
+examples: libraries ## build the example applications, and test them if Docker is running
+	if docker info >/dev/null 2>&1; then docker compose build --quiet producer-service consumer-service; \
+	else echo "Skipping the tests of the examples, which need a running Docker engine"; fi
+	mvn -f examples verify
+
 images: ## build the container images and print their sizes
 	REVISION=$$(git rev-parse HEAD) docker compose build
 	docker image ls --filter 'reference=inorder-*'
@@ -85,4 +102,4 @@ lint: ## lint JavaScript, shell and Python files, and type-check Python
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash handlers storm mutation bench microbench peers many screenshots experiment demo up dist lint images again licences format
+.PHONY: help check proof crash handlers orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples images again licences format

@@ -1,0 +1,3 @@
+stock:
+  kinds: [order.*]
+  from: beginning
