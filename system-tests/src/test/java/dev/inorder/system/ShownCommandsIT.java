@@ -117,9 +117,9 @@ class ShownCommandsIT {
         .toList();
   }
 
-  private record Shown(String command, String output) {}
+  record Shown(String command, String output) {}
 
-  private static List<Shown> shown(String page) {
+  static List<Shown> shown(String page) {
     return BLOCK
         .matcher(page)
         .results()

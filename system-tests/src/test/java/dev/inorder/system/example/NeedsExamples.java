@@ -1,0 +1,16 @@
+package dev.inorder.system.example;
+
+import dev.inorder.system.Needed;
+import java.nio.file.Files;
+
+/** The example applications are built outside the reactor. */
+final class NeedsExamples extends Needed {
+  NeedsExamples() {
+    super("the example applications (make examples)");
+  }
+
+  @Override
+  protected boolean isThere() {
+    return Files.exists(Shop.jar("order-service")) && Files.exists(Shop.jar("stock-service"));
+  }
+}
