@@ -31,7 +31,7 @@ public final class Outbox {
   private static final int CALLS = 5;
 
   private static final String APPEND =
-      "SELECT seq, definition FROM %s.append_validated(?, ?, CAST(? AS json), ?, ?, ?, ?, ?)";
+      "SELECT %s.append_validated(?, ?, CAST(? AS json), ?, ?, ?, ?, ?)";
 
   private final SchemaName schema;
   private final String sql;
@@ -47,9 +47,6 @@ public final class Outbox {
     this.schema = new SchemaName(schema);
     this.sql = this.schema.in(APPEND);
   }
-
-  /** The seq of the event, or the current definition if nothing was written. */
-  private record Response(long seq, @Nullable String definition) {}
 
   /** Short for {@link #append(Connection, NewEvent)} with {@link NewEvent#of}. */
   public long append(Connection connection, String flowId, String kind, String payload)
@@ -90,19 +87,17 @@ public final class Outbox {
       }
       var response =
           call(connection, event, checked, type != null && faults.isEmpty() ? type.digest() : null);
-      if (response.definition() == null) {
-        return response.seq();
+      if (!response.startsWith("{")) {
+        return Long.parseLong(response);
       }
-      type =
-          type != null && type.json().equals(response.definition())
-              ? type
-              : compile(name, response.definition());
+      type = type != null && type.json().equals(response) ? type : compile(name, response);
       types.put(name, type);
     }
     throw new SQLException("Flow type " + name + " keeps changing; retry the transaction", "40001");
   }
 
-  private Response call(
+  /** Returns the seq, or the stored definition if it has another digest and nothing was written. */
+  private String call(
       Connection connection, NewEvent event, CheckedEvent checked, @Nullable String digest)
       throws SQLException {
     try (var statement = connection.prepareStatement(sql)) {
@@ -116,10 +111,7 @@ public final class Outbox {
       statement.setString(8, digest);
       try (var row = statement.executeQuery()) {
         row.next();
-        long seq = row.getLong(1);
-        return row.wasNull()
-            ? new Response(0, String.valueOf(row.getString(2)))
-            : new Response(seq, null);
+        return row.getString(1);
       }
     } catch (SQLException e) {
       throw translate(e);
