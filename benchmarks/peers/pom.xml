@@ -40,6 +40,12 @@
 
   <dependencies>
     <dependency>
+      <!-- Installed by `make peers`. -->
+      <groupId>dev.inorder</groupId>
+      <artifactId>inorder-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.namastack</groupId>
       <artifactId>namastack-outbox-starter-jdbc</artifactId>
       <version>${namastack.version}</version>

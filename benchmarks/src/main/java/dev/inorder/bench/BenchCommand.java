@@ -51,7 +51,7 @@ public final class BenchCommand {
               description = {
                 "postgres: WAL, CPU, memory, idle statements, claim pages, old snapshot and replicas on PostgreSQL.",
                 "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
-                "peers: compare with other outbox libraries; make peers compiles them first."
+                "peers: the cost of append, and end to end against other outbox libraries; make peers compiles them first."
               })
           Optional<String> suite,
       @Option(names = "--quick", description = "Run a few short workloads (about a minute).")
@@ -101,7 +101,7 @@ public final class BenchCommand {
       switch (suite.get()) {
         case "postgres" -> new PostgresCosts(checkout, scale, System.out).run(isSelected);
         case "subscriptions" -> SubscriptionCosts.run(checkout, scale, isSelected, System.out);
-        case "peers" -> PeerComparison.run(home, checkout, scale, System.out);
+        case "peers" -> PeerComparison.run(home, checkout, scale, isSelected, System.out);
         default ->
             throw new ParameterException(
                 new CommandLine(this),

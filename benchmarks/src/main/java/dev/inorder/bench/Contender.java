@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * A running outbox that commits the built-in flow's events in one database and records each in the
+ * A running outbox that commits flows of three events in one database and records each in the
  * {@code effect} table of another.
  */
 interface Contender extends AutoCloseable {

@@ -8,18 +8,30 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Compares Inorder's throughput and latency with other outbox libraries on one server. */
 final class PeerComparison {
-  private static final List<Integer> CALLERS = List.of(4, 64);
+  static final List<Integer> CALLERS = List.of(4, 64);
   private static final int PACED_PER_SECOND = 200;
   private static final int PACED_SECONDS = 15;
 
   private PeerComparison() {}
 
-  static void run(Path home, Path checkout, double scale, PrintStream out) throws IOException {
+  static void run(
+      Path home, Path checkout, double scale, Predicate<String> isSelected, PrintStream out)
+      throws IOException {
     var classPath = classPath(home.resolve("benchmarks/peers/target"));
+    if (isSelected.test("append")) {
+      AppendCosts.run(checkout, classPath, scale, out);
+    }
+    if (isSelected.test("end to end")) {
+      endToEnd(checkout, classPath, scale, out);
+    }
+  }
+
+  private static void endToEnd(Path checkout, String classPath, double scale, PrintStream out) {
     var gruelbox = version(classPath, "transactionoutbox-core");
     out.printf(
         "Namastack %s, gruelbox %s%n", version(classPath, "namastack-outbox-core"), gruelbox);
@@ -35,7 +47,9 @@ final class PeerComparison {
     try (var cluster = new Cluster(List.of());
         var inorder =
             new Turns(
-                "inorder", new InorderContender(checkout, cluster.createDatabases(), 1), scale)) {
+                "inorder",
+                new LibraryContender(checkout, classPath, cluster.createDatabases()),
+                scale)) {
       out.println(cluster.describe());
       List<List<Turns>> peers = new ArrayList<>();
       try {

@@ -1,6 +1,7 @@
 package dev.inorder.peers;
 
 import com.zaxxer.hikari.HikariDataSource;
+import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -40,17 +41,23 @@ final class Consumer {
   Consumer(int pool) {
     connections.setJdbcUrl(System.getenv("PEERS_CONSUMER_URL"));
     connections.setMaximumPoolSize(pool);
-    database.execute(SCHEMA);
+    createTables(connections);
+  }
+
+  static void createTables(DataSource connections) {
+    new JdbcTemplate(connections).execute(SCHEMA);
   }
 
   void handle(Step step) {
-    transaction.executeWithoutResult(_ -> apply(step));
+    transaction.executeWithoutResult(_ -> {
+      if (database.update(RECEIVE, step.eventId()) > 0) {
+        apply(database, step);
+      }
+    });
   }
 
-  private void apply(Step step) {
-    if (database.update(RECEIVE, step.eventId()) == 0) {
-      return;
-    }
+  /** The handler's work, for an event that is known to be no duplicate. */
+  static void apply(JdbcTemplate database, Step step) {
     if (database.update(PROJECT, step.flow(), step.seq(), step.kind(), step.held()) == 0) {
       throw new IllegalStateException(step + " is out of order in its flow");
     }

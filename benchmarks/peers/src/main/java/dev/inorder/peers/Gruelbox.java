@@ -33,7 +33,7 @@ final class Gruelbox implements Peer {
 
   /** The task; the default serializer accepts only simple arguments. */
   public interface Delivery {
-    void deliver(String flow, int seq, String kind, int amount);
+    void deliver(String json);
   }
 
   Gruelbox() throws NoSuchMethodException {
@@ -41,8 +41,7 @@ final class Gruelbox implements Peer {
     connections.setJdbcUrl(System.getenv("PEERS_PRODUCER_URL"));
     connections.setMaximumPoolSize(POOL);
     var consumer = new Consumer(WORKERS);
-    Delivery delivery =
-        (flow, seq, kind, amount) -> consumer.handle(new Step(flow, seq, kind, amount));
+    Delivery delivery = json -> consumer.handle(Step.parse(json));
     producer = new Producer(connections);
     transactions = TransactionManager.fromDataSource(connections);
     outbox =
@@ -70,7 +69,7 @@ final class Gruelbox implements Peer {
       try {
         producer.write(transaction.connection(), step);
         var topic = (ParameterizedScheduleBuilder) ordered.invoke(outbox.with(), step.flow());
-        topic.schedule(Delivery.class).deliver(step.flow(), step.seq(), step.kind(), step.amount());
+        topic.schedule(Delivery.class).deliver(step.json());
       } catch (SQLException | ReflectiveOperationException e) {
         throw new IllegalStateException("failed to commit " + step, e);
       }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one peer for {@code ./inorder bench peers}. {@code POST /load/CALLERS/FLOWS} calls it from
  * threads in this JVM, to measure throughput. {@code POST /flows/ID/advance} makes one call, to
- * measure latency with the load generator that Inorder gets.
+ * measure latency at a fixed rate.
  */
 public final class PeerServer {
   private static final Logger LOG = LoggerFactory.getLogger(PeerServer.class);
@@ -39,6 +39,10 @@ public final class PeerServer {
           switch (arguments[0]) {
             case "namastack-tuned" -> Namastack.start("tuned");
             case "namastack-recommended" -> Namastack.start("recommended");
+            case "inorder" -> Inorder.withWorker();
+            case "library-append" -> Inorder.withLibrary();
+            case "sql-append" -> Inorder.withSql();
+            case "plain-insert" -> Inorder.withPlainInsert();
             case "gruelbox" -> new Gruelbox();
             default -> throw new IllegalArgumentException("unknown peer: " + arguments[0]);
           };
