@@ -25,12 +25,16 @@
 
   <profiles>
     <profile>
-      <id>sources-and-javadoc</id>
+      <id>complete</id>
       <activation>
         <property>
           <name>!quick</name>
         </property>
       </activation>
+      <modules>
+        <!-- Merely listing them makes Maven download both Spring Boot BOMs, so -Dquick does not. -->
+        <module>tests</module>
+      </modules>
       <build>
         <plugins>
           <plugin>
@@ -57,6 +61,11 @@
                 <configuration>
                   <doclint>all,-missing</doclint>
                   <failOnWarnings>true</failOnWarnings>
+                  <archive>
+                    <manifest>
+                      <addDefaultEntries>false</addDefaultEntries>
+                    </manifest>
+                  </archive>
                   <quiet>true</quiet>
                   <notimestamp>true</notimestamp>
                   <!-- Links to other modules would be looked up on the network. -->

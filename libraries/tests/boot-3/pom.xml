@@ -1,0 +1,48 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.inorder</groupId>
+    <artifactId>library-tests</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>library-tests-boot-3</artifactId>
+  <name>Inorder: library tests on Spring Boot 3</name>
+
+  <properties>
+    <spring-boot.version>${spring-boot-3.version}</spring-boot.version>
+    <!-- Spring Boot's versions of what the root pom manages directly, which an import cannot replace. -->
+    <hikari.version>6.3.3</hikari.version>
+    <logback.version>1.5.34</logback.version>
+    <slf4j.version>2.0.18</slf4j.version>
+  </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>${spring-boot.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- They use neither Spring nor Jackson, so one run is enough. -->
+          <excludes>
+            <exclude>**/Worker*IT.java</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,19 @@
+package dev.inorder.libraries;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.math.BigDecimal;
+
+/** A row of the test application. Its table refuses a negative total. */
+@Entity
+public class Item {
+  @Id String id = "";
+  BigDecimal total = BigDecimal.ZERO;
+
+  protected Item() {}
+
+  Item(String id, BigDecimal total) {
+    this.id = id;
+    this.total = total;
+  }
+}

@@ -1,0 +1,198 @@
+package dev.inorder.libraries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.inorder.client.AppendRefusedException;
+import dev.inorder.client.AppendRefusedException.Reason;
+import dev.inorder.client.NewEvent;
+import dev.inorder.client.Outbox;
+import dev.inorder.client.Violation;
+import dev.inorder.scratch.PgBouncer;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@EnabledIf(Stack.NEEDED)
+class OutboxIT {
+  private static final String TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+
+  private final Outbox outbox = new Outbox();
+  private final String flow = Stack.newName();
+  private final NewEvent placed = NewEvent.of(flow, "order.placed", "{\"total\":1}");
+  private final Connection connection;
+
+  OutboxIT() throws SQLException {
+    connection = Stack.transaction();
+  }
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    connection.close();
+  }
+
+  @Test
+  void commitStoresTheCanonicalEventAndRollbackLeavesNoHole() throws SQLException {
+    assertThat(outbox.append(connection, placed)).isEqualTo(1);
+    connection.rollback();
+    var event =
+        NewEvent.of(flow, "order.placed", "{ \"total\": 12.50, \"a\": [1e2, \"é\\u0000\"] }")
+            .withEventId(flow + "'1")
+            .withExpectedSeq(0)
+            .withTraceparent(TRACE);
+    assertThat(outbox.append(connection, event)).isEqualTo(1);
+    connection.commit();
+
+    assertThat(Stack.committed(flow))
+        .containsExactly(
+            "{\"event_id\":\"%s'1\",\"flow_id\":\"%<s\",\"kind\":\"order.placed\",\"payload\":{\"a\":[100,\"é\\u0000\"],\"total\":12.50},\"schema\":1,\"seq\":1}"
+                .formatted(flow));
+    assertThat(
+            Stack.POSTGRES.query(
+                "SELECT traceparent FROM outbox.outbox_log WHERE flow_id = '%s'".formatted(flow)))
+        .contains(TRACE);
+    assertThat(outbox.append(connection, event)).isEqualTo(1);
+    assertThat(outbox.append(connection, flow, "order.paid", "{}")).isEqualTo(2);
+  }
+
+  @Test
+  void appendWithACachedDefinitionIsOneStatement() throws SQLException {
+    var statements = new AtomicInteger();
+    var counting =
+        (Connection)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) -> {
+                  statements.addAndGet(method.getName().endsWith("Statement") ? 1 : 0);
+                  return method.invoke(connection, arguments);
+                });
+    outbox.append(counting, placed);
+    assertThat(statements.getAndSet(0)).isEqualTo(2);
+    outbox.append(counting, flow, "order.paid", "{}");
+    assertThat(statements).hasValue(1);
+  }
+
+  @Test
+  void autocommitIsRefused() throws SQLException {
+    connection.setAutoCommit(true);
+    assertThatThrownBy(() -> outbox.append(connection, placed))
+        .hasMessageContaining("setAutoCommit(false)");
+    assertThat(Stack.committed(flow)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+x | order.placed | {"total":-1} | 1 | /payload/total
+x | order.placed | {} | 1 | /payload/total
+x | order.placed | {"total":1} | 2 | /schema
+x | order.placed | {"a":{"b":1,"b":2}} | 1 | /payload/a/b
+x | order.placed | [] | 1 | /payload
+x | order.placed | {"total": | 1 | /payload
+x | reserved | {"amount":1} | 1 | /kind
+x | order placed | {} | 1 | /kind
+.. | order.placed | {"total":1} | 1 | /flow_id
+""")
+  void invalidEventIsRefusedWithItsPointer(
+      String id, String kind, String payload, int schema, String pointer) {
+    var refusal = refusal(NewEvent.of(id, kind, payload).withSchema(schema));
+    assertThat(refusal.reason()).isEqualTo(Reason.INVALID_REQUEST);
+    assertThat(refusal.getSQLState()).isEqualTo("IN400");
+    assertThat(refusal.violations()).extracting(Violation::pointer).containsExactly(pointer);
+  }
+
+  @Test
+  void idThatTheDriverWouldAlterIsRefused() {
+    assertThat(refusal(placed.withEventId("a\uD800")).violations())
+        .extracting(Violation::pointer)
+        .containsExactly("/event_id");
+  }
+
+  @Test
+  void refusalsOfTheDatabaseAreTyped() throws SQLException {
+    outbox.append(connection, placed.withEventId(flow));
+    connection.commit();
+    var paid = NewEvent.of(flow, "order.paid", "{}");
+    assertRefused(paid.withEventId(flow), Reason.CONFLICT, "already committed");
+    assertRefused(paid.withExpectedSeq(5), Reason.STALE, "is at seq 1");
+    assertRefused(placed, Reason.INVALID_TRANSITION, "not legal in state placed");
+    assertRefused(
+        NewEvent.of(flow, "nope.paid", "{}"), Reason.INVALID_REQUEST, "unknown flow type nope");
+  }
+
+  @Test
+  void outdatedDefinitionNeitherRefusesNorAdmits() throws SQLException {
+    var definition = "{\"type\":\"" + flow + "\",\"events\":{%s}}";
+    Stack.register(flow, definition.formatted("\"a\":{\"1\":{}}"));
+    var event = NewEvent.of(flow, flow + ".a", "{}");
+    outbox.append(connection, event);
+    connection.commit();
+
+    var second = "\"a\":{\"1\":{},\"2\":{}}";
+    Stack.register(flow, definition.formatted(second));
+    assertThat(outbox.append(connection, event.withSchema(2))).isEqualTo(2);
+    connection.commit();
+
+    Stack.register(flow, definition.formatted(second + ",\"b\":{\"1\":{\"required\":[\"x\"]}}"));
+    assertRefused(NewEvent.of(flow, flow + ".b", "{}"), Reason.INVALID_REQUEST, "/payload/x");
+  }
+
+  @Test
+  void missingSchemaFunctionAndGrantNameTheirRemedy() throws SQLException {
+    for (var schema : new String[] {"no\"such ? %s; --", "public"}) {
+      assertThatThrownBy(() -> new Outbox(schema).append(connection, placed))
+          .hasMessageContainingAll("does not exist", "producer once", "currentSchema=" + schema);
+      connection.rollback();
+    }
+    Stack.POSTGRES.query("CREATE ROLE %s LOGIN".formatted(flow));
+    try (var stranger =
+        DriverManager.getConnection(Stack.APP_URL.replace("user=app", "user=" + flow))) {
+      stranger.setAutoCommit(false);
+      assertThatThrownBy(() -> outbox.append(stranger, placed))
+          .hasMessageContaining(
+              "GRANT EXECUTE ON FUNCTION \"outbox\".append, \"outbox\".append_validated");
+    }
+    assertThatIllegalArgumentException().isThrownBy(() -> new Outbox("s".repeat(64)));
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.scratch.PgBouncer#isInstalled")
+  void worksThroughPgBouncerInTransactionMode() throws Exception {
+    try (var pooler =
+            new PgBouncer(Stack.POSTGRES, "ignore_startup_parameters = extra_float_digits");
+        var first = DriverManager.getConnection(pooler.url() + "&prepareThreshold=0");
+        var second = DriverManager.getConnection(pooler.url() + "&prepareThreshold=0")) {
+      for (int seq = 1; seq <= 20; seq++) {
+        var pooled = seq % 2 == 0 ? first : second;
+        pooled.setAutoCommit(false);
+        assertThat(outbox.append(pooled, flow, "log.pooled", "{}")).isEqualTo(seq);
+        pooled.commit();
+      }
+    }
+    assertThat(Stack.committed(flow)).hasSize(20);
+  }
+
+  private void assertRefused(NewEvent event, Reason reason, String message) throws SQLException {
+    var refusal = refusal(event);
+    assertThat(refusal.reason()).isEqualTo(reason);
+    assertThat(refusal.getMessage()).contains(message).doesNotContain("ERROR", "\n");
+    connection.rollback();
+  }
+
+  private AppendRefusedException refusal(NewEvent event) {
+    return catchThrowableOfType(
+        AppendRefusedException.class, () -> outbox.append(connection, event));
+  }
+}
