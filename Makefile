@@ -84,7 +84,7 @@ libraries: ## install the Java client and the Spring Boot starter into ~/.m2
 examples: libraries ## build the example applications, and test them if Docker is running
 	if docker info >/dev/null 2>&1; then docker compose build --quiet producer-service consumer-service; \
 	else echo "Skipping the tests of the examples, which need a running Docker engine"; fi
-	mvn -f examples verify
+	TESTCONTAINERS_RYUK_DISABLED=true mvn -f examples verify
 
 images: ## build the container images and print their sizes
 	REVISION=$$(git rev-parse HEAD) docker compose build

@@ -5,6 +5,8 @@ import sys
 import psycopg
 from psycopg.types.json import Json
 
+if len(sys.argv) != 5:
+    sys.exit(__doc__)
 url, order, product, quantity = sys.argv[1:]
 line = {"order": int(order), "product": product, "quantity": int(quantity)}
 

@@ -20,6 +20,9 @@ HANDLERS = {
     ],
 }
 
+if len(sys.argv) != 2:
+    sys.exit(__doc__)
+
 with psycopg.connect(sys.argv[1]) as db:
     while True:
         events = db.execute("SELECT flow_id, seq, kind, payload FROM inbox.take('stock')").fetchall()

@@ -64,6 +64,10 @@ class ExampleComposeIT {
         assertPrints(shown);
       }
     }
+    assertThat(
+            run(
+                "curl -s -X PUT localhost:8091/orders/9 --json '{\"product\":\"cog\",\"quantity\":0}'"))
+        .contains("\"status\":400");
   }
 
   private void assertPrints(ShownCommandsIT.Shown shown) throws IOException, InterruptedException {

@@ -22,7 +22,8 @@ class LinksTest {
   static Stream<Path> documents() throws IOException {
     try (var top = Files.list(StackTest.HOME);
         var docs = Files.walk(StackTest.HOME.resolve("docs"))) {
-      return Stream.concat(top, docs)
+      return Stream.concat(
+          Stream.concat(top, docs), Stream.of(StackTest.HOME.resolve("examples/README.md")))
           .filter(file -> file.toString().endsWith(".md"))
           .toList()
           .stream();
