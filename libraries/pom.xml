@@ -55,17 +55,13 @@
             <version>3.12.0</version>
             <executions>
               <execution>
+                <phase>prepare-package</phase>
                 <goals>
-                  <goal>jar</goal>
+                  <goal>javadoc-no-fork</goal>
                 </goals>
                 <configuration>
                   <doclint>all,-missing</doclint>
                   <failOnWarnings>true</failOnWarnings>
-                  <archive>
-                    <manifest>
-                      <addDefaultEntries>false</addDefaultEntries>
-                    </manifest>
-                  </archive>
                   <quiet>true</quiet>
                   <notimestamp>true</notimestamp>
                   <!-- Links to other modules would be looked up on the network. -->
@@ -73,6 +69,24 @@
                   <detectJavaApiLink>false</detectJavaApiLink>
                   <additionalOptions>--no-fonts</additionalOptions>
                   <additionalJOptions>-J-XX:TieredStopAtLevel=1</additionalJOptions>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- The Javadoc plugin's own jar would depend on the umask. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classesDirectory>${project.build.directory}/reports/apidocs</classesDirectory>
+                  <classifier>javadoc</classifier>
+                  <skipIfEmpty>true</skipIfEmpty>
                 </configuration>
               </execution>
             </executions>
