@@ -188,6 +188,8 @@ final class Shop implements AutoCloseable {
             jar(name).toString(),
             "--server.port=" + ports.get(part),
             "--spring.datasource.url=jdbc:" + uri(database, name.replace('-', '_')),
+            // More than the example needs, so that workers compete for events and stock rows.
+            "--inorder.handlers.concurrency=4",
             "--logging.exception-conversion-word=%ex{0}");
     try {
       var process = builder.redirectErrorStream(true).start();
