@@ -16,17 +16,20 @@ import dev.inorder.producer.Flows;
 import dev.inorder.producer.Situation;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.store.FlowTypeTable;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 
 /** The flows in the producer's database. */
 public final class SqlFlows implements Flows {
   /** A flow that another transaction has locked must not hold up the rest of a group. */
   private static final String DO_NOT_WAIT_LONG = "SET LOCAL lock_timeout = '100ms'";
+
+  /** How long an advance is retried while its flow is locked. */
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
 
   private static final int OPTIMISTIC_ATTEMPTS = 2;
 
@@ -34,7 +37,7 @@ public final class SqlFlows implements Flows {
   private final Database database;
   private final InstantSource clock;
   private final GroupCommit<Request, List<AdvanceOutcome>> group =
-      new GroupCommit<>(this::advanceTogether, this::advanceAlone);
+      new GroupCommit<>(this::write, LOCK_TIMEOUT);
 
   public SqlFlows(Database database, InstantSource clock) {
     this.database = database;
@@ -47,9 +50,10 @@ public final class SqlFlows implements Flows {
   @Override
   public List<AdvanceOutcome> advance(List<Advance> requests, int room) {
     var request = new Request(requests, room);
-    return database.isShared() && requests.size() == 1
-        ? group.commit(request)
-        : advanceAlone(request);
+    if (!database.isShared()) {
+      return database.write(tx -> advance(tx, List.of(request))).getFirst();
+    }
+    return requests.size() == 1 ? group.commit(request) : group.commitAlone(request);
   }
 
   @Override
@@ -71,31 +75,23 @@ public final class SqlFlows implements Flows {
             .toList());
   }
 
-  private List<AdvanceOutcome> advanceAlone(Request request) {
-    return write(List.of(request), _ -> {}).getFirst();
-  }
-
-  private List<List<AdvanceOutcome>> advanceTogether(List<Request> requests) {
-    return write(requests, tx -> tx.defer(DO_NOT_WAIT_LONG));
-  }
-
   /**
    * Takes no locks at first, and is retried if a flow has moved meanwhile. SQL appends queue for
    * the flow's lock and could win every time, so after a few attempts this queues too.
    */
-  private List<List<AdvanceOutcome>> write(List<Request> requests, Consumer<Transaction> prepare) {
+  private List<List<AdvanceOutcome>> write(List<Request> requests) {
     var attempts = new AtomicInteger();
     Optional<List<List<AdvanceOutcome>>> outcomes =
         database.write(tx -> {
-          if (database.isShared() && attempts.incrementAndGet() > OPTIMISTIC_ATTEMPTS) {
+          if (attempts.incrementAndGet() > OPTIMISTIC_ATTEMPTS) {
             return Optional.empty();
           }
-          prepare.accept(tx);
+          tx.defer(DO_NOT_WAIT_LONG);
           return Optional.of(advance(tx, requests));
         });
     return outcomes.orElseGet(() ->
         database.writeReadCommitted(tx -> {
-          prepare.accept(tx);
+          tx.defer(DO_NOT_WAIT_LONG);
           FlowTable.lock(tx, events(requests).stream().map(Event::flowId).toList());
           return advance(tx, requests);
         }));

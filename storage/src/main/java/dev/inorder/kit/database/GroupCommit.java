@@ -1,5 +1,6 @@
 package dev.inorder.kit.database;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -27,16 +28,16 @@ import org.jspecify.annotations.Nullable;
 public final class GroupCommit<Q, A> {
   private static final int LARGEST_GROUP = 100;
 
-  /** Who waits for somebody else keeps a connection meanwhile, and others need some. */
-  private static final int MOST_PATIENT = 8;
+  /** A request that waits for a lock holds a connection, and other requests need some. */
+  private static final int LOCK_WAITERS = 4;
 
   private static final long LONGEST_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private final Function<List<Q>, List<A>> together;
-  private final Function<Q, A> patiently;
+  private final Duration lockTimeout;
   private final Queue<Member<Q, A>> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger unanswered = new AtomicInteger();
-  private final Semaphore patient = new Semaphore(MOST_PATIENT);
+  private final Semaphore lockWaiters = new Semaphore(LOCK_WAITERS, true);
   private volatile int expected;
   private volatile long lingerUntil = System.nanoTime();
   private volatile @Nullable Thread lingering;
@@ -46,11 +47,11 @@ public final class GroupCommit<Q, A> {
    *
    * @param together one transaction for all, and the answers in their order; it ends soon by {@link
    *     RowsLocked} where others hold what it needs
-   * @param patiently one for a single one, which waits for them
+   * @param lockTimeout how long a single request is retried while others hold what it needs
    */
-  public GroupCommit(Function<List<Q>, List<A>> together, Function<Q, A> patiently) {
+  public GroupCommit(Function<List<Q>, List<A>> together, Duration lockTimeout) {
     this.together = together;
-    this.patiently = patiently;
+    this.lockTimeout = lockTimeout;
   }
 
   private record Member<Q, A>(Q wish, CompletableFuture<Supplier<A>> answer) {}
@@ -129,20 +130,35 @@ public final class GroupCommit<Q, A> {
     group.forEach(member -> member.answer.complete(() -> commitAlone(member.wish)));
   }
 
-  private A commitAlone(Q wish) {
+  /**
+   * Like {@link #commit}, in a transaction of its own. Requests for locked rows take turns at short
+   * attempts, so those behind a long transaction do not keep the others waiting.
+   */
+  public A commitAlone(Q wish) {
+    long deadline = System.nanoTime() + lockTimeout.toNanos();
     try {
       return together.apply(List.of(wish)).getFirst();
-    } catch (RowsLocked _) {
-      return waitAndCommit(wish);
+    } catch (RowsLocked locked) {
+      while (awaitTurn(deadline)) {
+        try {
+          return together.apply(List.of(wish)).getFirst();
+        } catch (RowsLocked _) {
+          // The next waiter's turn.
+        } finally {
+          lockWaiters.release();
+        }
+      }
+      throw locked;
     }
   }
 
-  private A waitAndCommit(Q wish) {
-    patient.acquireUninterruptibly();
+  private boolean awaitTurn(long deadline) {
+    long left = deadline - System.nanoTime();
     try {
-      return patiently.apply(wish);
-    } finally {
-      patient.release();
+      return left > 0 && lockWaiters.tryAcquire(left, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ class GroupCommitTest {
   private static final List<Integer> FREE = List.of(7, 8, 9);
 
   private final List<List<Integer>> groups = new CopyOnWriteArrayList<>();
-  private final List<Integer> patient = new CopyOnWriteArrayList<>();
+
   private final Map<Integer, Object> answers = new ConcurrentHashMap<>();
 
   @Test
@@ -57,15 +58,25 @@ class GroupCommitTest {
   @Test
   void whoWaitsForSomebodyElseHoldsUpNoneOfHisGroup() {
     commitAll(group -> {
-      if (!FREE.containsAll(group)) {
+      if (!FREE.containsAll(group) && !answers.keySet().containsAll(FREE)) {
         throw new RowsLocked(new SqlFailure("", new SQLException()));
       }
     });
-    assertThat(patient)
-        .hasSize(BUT_THE_FIRST.size() - FREE.size())
-        .doesNotContainAnyElementsOf(FREE);
-    FREE.forEach(wish -> assertThat(answers).containsEntry(wish, "together " + wish));
-    patient.forEach(wish -> assertThat(answers).containsEntry(wish, "patiently " + wish));
+    ALL.forEach(wish -> assertThat(answers).containsEntry(wish, "together " + wish));
+  }
+
+  @Test
+  void requestForLockedRowsIsRetriedUntilTheTimeout() {
+    var locked = new RowsLocked(new SqlFailure("", new SQLException()));
+    var group =
+        new GroupCommit<Integer, String>(
+            _ -> {
+              throw locked;
+            },
+            Duration.ofMillis(10));
+
+    assertThat(answer(() -> group.commit(1))).isSameAs(locked);
+    assertThat(answer(() -> group.commitAlone(1))).isSameAs(locked);
   }
 
   static List<RuntimeException> failuresOfTheStorage() {
@@ -100,11 +111,7 @@ class GroupCommitTest {
               }
               return wishes.stream().map(wish -> "together " + wish).toList();
             },
-            wish -> {
-              await().until(() -> answers.keySet().containsAll(FREE));
-              patient.add(wish);
-              return "patiently " + wish;
-            });
+            Duration.ofMinutes(1));
     List<Thread> threads = new ArrayList<>();
     for (int wish : ALL) {
       threads.add(
