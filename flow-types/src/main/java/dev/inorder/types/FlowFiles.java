@@ -1,5 +1,8 @@
 package dev.inorder.types;
 
+import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.database.RowsLocked;
+import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.kit.program.SettingsInvalid;
 import java.io.IOException;
@@ -17,6 +20,9 @@ import java.util.regex.Pattern;
  */
 public final class FlowFiles {
   private static final Pattern NAME = Pattern.compile("(?i)[^.].*\\.(ya?ml|json)");
+
+  /** Each waits 5 seconds for an application's transaction. */
+  private static final int ATTEMPTS_WHILE_LOCKED = 24;
 
   private FlowFiles() {}
 
@@ -86,10 +92,22 @@ public final class FlowFiles {
    */
   public static void register(Map<Path, FlowType> files, FlowTypes types) {
     files.forEach((file, type) -> {
-      var outcome = types.register(type);
+      var outcome = register(file, type, types);
       if (outcome.isRefused()) {
         throw new SettingsInvalid(file + ": " + outcome.detail());
       }
     });
+  }
+
+  private static Registration register(Path file, FlowType type, FlowTypes types) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return types.register(type);
+      } catch (StorageUnavailable e) {
+        if (!(e.getCause() instanceof RowsLocked) || attempt == ATTEMPTS_WHILE_LOCKED) {
+          throw new DatabaseUnusable(file + ": " + e.getMessage(), e);
+        }
+      }
+    }
   }
 }

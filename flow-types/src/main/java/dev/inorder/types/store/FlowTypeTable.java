@@ -133,7 +133,6 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
     /** Records that a kind that was looked up has an event, so that its type may only grow. */
     public void markUsed(Kind kind) {
       if (unused.remove(kind)) {
-
         tx.changeOne(MARK_USED, kind.value(), kind.type());
       }
     }

@@ -3,7 +3,9 @@ package dev.inorder.types.store;
 import dev.inorder.event.Kind;
 import dev.inorder.kit.database.AuditTable;
 import dev.inorder.kit.database.Database;
+import dev.inorder.kit.database.RowsLocked;
 import dev.inorder.kit.database.Snapshot;
+import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.database.Transaction;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
@@ -67,9 +69,16 @@ public final class SqlFlowTypes implements FlowTypes {
 
   @Override
   public Registration register(FlowType type) {
-    var outcome = database.writeReadCommitted(tx -> register(tx, type));
-    outcomes.accept(outcome);
-    return outcome;
+    try {
+      var outcome = database.writeReadCommitted(tx -> register(tx, type));
+      outcomes.accept(outcome);
+      return outcome;
+    } catch (RowsLocked e) {
+      throw new StorageUnavailable(
+          "flow type %s cannot change while an open transaction has appended the first event of one of its kinds; retry when that has ended"
+              .formatted(type.name()),
+          e);
+    }
   }
 
   private Registration register(Transaction tx, FlowType given) {

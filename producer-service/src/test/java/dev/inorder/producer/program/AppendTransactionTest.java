@@ -6,16 +6,20 @@ import static java.sql.Connection.TRANSACTION_REPEATABLE_READ;
 import static java.sql.Connection.TRANSACTION_SERIALIZABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.event.Digest;
 import dev.inorder.producer.program.AppendFixture.Call;
 import dev.inorder.scratch.PgBouncer;
 import dev.inorder.scratch.PostgresServer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -216,6 +220,25 @@ class AppendTransactionTest {
   }
 
   @Test
+  void requestsBehindAnOpenTransactionLeaveConnectionsForOtherFlows() throws Exception {
+    var app = fixture.begin();
+    fixture.bySql(app, LINE);
+    var line = "{\"flow_id\":\"L\",\"event_id\":\"#\",\"kind\":\"log.line\"}";
+    var batch = "{\"advances\":[" + line + "," + line + "]}";
+    var waiting =
+        IntStream.range(0, 40)
+            .mapToObj(i -> fixture.producer.posting("/flows/advance", batch.replace("#", "e" + i)))
+            .toList();
+    fixture.awaitBlockedBy(app);
+
+    assertThat(fixture.byHttp(Call.of("other", "log.line").id("free"))).isEqualTo("1");
+    assertThat(claimed(fixture.claim())).containsExactly("free");
+
+    assertThat(waiting).anyMatch(request -> !request.isDone());
+    waiting.forEach(request -> request.join().isProblem(503, "storage_unavailable"));
+  }
+
+  @Test
   void changeOfATypeWaitsForItsFirstEvent() throws Exception {
     var app = fixture.begin();
     fixture.bySql(app, Call.of("order:1", "order.placed"));
@@ -225,6 +248,28 @@ class AppendTransactionTest {
     app.commit();
 
     assertThat(status.get()).isEqualTo(409);
+  }
+
+  @Test
+  void startWithAChangedTypeOutwaitsTheLockTimeout() throws Exception {
+    var app = fixture.begin();
+    fixture.bySql(app, LINE);
+    var file =
+        Files.writeString(folder.resolve("log.yaml"), "{type: log, events: {other: {1: {}}}}");
+    var settings = Map.of("PRODUCER_DB", fixture.url, "PRODUCER_FLOWS", file.toString());
+
+    var starting = threads.submit(() -> RunningProducer.in(folder, settings));
+    fixture.awaitBlockedBy(app);
+    var waitingSince = "SELECT xact_start FROM pg_stat_activity WHERE wait_event = 'transactionid'";
+    var first = fixture.column(waitingSince);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !first.containsAll(fixture.column(waitingSince)));
+    app.commit();
+
+    try (var started = starting.get()) {
+      assertThat(started.get("/flow-types/log").body()).contains("other");
+    }
   }
 
   @Test
