@@ -96,6 +96,13 @@ record Inbox(SchemaName schema, String subscription) {
   }
 
   private SQLException explain(SQLException error) {
+    if ("42704".equals(error.getSQLState())) {
+      return new SQLException(
+          "%s. Create it at the consumer: PUT /subscriptions/%s {\"kinds\":[the kinds that you handle],\"from\":\"beginning\"}"
+              .formatted(SqlErrors.summary(error), subscription),
+          error.getSQLState(),
+          error);
+    }
     return schema.explain(error, "consumer", "take", "fail");
   }
 }

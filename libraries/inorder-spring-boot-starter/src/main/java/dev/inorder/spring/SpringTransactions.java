@@ -11,12 +11,16 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -45,6 +49,36 @@ final class SpringTransactions implements Transactions {
     }
     this.manager = manager;
     this.dataSource = found;
+    ((ConfigurableTransactionManager) manager)
+        .addListener(
+            new TransactionExecutionListener() {
+              @Override
+              public void beforeCommit(TransactionExecution transaction) {
+                if (TransactionSynchronizationManager.isSynchronizationActive()) {
+                  TransactionSynchronizationManager.registerSynchronization(new CommitWitness());
+                }
+              }
+            });
+  }
+
+  /** Spring still reports a transaction as active during its {@code afterCommit} callbacks. */
+  private static final class CommitWitness implements TransactionSynchronization {
+    private boolean isCommitted;
+
+    static boolean hasSeenCommit() {
+      return TransactionSynchronizationManager.getSynchronizations().stream()
+          .anyMatch(each -> each instanceof CommitWitness witness && witness.isCommitted);
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public void afterCommit() {
+      isCommitted = true;
+    }
   }
 
   /** Code that runs in a transaction. */
@@ -66,9 +100,10 @@ final class SpringTransactions implements Transactions {
   <T, E extends Exception> T join(Step<T, E> step) throws E {
     // After completion, the connection is still bound to the thread, but synchronization is over.
     if (!TransactionSynchronizationManager.isActualTransactionActive()
-        || !TransactionSynchronizationManager.isSynchronizationActive()) {
+        || !TransactionSynchronizationManager.isSynchronizationActive()
+        || CommitWitness.hasSeenCommit()) {
       throw new IllegalTransactionStateException(
-          "InorderOutbox.append needs an open transaction. Call it from a @Transactional method, through that bean's proxy");
+          "InorderOutbox.append needs an open transaction. Call it from a @Transactional method, through that bean's proxy, and not after the commit");
     }
     TransactionStatus status;
     try {

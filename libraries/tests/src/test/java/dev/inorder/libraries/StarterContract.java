@@ -254,13 +254,18 @@ abstract class StarterContract {
         TransactionSynchronizationManager.registerSynchronization(
             new TransactionSynchronization() {
               @Override
+              public void afterCommit() {
+                afterCompletion(STATUS_COMMITTED);
+              }
+
+              @Override
               public void afterCompletion(int outcome) {
                 errors.add(
                     catchThrowableOfType(
                         RuntimeException.class, () -> outbox.append("late", "log.a", "{}")));
               }
             }));
-    assertThat(errors).singleElement().isInstanceOf(IllegalTransactionStateException.class);
+    assertThat(errors).hasSize(2).allMatch(IllegalTransactionStateException.class::isInstance);
   }
 
   @Test
