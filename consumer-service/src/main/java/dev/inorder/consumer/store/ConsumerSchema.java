@@ -39,7 +39,8 @@ public final class ConsumerSchema {
               "postgres/005-narrow-queue.sql",
               "postgres/006-drop-moved-columns.sql",
               "postgres/007-subscriptions.sql",
-              "postgres/008-take-and-fail.sql"));
+              "postgres/008-take-and-fail.sql",
+              "postgres/009-cheaper-take.sql"));
 
   private ConsumerSchema() {}
 }
