@@ -30,8 +30,7 @@ public final class Outbox {
   /** A definition would have to change between every two calls to use these up. */
   private static final int CALLS = 5;
 
-  private static final String APPEND =
-      "SELECT %s.append_validated(?, ?, CAST(? AS json), ?, ?, ?, ?, ?)";
+  private static final String APPEND = "SELECT %s.append_validated(?, ?, ?, ?, ?, ?, ?, ?)";
 
   private final SchemaName schema;
   private final String sql;

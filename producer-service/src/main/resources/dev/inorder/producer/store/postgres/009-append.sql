@@ -94,7 +94,7 @@ $$;
 -- Appends a payload in canonical form, and returns the seq as text. digest names the definition that the payload was
 -- validated against, or is empty if it was not. For any other digest nothing is written, and the stored definition is
 -- returned. PL/pgSQL prepares each expression again in every transaction, so the common path has few and small ones.
-CREATE FUNCTION append_validated(flow_id text, kind text, payload json, event_id text, expected_seq bigint, schema integer,
+CREATE FUNCTION append_validated(flow_id text, kind text, payload text, event_id text, expected_seq bigint, schema integer,
   traceparent text, digest text) RETURNS text
 LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan AS $$
 #variable_conflict use_variable
@@ -102,7 +102,9 @@ DECLARE
   type_name constant text := split_part(kind, '.', 1);
   event_name constant text := substr(kind, length(type_name) + 2);
   now_ms constant bigint := date_part('epoch', clock_timestamp()) * 1000;
-  id text := event_id;
+  -- A UUIDv7, so that the index of event IDs grows at its end.
+  id constant text := coalesce(event_id,
+    overlay(lpad(to_hex(now_ms), 12, '0') PLACING '-' FROM 9 FOR 0) || '-7' || right(gen_random_uuid()::text, 21));
   head text;
   stored_digest text;
   rules jsonb;
@@ -113,15 +115,17 @@ DECLARE
   recorded record;
   seen_seq bigint;
   seq bigint;
+  new_position bigint;
   flow record;
 BEGIN
   SELECT own.digest, own.rules, EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind),
     (SELECT restored_at IS NULL AND stamp = epoch_stamp(xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1)
   INTO stored_digest, rules, is_used, may_commit FROM flow_type AS own WHERE type = type_name;
-  IF (is_used AND schema = 1 AND expected_seq IS NULL AND event_id IS NULL AND octet_length(flow_id) <= 255
-    AND flow_id COLLATE "C" ~ '^[0-9A-Za-z][ -~]*$') IS NOT TRUE
+  IF (is_used AND schema = 1 AND expected_seq IS NULL AND event_id IS NULL AND traceparent IS NULL
+    AND payload IS NOT NULL AND octet_length(flow_id) <= 255 AND flow_id COLLATE "C" ~ '^[0-9A-Za-z][ -~]*$') IS NOT TRUE
   THEN
     head := append_check(flow_id, kind, event_id, expected_seq, schema);
+    traceparent := append_traceparent(traceparent);
     IF NOT is_used THEN
       -- The definition may still change in ways that would invalidate this event. Registration waits for this lock.
       SELECT own.digest, own.rules INTO stored_digest, rules FROM flow_type AS own WHERE type = type_name FOR SHARE;
@@ -129,24 +133,17 @@ BEGIN
     IF stored_digest IS NULL THEN
       RETURN append_refuse(400, format('kind names the unknown flow type %s; register it with PUT /flow-types/%1$s,'
         ' or add its file to the flows folder and restart the producer', type_name));
+    ELSIF payload IS NULL THEN
+      RETURN append_refuse(400, 'the payload must be a JSON object, but is NULL');
     END IF;
   END IF;
-  IF payload IS NULL THEN
-    RETURN append_refuse(400, 'the payload must be a JSON object, but is NULL');
-  ELSIF digest IS NULL OR digest NOT IN ('', stored_digest) THEN
+  IF digest IS NULL OR digest NOT IN ('', stored_digest) THEN
     RETURN (SELECT definition FROM flow_type WHERE type = type_name);
   ELSIF digest = '' THEN
     IF NOT rules -> 'versions' -> event_name @> to_jsonb(schema) THEN
       RETURN append_refuse(400, format('schema is %s, but must be a known schema version of %s: %s',
         schema, kind, rules -> 'versions' -> event_name));
     END IF;
-  END IF;
-  IF id IS NULL THEN
-    -- A UUIDv7, so that the index of event IDs grows at its end.
-    id := overlay(lpad(to_hex(now_ms), 12, '0') PLACING '-' FROM 9 FOR 0) || '-7' || right(gen_random_uuid()::text, 21);
-  END IF;
-  IF traceparent IS NOT NULL THEN
-    traceparent := append_traceparent(traceparent);
   END IF;
   head := concat('{"event_id":', to_json(id), ',"flow_id":', to_json(flow_id), ',"kind":"', kind, '","payload":', payload,
     ',"schema":', schema, ',"seq":');
@@ -179,12 +176,9 @@ BEGIN
       AND append_next_state(rules, own.state, event_name) IS NOT NULL
     RETURNING own.seq, own.history INTO seq, history;
     IF FOUND THEN
-      WITH logged AS (
-        INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, traceparent, committed_at, history)
-        VALUES (id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
-        ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING RETURNING own.position
-      )
-      INSERT INTO outbox_pending (position, seq, flow_id) SELECT position, seq, flow_id FROM logged;
+      INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, traceparent, committed_at, history)
+      VALUES (id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
+      ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING RETURNING own.position INTO new_position;
       EXIT WHEN FOUND;
     END IF;
 
@@ -193,7 +187,9 @@ BEGIN
     RETURN append_refuse_step(flow_id, flow.seq, flow.state, flow.type, kind, expected_seq, rules);
   END LOOP;
 
-  -- A refusal undoes the writes above.
+  INSERT INTO outbox_pending (position, seq, flow_id) VALUES (new_position, seq, flow_id);
+
+  -- A refusal rolls back the writes above.
   IF seq = 1 AND (first_state IS NULL OR expected_seq > 0) THEN
     RETURN append_refuse_step(flow_id, 0, rules ->> 'initial', type_name, kind, expected_seq, rules);
   ELSIF octet_length(head) + length(seq::text) >= 262144 THEN
@@ -215,7 +211,7 @@ BEGIN
   ELSIF getdatabaseencoding() <> 'UTF8' THEN
     RAISE 'append needs a database with the encoding UTF8, not %', getdatabaseencoding() USING ERRCODE = 'feature_not_supported';
   END IF;
-  RETURN append_validated(flow_id, kind, canonical_payload(payload::text)::json, event_id, expected_seq, schema,
+  RETURN append_validated(flow_id, kind, canonical_payload(payload::text), event_id, expected_seq, schema,
     traceparent, '');
 END $$;
 
