@@ -51,8 +51,7 @@ bench: ## measure throughput and latency on an idle machine (up to an hour)
 microbench: ## measure parsing, serialising and deciding one event (three minutes)
 	./inorder microbench
 
-peers: ## compare with other outbox libraries on PostgreSQL (20 minutes); SCALE=0.1, GRUELBOX=version
-	mvn -q install -Dquick -pl libraries/inorder-client -am
+peers: libraries ## compare with other outbox libraries on PostgreSQL (20 minutes); SCALE=0.1, GRUELBOX=version
 	mvn -q -f benchmarks/peers/pom.xml compile -Dgruelbox.version=$(GRUELBOX) || \
 	  mvn -q -f benchmarks/peers/pom.xml compile
 	./inorder bench peers $(if $(SCALE),--scale $(SCALE))

@@ -3,7 +3,9 @@ package dev.inorder.bench;
 import dev.inorder.launcher.Service;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Compares a business transaction that appends an event with one that only inserts a row into an
@@ -52,13 +54,20 @@ final class AppendCosts {
       all.forEach(each -> each.transactionsPerSecond(4, WARM_UP_FLOWS * scale));
       for (int callers : PeerComparison.CALLERS) {
         out.printf("%n%d callers, committing only%n", callers);
-        var rounds =
-            new Rounds<>(
-                all, ROUNDS, each -> each.transactionsPerSecond(callers, TURN_FLOWS * scale), out);
-        out.println(rounds.ratio(library, plain));
-        out.println(rounds.ratio(sql, plain));
+        compare(all, callers, TURN_FLOWS * scale, out);
       }
+      out.printf("%n4 callers, with 1 ms added to each WAL flush%n");
+      cluster.delayFlushes(Duration.ofMillis(1));
+      compare(all, 4, TURN_FLOWS * scale / 3, out);
     }
+  }
+
+  /** Prints each writer's ratio to the first. */
+  private static void compare(List<Writer> all, int callers, double flows, PrintStream out) {
+    var rounds = new Rounds<>(all, ROUNDS, each -> each.transactionsPerSecond(callers, flows), out);
+    all.forEach(each -> out.printf(Locale.ROOT, "%,24.0f", rounds.medianRate(each)));
+    out.println("  (median)");
+    all.stream().skip(1).forEach(each -> out.println(rounds.ratio(each, all.getFirst())));
   }
 
   private static Databases withOutbox(Path checkout, Cluster cluster) {

@@ -2,6 +2,7 @@ package dev.inorder.bench;
 
 import dev.inorder.scratch.PostgresServer;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,6 +40,13 @@ final class Cluster implements AutoCloseable {
         SELECT format('PostgreSQL %s, fsync=%s, synchronous_commit=%s', current_setting('server_version'),
           current_setting('fsync'), current_setting('synchronous_commit'))
         """);
+  }
+
+  /** Imitates slower storage. */
+  void delayFlushes(Duration delay) {
+    session.execute("ALTER SYSTEM SET commit_siblings = 0");
+    session.execute("ALTER SYSTEM SET commit_delay = " + delay.toNanos() / 1_000);
+    session.execute("SELECT pg_reload_conf()");
   }
 
   Databases createDatabases() {

@@ -12,7 +12,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The business transaction with Inorder's append, or with a plain INSERT to compare its cost. */
 final class Inorder implements Peer {
-  private static final int POOL = 16;
+  private static final int POOL = 8;
 
   /** The table of Debezium's outbox event router, with an ascending key. */
   private static final String PLAIN_TABLE =
@@ -54,7 +54,7 @@ final class Inorder implements Peer {
     return new Inorder(new Outbox()::append);
   }
 
-  /** Also handles the events, with the worker's default settings. */
+  /** Also handles the events, on one thread per core. */
   static Peer withWorker() {
     var stock = pool("PEERS_CONSUMER_URL");
     Consumer.createTables(stock);
@@ -66,6 +66,7 @@ final class Inorder implements Peer {
                     Consumer.apply(
                         new JdbcTemplate(new SingleConnectionDataSource(connection, false)),
                         Step.parse(event.payload())))
+            .concurrency(2)
             .start();
     return withLibrary();
   }
