@@ -35,12 +35,14 @@ public final class AdvanceRoutes {
   private static final String RECOVERED = "recovered";
 
   private final Advancing advancing;
-  private final FlowTypes types;
+  private final AdvanceReader strict;
+  private final AdvanceReader lenient;
   private final Watches watches;
   private final InstantSource clock;
 
   public AdvanceRoutes(Advancing advancing, FlowTypes types, Watches watches, InstantSource clock) {
-    this.types = types;
+    this.strict = new AdvanceReader(types, AdvanceReader.Schemas.ENFORCE);
+    this.lenient = new AdvanceReader(types, AdvanceReader.Schemas.IGNORE);
     this.advancing = advancing;
     this.watches = watches;
     this.clock = clock;
@@ -60,8 +62,7 @@ public final class AdvanceRoutes {
     var flow = FlowRoutes.flowId(request);
     var advance =
         ExampleBody.forSingle(beside, clock)
-            .read(
-                request, Limits.TYPED_BODY_BYTES, body -> reader(request).read(flow, beside, body));
+            .read(request, Limits.TYPED_BODY_BYTES, body -> strict.read(flow, beside, body));
     var outcome = advancing.advance(List.of(advance)).getFirst();
     var event = outcome.onDisk();
     return awaited.isPresent() && event.isPresent()
@@ -111,9 +112,7 @@ public final class AdvanceRoutes {
   }
 
   private AdvanceReader reader(Request request) {
-    boolean isRecovering = advancing.isRestored() && request.query().containsKey(RECOVERED);
-    return new AdvanceReader(
-        types, isRecovering ? AdvanceReader.Schemas.IGNORE : AdvanceReader.Schemas.ENFORCE);
+    return advancing.isRestored() && request.query().containsKey(RECOVERED) ? lenient : strict;
   }
 
   /** How many steps are advanced: as any others, or as those that the consumer has already. */
