@@ -1,6 +1,5 @@
 package dev.inorder.producer;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;

@@ -2,7 +2,6 @@ package dev.inorder.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Ledger;
 import dev.inorder.kit.database.StorageUnavailable;

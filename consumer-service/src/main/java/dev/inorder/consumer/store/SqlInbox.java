@@ -1,6 +1,5 @@
 package dev.inorder.consumer.store;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.consumer.Acts;
 import dev.inorder.consumer.Inbox;
 import dev.inorder.consumer.InboxEntry;

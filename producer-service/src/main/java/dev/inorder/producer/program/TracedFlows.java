@@ -1,6 +1,5 @@
 package dev.inorder.producer.program;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.tracing.Tracing;

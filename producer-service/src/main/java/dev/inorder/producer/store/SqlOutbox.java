@@ -1,6 +1,5 @@
 package dev.inorder.producer.store;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;

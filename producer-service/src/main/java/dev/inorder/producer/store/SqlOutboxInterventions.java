@@ -1,6 +1,5 @@
 package dev.inorder.producer.store;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.Digest;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
