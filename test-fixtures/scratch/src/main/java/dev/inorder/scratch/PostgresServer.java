@@ -21,6 +21,9 @@ public final class PostgresServer implements AutoCloseable {
   /** Where Debian keeps the programs of each version, off the PATH. */
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
 
+  /** Names a folder with the programs to use instead of Debian's newest. */
+  private static final String CHOSEN_PROGRAMS = "INORDER_POSTGRES_BIN";
+
   /** The user that its packages make: PostgreSQL refuses to run as root. */
   private static final String OWNER = "postgres";
 
@@ -275,6 +278,18 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   private static Optional<Path> findPrograms() {
+    var chosen = System.getenv(CHOSEN_PROGRAMS);
+    if (chosen == null || chosen.isEmpty()) {
+      return findDebianPrograms();
+    }
+    var programs = Path.of(chosen).toAbsolutePath();
+    if (!Files.isExecutable(programs.resolve("initdb"))) {
+      throw new IllegalStateException(CHOSEN_PROGRAMS + " has no initdb: " + programs);
+    }
+    return Optional.of(programs);
+  }
+
+  private static Optional<Path> findDebianPrograms() {
     if (!Files.isDirectory(VERSIONS)) {
       return Optional.empty();
     }
