@@ -2,9 +2,14 @@ package dev.inorder.consumer;
 
 import dev.inorder.kit.program.Signal;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Reads what changed, and waits for it where nothing did. */
 public final class ChangeFeed implements AutoCloseable {
+  private static final Duration RECHECK = Duration.ofSeconds(1);
+
   private final Changes changes;
   private final Signal changed = new Signal();
   private volatile boolean closed;
@@ -20,16 +25,27 @@ public final class ChangeFeed implements AutoCloseable {
 
   /** The page behind a position; where it says nothing, only after up to {@code patience}. */
   public ChangePage read(String after, int limit, Duration patience) throws InterruptedException {
+    return read(after, limit, patience, () -> true);
+  }
+
+  /** The same, but the wait also ends within a second once this is not the reader's feed. */
+  public ChangePage read(String after, int limit, Duration patience, BooleanSupplier isOwn)
+      throws InterruptedException {
     long end = System.nanoTime() + patience.toNanos();
     while (true) {
       long seen = changed.last();
       var page = changes.read(after, limit);
-      var left = Duration.ofNanos(end - System.nanoTime());
-      if (!page.isNothing() || closed || !left.isPositive()) {
+      if (!page.isNothing() || closed || !left(end).isPositive() || !isOwn.getAsBoolean()) {
         return page;
       }
-      changed.awaitAfter(seen, left);
+      while (changed.last() == seen && left(end).isPositive() && isOwn.getAsBoolean()) {
+        changed.awaitAfter(seen, Collections.min(List.of(left(end), RECHECK)));
+      }
     }
+  }
+
+  private static Duration left(long end) {
+    return Duration.ofNanos(end - System.nanoTime());
   }
 
   /** Lets those who wait go with what there is. */

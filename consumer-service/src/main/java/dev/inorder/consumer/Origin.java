@@ -10,6 +10,11 @@ public interface Origin {
   /** The producer's database that the events are from; nothing before one has named itself. */
   Optional<SourceId> source();
 
+  /** Whether the events are this source's, or nobody's yet. */
+  default boolean admits(SourceId other) {
+    return source().orElse(other).equals(other);
+  }
+
   /**
    * Writes down whose events these are, for good, unless there are some already and nobody said
    * whose.

@@ -1,13 +1,16 @@
 package dev.inorder.consumer.http;
 
 import dev.inorder.consumer.ChangeFeed;
+import dev.inorder.consumer.Origin;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** What changed in the flows here, for whoever follows them. */
@@ -17,7 +20,7 @@ public final class ChangeRoutes {
   private static final int LONGEST_WAIT_MS = 30_000;
 
   private final ChangeFeed feed;
-
+  private final Origin origin;
   private final Consumer<String> unknownPosition;
 
   /**
@@ -26,9 +29,10 @@ public final class ChangeRoutes {
    * @param unknownPosition gets a relay's position before the relay learns that it is unknown here,
    *     which makes the producer resend what is missing
    */
-  public ChangeRoutes(ChangeFeed feed, Consumer<String> unknownPosition) {
+  public ChangeRoutes(ChangeFeed feed, Origin origin, Consumer<String> unknownPosition) {
     this.unknownPosition = unknownPosition;
     this.feed = feed;
+    this.origin = origin;
   }
 
   public List<Route> routes() {
@@ -39,10 +43,15 @@ public final class ChangeRoutes {
     int limit = request.whole("limit", 1, LARGEST_LIMIT).orElse(LARGEST_LIMIT);
     int wait = request.whole("wait_ms", 0, LONGEST_WAIT_MS).orElse(0);
     var after = request.query().getOrDefault("after", "");
-    var page = feed.read(after, limit, Duration.ofMillis(wait));
-    if (page.isFromStart() && request.hasRole(Role.RELAY)) {
+    var source =
+        Optional.ofNullable(request.query().get(SourceRoutes.SOURCE)).map(SourceRoutes::source);
+    BooleanSupplier isOwn = () -> source.stream().allMatch(origin::admits);
+    var page = feed.read(after, limit, Duration.ofMillis(wait), isOwn);
+    if (page.isFromStart() && request.hasRole(Role.RELAY) && isOwn.getAsBoolean()) {
       unknownPosition.accept(after);
     }
-    return Answer.json(200, ConsumerJson.changes(page));
+    var body = ConsumerJson.changes(page);
+    origin.source().ifPresent(own -> body.put("source", own.value()));
+    return Answer.json(200, body);
   }
 }

@@ -187,7 +187,7 @@ record Lane(
     return Stream.of(
             routes,
             new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
-            new ChangeRoutes(feed, unknownPosition).routes(),
+            new ChangeRoutes(feed, origin, unknownPosition).routes(),
             flows.routes())
         .flatMap(List::stream)
         .toList();

@@ -11,6 +11,8 @@ import dev.inorder.consumer.subscription.Sources;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.Database;
+import dev.inorder.kit.http.Answer;
+import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.program.Storage;
@@ -171,7 +173,26 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
     return routes
         .apply(first)
         .get(at)
-        .with(SOURCE, request -> routes.apply(lane(request)).get(at).endpoint().answer(request));
+        .with(SOURCE, request -> answer(request, lane -> routes.apply(lane).get(at)));
+  }
+
+  /**
+   * An unnamed lane can become another source's during a request. Its response, even an error, is
+   * then discarded, and the request goes to the source's own lane or is refused.
+   */
+  private Answer answer(Request request, Function<Lane, Route> route) throws InterruptedException {
+    var lane = lane(request);
+    try {
+      var answer = route.apply(lane).endpoint().answer(request);
+      if (lane(request).equals(lane)) {
+        return answer;
+      }
+    } catch (Refused e) {
+      if (lane(request).equals(lane)) {
+        throw e;
+      }
+    }
+    return answer(request, route);
   }
 
   private Lane lane(Request request) {
@@ -185,18 +206,21 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
     return findLane(source)
         .or(() -> {
           openOthers();
-          return findLane(source);
+          return findLane(source).or(() -> unnamedLane(source));
         })
         .orElseThrow(() ->
             SourceRoutes.unknown(
                 "source %s is not registered; add it with PUT /sources/%<s".formatted(source)));
   }
 
-  /** As long as nobody has named the first source it may be any. */
   private Optional<Lane> findLane(SourceId source) {
     return Optional.ofNullable(others.get(source.value()))
         .or(() ->
-            Optional.of(first)
-                .filter(lane -> lane.origin().source().orElse(source).equals(source)));
+            Optional.of(first).filter(lane -> lane.origin().source().equals(Optional.of(source))));
+  }
+
+  /** Until the first lane has a name, it serves every source that has no lane at any replica. */
+  private Optional<Lane> unnamedLane(SourceId source) {
+    return Optional.of(first).filter(lane -> lane.origin().admits(source));
   }
 }

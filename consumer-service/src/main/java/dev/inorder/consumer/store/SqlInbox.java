@@ -72,7 +72,11 @@ public final class SqlInbox implements Inbox {
       }
       keep(tx, ledger.added());
       from.voided().forEach((event, by) -> markVoided(tx, event, by, now));
-      if (!isSourceKnown && outcomes.stream().anyMatch(SqlInbox::isHere)) {
+      if (!isSourceKnown) {
+        if (outcomes.stream().noneMatch(SqlInbox::isHere)) {
+          // The inbox stays unnamed, so any other source would take this mark for its own.
+          return outcomes;
+        }
         from.source().ifPresent(source -> SqlOrigin.settle(tx, source, now));
       }
       from.mark().ifPresent(mark -> SourceTable.keep(tx, mark, rowForMark()));

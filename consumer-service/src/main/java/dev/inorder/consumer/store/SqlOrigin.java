@@ -10,26 +10,32 @@ import dev.inorder.kit.database.Transaction;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Whose events are in consumer.db. */
 public final class SqlOrigin implements Origin {
   private final Database database;
   private final InstantSource clock;
 
-  /** Each delivery asks for it, and it never changes once it is known. */
-  private volatile Optional<SourceId> known = Optional.empty();
+  /**
+   * Each delivery asks for it, and only a restore changes it once it is known. The whole reference
+   * is then replaced, so that a read from before the restore cannot fill the new one.
+   */
+  private volatile AtomicReference<SourceId> known = new AtomicReference<>();
 
   public SqlOrigin(Database database, InstantSource clock) {
     this.database = database;
     this.clock = clock;
+    database.onReconnect(_ -> known = new AtomicReference<>());
   }
 
   @Override
   public Optional<SourceId> source() {
-    if (known.isEmpty()) {
-      known = database.read(SourceTable::find);
+    var cache = known;
+    if (cache.get() == null) {
+      database.read(SourceTable::find).ifPresent(cache::set);
     }
-    return known;
+    return Optional.ofNullable(cache.get());
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.inorder.event.Json;
 import dev.inorder.event.Mark;
 import dev.inorder.event.Progress;
 import dev.inorder.event.Signature;
+import dev.inorder.event.SourceId;
 import dev.inorder.event.Word;
 import dev.inorder.producer.Changes;
 import dev.inorder.producer.Changes.Applied;
@@ -38,15 +39,16 @@ final class ChangesReader {
   private ChangesReader() {}
 
   /**
-   * @throws dev.inorder.kit.http.Refused if the body is not this
+   * @throws dev.inorder.kit.http.Refused if the body is not this, or is another source's
    */
-  static Changes read(byte[] body) {
-    return new ChangesReader().changes(Bodies.parse(body));
+  static Changes read(byte[] body, SourceId source) {
+    return new ChangesReader().changes(Bodies.parse(body), source);
   }
 
-  private Changes changes(Json value) {
+  private Changes changes(Json value, SourceId source) {
     // A newer consumer may say more than is known here.
     var fields = Fields.ofAnswer(value);
+    RelayRoutes.requireOwn(fields, source);
     var applied = fields.elements("applied", 0, MOST);
     var stalls = fields.elements("stalls", 0, MOST);
     var next = position(fields, "next");

@@ -63,7 +63,7 @@ public final class ProgressRoutes {
 
   private Answer keep(Request request) {
     var after = request.query().getOrDefault("after", "");
-    var told = ChangesReader.read(request.json(CHANGES_BYTES));
+    var told = ChangesReader.read(request.json(CHANGES_BYTES), source);
     recovery.compare(told.latest());
     var kept = ledger.keep(after, told, clock.instant());
     changes.accept(kept);

@@ -123,7 +123,7 @@ public final class RelayRoutes {
             Bodies.parse(request.json(REPORT_BYTES)),
             Set.of("claim", "source", "receipts", "failure"));
     var claim = text(fields, "claim", LONGEST_NAME);
-    requireOwn(fields);
+    requireOwn(fields, source);
     // It may repeat what the consumer said, whatever that was, and PostgreSQL keeps no NUL.
     var failure =
         text(fields, "failure", LONGEST_FAILURE).map(said -> said.replace('\0', '\uFFFD'));
@@ -140,7 +140,7 @@ public final class RelayRoutes {
   }
 
   /** Another producer may have events of the same ids, and even with the same in them. */
-  private void requireOwn(Fields fields) {
+  static void requireOwn(Fields fields, SourceId source) {
     if (fields.has("source")) {
       var rule =
           "must be %s, this producer's source ID; reports for other producers are rejected"

@@ -101,6 +101,20 @@ class RestoredProducerTest {
     assertThat(advance("A", 2).status()).isEqualTo(201);
   }
 
+  @Test
+  void progressOfAnotherSourceIsRejectedAndChangesNothing() {
+    producer.commit("A", 1);
+    var rows = producer.rows();
+    var foreign =
+        """
+        {"applied":[{"flow_id":"A","seq":1}],"stalls":[],"next":"n","from_start":false,\
+        "mark":"1.7.B-1","source":"2ba75bdb-67d0-40af-965d-4caadd4c52d1"}\
+        """;
+    producer.post("/progress?after=", foreign).isInvalidAt("/source");
+    assertThat(producer.rows()).isEqualTo(rows);
+    assertThat(advance("A", 2).status()).isEqualTo(201);
+  }
+
   /** Before there were epochs, copies did not say that they are copies. */
   @Test
   void aBackupFromBeforeThereWereEpochsIsKnownAsOne() throws SQLException {
