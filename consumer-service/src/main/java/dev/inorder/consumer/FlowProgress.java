@@ -50,8 +50,16 @@ public record FlowProgress(
       }
     }
 
-    /** It is here, was tried, and cannot be applied. */
-    record Blocked(StepOutcome.Blocked step) implements Next {
+    /**
+     * It is here, was tried, and cannot be applied.
+     *
+     * @param violation how its payload violates the schema, if that is the reason
+     */
+    record Blocked(StepOutcome.Blocked step, Optional<String> violation) implements Next {
+      public Blocked(StepOutcome.Blocked step) {
+        this(step, Optional.empty());
+      }
+
       @Override
       public Progress progress() {
         return Progress.BLOCKED;

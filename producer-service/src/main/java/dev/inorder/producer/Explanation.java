@@ -89,7 +89,7 @@ public record Explanation(
           .orElseGet(() -> delivery.isHeld() ? held(next, seq) : toDeliver(next, seq, delivery));
     }
     return report.stall().orElse(null) instanceof Stall.Blocked blocked
-        ? blocked(blocked, next, report.flow().type())
+        ? blocked(blocked, situation)
         : toApply(next, seq);
   }
 
@@ -222,13 +222,17 @@ public record Explanation(
         Holder.RELAY, seq, next.committedAt(), why.toString(), movedBy, THEN_APPLIED);
   }
 
-  private static Explanation blocked(Stall.Blocked blocked, NextStep step, Optional<String> type) {
+  private static Explanation blocked(Stall.Blocked blocked, Situation situation) {
     return stalled(
         blocked.seq(),
         Optional.of(blocked.since()),
-        "The consumer has accepted seq %d (%s) but cannot apply it: %s."
-            .formatted(blocked.seq(), blocked.eventId(), blocked.reason()),
-        Remedy.ofBlocked(blocked, step, type));
+        "The consumer has accepted seq %d (%s) but cannot apply it: %s.%s"
+            .formatted(
+                blocked.seq(),
+                blocked.eventId(),
+                blocked.reason(),
+                situation.violation().map(" %s."::formatted).orElse("")),
+        Remedy.ofBlocked(blocked, situation));
   }
 
   private static Explanation toApply(NextStep next, long seq) {

@@ -81,19 +81,52 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
     };
   }
 
-  static Remedy ofBlocked(Stall.Blocked blocked, Situation.NextStep step, Optional<String> type) {
+  static Remedy ofBlocked(Stall.Blocked blocked, Situation situation) {
     if (blocked.reason().equals(Damage.DAMAGED.word())) {
       return on(Action.EVICT, blocked.eventId(), "Replace it with the producer's copy");
     }
+    if (situation.violation().isPresent()
+        && !blocked.reason().equals(BlockReason.UNKNOWN_KIND.word())) {
+      return on(
+          Action.VOID,
+          blocked.eventId(),
+          "The event violates the producer's own definition, and a committed event cannot be changed."
+              + " Fix the code that appended it, and skip the event");
+    }
+    var report = situation.report();
     var fix =
         Word.parse(BlockReason.class, blocked.reason())
-            .map(reason -> type.map(Remedy::register).orElseGet(() -> fix(reason, step)))
+            .map(reason ->
+                report
+                    .flow()
+                    .type()
+                    .map(type -> fixTyped(reason, type, report))
+                    .orElseGet(() -> fix(reason, situation.next().orElseThrow())))
             .orElse(
                 "This producer does not know that reason; upgrade it to the consumer's version for advice.");
     return on(Action.VOID, blocked.eventId(), fix + " To skip the event instead");
   }
 
-  /** The producer validated the event, so the consumer's definition is missing or differs. */
+  /**
+   * The producer's definition allows the event. An equal definition does too, unless the consumer
+   * has another history.
+   */
+  private static String fixTyped(BlockReason reason, String type, FlowReport report) {
+    return switch (reason) {
+      case UNKNOWN_KIND, UNSUPPORTED_SCHEMA -> register(type);
+      case INVALID_PAYLOAD ->
+          "The consumer's schema for %s is stricter than the producer's; its projection of the flow names the violation."
+              .formatted(type);
+      case INVALID_TRANSITION ->
+          report.exceptions().voided().isEmpty()
+                  && report.exceptions().acknowledged().isEmpty()
+                  && report.diverged().isEmpty()
+              ? register(type)
+              : "An earlier event was voided or differs at the consumer, which may have left another state."
+                  + " Compare the flow's projection, and the definitions with ./inorder types list.";
+    };
+  }
+
   private static String register(String type) {
     return "Register the producer's definition of %s at the consumer: PUT /flow-types/%<s, or ./inorder types register."
         .formatted(type);

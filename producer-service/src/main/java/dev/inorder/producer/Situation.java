@@ -10,8 +10,10 @@ import java.util.Optional;
  * A flow with the step that it waits for, which is the one behind the last applied.
  *
  * @param next that step, where it is committed
+ * @param violation how that step violates the producer's own definition, if it is blocked
  */
-public record Situation(FlowReport report, FlowShape shape, Optional<NextStep> next) {
+public record Situation(
+    FlowReport report, FlowShape shape, Optional<NextStep> next, Optional<String> violation) {
 
   /** A committed step that is not applied, and when it came how far. */
   public record NextStep(

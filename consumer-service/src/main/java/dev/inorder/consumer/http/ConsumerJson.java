@@ -51,7 +51,11 @@ final class ConsumerJson {
             .put("progress", flow.next().progress().word());
     switch (flow.next()) {
       case FlowProgress.Next.Gap(long waitingFor) -> body.put("waiting_for", waitingFor);
-      case FlowProgress.Next.Blocked(var step) -> body.set("blocked", blocked(step));
+      case FlowProgress.Next.Blocked(var step, var violation) -> {
+        var blocked = blocked(step);
+        violation.ifPresent(detail -> blocked.put("detail", detail));
+        body.set("blocked", blocked);
+      }
       case FlowProgress.Next.Idle _, FlowProgress.Next.Ready _ -> {}
     }
     flow.since().ifPresent(since -> body.put("since", Timestamp.of(since)));

@@ -8,6 +8,7 @@ import dev.inorder.consumer.Projection;
 import dev.inorder.consumer.Projections;
 import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome;
+import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -15,6 +16,7 @@ import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.Snapshot;
 import dev.inorder.types.FlowType;
+import dev.inorder.types.Violations;
 import dev.inorder.types.store.FlowTypeTable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ public final class SqlProjections implements Projections {
 
   @Override
   public Optional<FlowProgress> find(FlowId flow) {
-    return database.read(view -> find(view, flow).map(found -> withData(view, found)));
+    return database.read(view -> find(view, flow).map(found -> withDetails(view, found)));
   }
 
   @Override
@@ -46,7 +48,7 @@ public final class SqlProjections implements Projections {
           ProjectionDataTable.sizes(view, flows.stream().map(FlowProgress::projection).toList());
       var page =
           new ByteBudget().take(flows, flow -> sizes.getOrDefault(flow.projection().flowId(), 0L));
-      return page.stream().map(flow -> withData(view, flow)).toList();
+      return page.stream().map(flow -> withDetails(view, flow)).toList();
     });
   }
 
@@ -137,10 +139,24 @@ public final class SqlProjections implements Projections {
             Optional.empty()));
   }
 
-  private static FlowProgress withData(Snapshot view, FlowProgress flow) {
+  private FlowProgress withDetails(Snapshot view, FlowProgress flow) {
     var projection = flow.projection();
     var data = projection.type().flatMap(_ -> ProjectionDataTable.find(view, projection.flowId()));
-    return new FlowProgress(projection, flow.next(), flow.since(), data);
+    var next =
+        flow.next() instanceof Next.Blocked(var step, _)
+            ? new Next.Blocked(step, violation(view, step))
+            : flow.next();
+    return new FlowProgress(projection, next, flow.since(), data);
+  }
+
+  /** Validated again instead of stored, so it is also known for what an older version blocked. */
+  private Optional<String> violation(Snapshot view, StepOutcome.Blocked step) {
+    return Optional.of(step)
+        .filter(_ -> step.reason().equals(BlockReason.INVALID_PAYLOAD))
+        .flatMap(_ -> InboxTable.find(view, step.eventId()))
+        .flatMap(InboxEntry::intact)
+        .flatMap(event ->
+            types.find(view, event.kind().type()).flatMap(type -> Violations.of(event, type)));
   }
 
   /** A flow without an applied event is shown in the initial state of its waiting event's type. */

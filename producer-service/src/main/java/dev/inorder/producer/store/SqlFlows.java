@@ -3,6 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
+import dev.inorder.event.Progress;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.GroupCommit;
 import dev.inorder.kit.database.Snapshot;
@@ -12,8 +13,10 @@ import dev.inorder.producer.AdvanceOutcome;
 import dev.inorder.producer.Flow;
 import dev.inorder.producer.FlowReport;
 import dev.inorder.producer.Flows;
+import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.Situation;
 import dev.inorder.types.FlowType;
+import dev.inorder.types.Violations;
 import dev.inorder.types.store.FlowTypeTable;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -121,18 +124,22 @@ public final class SqlFlows implements Flows {
   }
 
   static Optional<Situation> situation(Snapshot view, FlowTypeTable types, FlowId id) {
-    return find(view, id)
-        .map(report ->
-            new Situation(
-                report,
-                types
-                    .find(view, report.flow().type())
-                    .map(FlowType::shape)
-                    .orElse(FlowShape.STREAM),
-                report.applied() == report.flow().seq()
-                    ? Optional.empty()
-                    : OutboxTable.findStep(view, id, report.applied() + 1)
-                        .map(Situation.NextStep::of)));
+    return find(view, id).map(report -> situation(view, types, report));
+  }
+
+  private static Situation situation(Snapshot view, FlowTypeTable types, FlowReport report) {
+    var type = types.find(view, report.flow().type());
+    var next =
+        report.applied() == report.flow().seq()
+            ? Optional.<OutboxEntry>empty()
+            : OutboxTable.findStep(view, report.flow().id(), report.applied() + 1);
+    return new Situation(
+        report,
+        type.map(FlowType::shape).orElse(FlowShape.STREAM),
+        next.map(Situation.NextStep::of),
+        next.filter(_ -> report.progress() == Progress.BLOCKED)
+            .flatMap(OutboxEntry::intact)
+            .flatMap(event -> type.flatMap(rules -> Violations.of(event, rules))));
   }
 
   private static FlowReport report(Snapshot view, Flow flow) {

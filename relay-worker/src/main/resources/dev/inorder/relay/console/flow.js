@@ -89,6 +89,7 @@ function draw(all, schemas, definition) {
     el('p', { class: 'back' }, el('a', { href: '#' }, '← All flows')),
     el('h2', { class: 'id' }, id),
     flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
+    consumersViolation(flow, projection),
     answer(id),
     projection?.subscriptions &&
       part('Subscriptions', subscriptionProgress(id, projection.subscriptions)),
@@ -111,6 +112,13 @@ function draw(all, schemas, definition) {
 }
 
 const part = (title, ...content) => el('section', el('h3', title), content);
+
+/** The consumer's schema can be stricter than the producer's, which then has nothing to name. */
+function consumersViolation(flow, projection) {
+  const detail = projection?.blocked?.detail;
+  if (!detail || flow?.explain.why.includes(detail)) return undefined;
+  return el('p', { class: 'differs' }, `The consumer reports: ${detail}`);
+}
 
 function mergedData({ data, data_error: error, last_seq: seq }) {
   if (!data && !error) return undefined;
