@@ -1,5 +1,6 @@
 package dev.inorder.check;
 
+import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.sqlite.FrozenFile;
 import dev.inorder.kit.sqlite.Restore;
@@ -8,13 +9,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Copies of both databases in a folder, with a manifest. The programs may go on using the
- * databases: each copy is of one moment, the producer's of the later one, so that it has all that
- * the consumer's has.
+ * Copies of a producer's database and of all of a consumer's in a folder, with a manifest. The
+ * programs may go on using the databases: each copy is of one moment, the producer's of the later
+ * one, so that it has all that the consumer's have.
  */
 public final class Backup {
   private final Path folder;
@@ -30,13 +33,21 @@ public final class Backup {
     this.manifest = new Manifest(folder);
   }
 
-  /** The two files. */
+  /** The copies that are in the folder, or must be: the producer's, then the consumer's. */
   public List<Path> files() {
-    return List.of(producer, consumer);
+    return Stream.concat(
+            Stream.of(producer, consumer),
+            sources().stream().map(source -> Sources.file(consumer, source)))
+        .toList();
+  }
+
+  private List<SourceId> sources() {
+    return Sources.beside(consumer);
   }
 
   /**
-   * Writes the copies and checks them as {@link LedgerCheck} does.
+   * Writes the copies and checks them as {@link LedgerCheck} does. Those of other producers'
+   * sources are checked on their own.
    *
    * @return what the check found; the copies stay, since a fault is one of the databases
    * @throws DatabaseUnusable if a database cannot be read or copied, or a copy is there already;
@@ -44,64 +55,166 @@ public final class Backup {
    */
   public Report make(Path producerDb, Path consumerDb) {
     try (var before = FrozenFile.open(producerDb, ProducerRows.APPLICATION_ID);
-        var from = FrozenFile.open(consumerDb, ConsumerRows.APPLICATION_ID)) {
+        var first = FrozenFile.open(consumerDb, ConsumerRows.APPLICATION_ID)) {
       createFolder();
-      copy(from, consumer);
+      files().reversed().forEach(Backup::requireAbsent);
+      var missing = new ArrayList<Path>();
+      var written = new ArrayList<Path>();
       try {
-        copy(before, producer);
+        for (var source : Sources.beside(consumerDb)) {
+          var file = Sources.file(consumerDb, source);
+          if (Files.exists(file)) {
+            written.add(copy(file, Sources.file(consumer, source)));
+          } else {
+            missing.add(file);
+          }
+        }
+        // After the others, so that it has the subscriptions of which they have rows.
+        written.add(copy(first, consumer));
+        written.add(copy(before, producer));
       } catch (DatabaseUnusable e) {
-        delete(consumer);
+        written.forEach(Backup::delete);
         throw e;
       }
-      return check(before);
+      var report = check(before);
+      missing.forEach(
+          file -> report.warn(file + " is not in the backup: only its lock file exists"));
+      return report;
     }
   }
 
   private Report check(FrozenFile before) {
-    try (var copied = FrozenFile.open(consumer, ConsumerRows.APPLICATION_ID);
-        var after = FrozenFile.open(producer, ProducerRows.APPLICATION_ID)) {
-      manifest.write(after, copied, Instant.now());
-      return LedgerCheck.compare(before, copied, after);
+    var copies = new ArrayList<FrozenFile>();
+    try (var after = FrozenFile.open(producer, ProducerRows.APPLICATION_ID)) {
+      files().stream()
+          .skip(1)
+          .forEach(copy -> copies.add(FrozenFile.open(copy, ConsumerRows.APPLICATION_ID)));
+      manifest.write(after, copies, Instant.now());
+      var id = Sources.idOf(after);
+      var first = copies.getFirst();
+      var own =
+          copies.stream()
+              .filter(copy -> id.isPresent() && Sources.sourceOf(copy).equals(id))
+              .findFirst()
+              .orElse(first);
+      var report = LedgerCheck.compare(before, own, after);
+      copies.stream()
+          .filter(copy -> !copy.equals(own))
+          .forEach(copy -> LedgerCheck.checkAlone(first, copy, report));
+      if (!own.equals(first) && report.isCompared()) {
+        SubscriptionCheck.run(first, own, report);
+      }
+      return report;
+    } finally {
+      copies.forEach(FrozenFile::close);
     }
   }
 
   /**
+   * A database that was replaced with its copy.
+   *
+   * @param before what the file is called now that was there, if one was
+   */
+  public record Restored(Path database, Optional<Path> before) {}
+
+  /**
    * Puts the copy of the producer's database back.
    *
-   * @return what the file is called now that was there, if one was
    * @throws DatabaseUnusable if the copy is not what it was, or of another database, or a program
    *     serves that; then nothing is changed
    */
-  public Optional<Path> restoreProducer(Path producerDb) {
+  public Restored restoreProducer(Path producerDb) {
     return restore(producer, producerDb, ProducerRows.APPLICATION_ID);
   }
 
-  /** The same for the consumer's. */
-  public Optional<Path> restoreConsumer(Path consumerDb) {
-    return restore(consumer, consumerDb, ConsumerRows.APPLICATION_ID);
+  /** The same for every source that the backup has, the first source first. Others stay. */
+  public List<Restored> restoreConsumer(Path consumerDb) {
+    // The path may be that of one additional source.
+    var named =
+        sources().stream().filter(id -> consumerDb.toString().endsWith("." + id)).findFirst();
+    if (named.isPresent()) {
+      return List.of(restoreConsumer(Sources.file(consumer, named.get()), consumerDb));
+    }
+    manifest.requireAllPresent();
+    var done = new ArrayList<>(List.of(restoreConsumer(consumer, consumerDb)));
+    try {
+      for (var id : sources()) {
+        done.add(restoreConsumer(Sources.file(consumer, id), Sources.file(consumerDb, id)));
+      }
+    } catch (DatabaseUnusable e) {
+      done.reversed().forEach(Backup::rollBack);
+      throw e;
+    }
+    return done;
   }
 
-  private Optional<Path> restore(Path copy, Path database, int applicationId) {
+  /** The same for one source. */
+  public Restored restoreSource(Path consumerDb, SourceId source) {
+    if (sources().contains(source)) {
+      return restoreConsumer(Sources.file(consumer, source), Sources.file(consumerDb, source));
+    }
+    manifest.require(consumer);
+    try (var first = FrozenFile.open(consumer, ConsumerRows.APPLICATION_ID)) {
+      if (!Sources.sourceOf(first).equals(Optional.of(source))) {
+        throw new DatabaseUnusable("%s has no copy of source %s".formatted(folder, source));
+      }
+    }
+    // An older version copied an additional source on its own, under the first one's name.
+    var additional = Sources.beside(consumerDb).contains(source);
+    return restoreConsumer(consumer, additional ? Sources.file(consumerDb, source) : consumerDb);
+  }
+
+  private Restored restoreConsumer(Path copy, Path database) {
+    return restore(copy, database, ConsumerRows.APPLICATION_ID);
+  }
+
+  private Restored restore(Path copy, Path database, int applicationId) {
     manifest.require(copy);
     var now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
-    return Restore.putBack(copy, database, applicationId, Path.of(database + ".until-" + now));
+    var aside = Path.of(database + ".until-" + now);
+    return new Restored(database, Restore.putBack(copy, database, applicationId, aside));
   }
 
-  private static void copy(FrozenFile from, Path to) {
+  /** The log goes first: the database must never be there without it. */
+  private static void rollBack(Restored restored) {
+    delete(restored.database);
+    for (var suffix : List.of("-shm", "-wal", "")) {
+      restored
+          .before
+          .map(before -> Path.of(before + suffix))
+          .filter(Files::exists)
+          .ifPresent(file ->
+              DatabaseUnusable.ifFails(
+                  "failed to move %s back after an incomplete restore".formatted(file),
+                  () -> Files.move(file, Path.of(restored.database + suffix))));
+    }
+  }
+
+  private static Path copy(Path source, Path to) {
+    try (var from = FrozenFile.open(source, ConsumerRows.APPLICATION_ID)) {
+      return copy(from, to);
+    }
+  }
+
+  private static Path copy(FrozenFile from, Path to) {
     createPrivate(to);
     try {
       from.copyTo(to);
+      return to;
     } catch (DatabaseUnusable e) {
       delete(to);
       throw e;
     }
   }
 
-  /** An empty file of the owner alone, which SQLite then writes into. */
-  private static void createPrivate(Path file) {
+  private static void requireAbsent(Path file) {
     if (Files.exists(file)) {
       throw new DatabaseUnusable(file + " already exists and will not be overwritten");
     }
+  }
+
+  /** An empty file of the owner alone, which SQLite then writes into. */
+  private static void createPrivate(Path file) {
     var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
     DatabaseUnusable.ifFails("failed to create " + file, () -> Files.createFile(file, owner));
   }

@@ -1,5 +1,6 @@
 package dev.inorder.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.database.DatabaseUnusable;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * What lies beside the copies of a backup: the digest of each, which database it is of, and how far
@@ -32,15 +34,19 @@ final class Manifest {
     this.file = folder.resolve("manifest.json");
   }
 
-  void write(FrozenFile producer, FrozenFile consumer, Instant takenAt) {
+  void write(FrozenFile producer, List<FrozenFile> sources, Instant takenAt) {
     var manifest = MAPPER.createObjectNode().put("taken_at", takenAt.toString());
     var files = manifest.putArray("files");
     long epoch = producer.hasColumn("epoch", "number") ? number(producer, EPOCH) : 1;
     files.add(copy(producer).put("epoch", epoch).put("committed", number(producer, COMMITTED)));
-    files.add(
-        copy(consumer)
-            .put("accepted", number(consumer, ACCEPTED))
-            .put("applied", number(consumer, APPLIED)));
+    for (var consumer : sources) {
+      var entry =
+          copy(consumer)
+              .put("accepted", number(consumer, ACCEPTED))
+              .put("applied", number(consumer, APPLIED));
+      Sources.sourceOf(consumer).ifPresent(source -> entry.put("source", source.value()));
+      files.add(entry);
+    }
     DatabaseUnusable.ifFails(
         "failed to write " + file, () -> Files.writeString(file, manifest.toPrettyString() + "\n"));
   }
@@ -51,18 +57,36 @@ final class Manifest {
    * @throws DatabaseUnusable if it was changed since
    */
   void require(Path copy) {
-    if (!Files.exists(file)) {
-      return;
-    }
-    var manifest =
-        DatabaseUnusable.ifFails("failed to read " + file, () -> MAPPER.readTree(file.toFile()));
-    for (var known : manifest.path("files")) {
+    for (var known : entries()) {
       if (known.path("file").asText().equals(String.valueOf(copy.getFileName()))
           && !known.path("sha256").asText().equals(digest(copy))) {
         throw new DatabaseUnusable(
             copy + " has changed since the backup: its SHA-256 does not match " + file);
       }
     }
+  }
+
+  /**
+   * Passes if no copy of an additional source is missing.
+   *
+   * @throws DatabaseUnusable if one is
+   */
+  void requireAllPresent() {
+    for (var known : entries()) {
+      var name = known.path("file").asText();
+      if (name.matches("consumer\\.db\\.[0-9a-f-]+") && !Files.exists(file.resolveSibling(name))) {
+        throw new DatabaseUnusable(
+            "%s is missing, although %s lists it; restore the others with --source ID"
+                .formatted(file.resolveSibling(name), file));
+      }
+    }
+  }
+
+  private JsonNode entries() {
+    return Files.exists(file)
+        ? DatabaseUnusable.ifFails("failed to read " + file, () -> MAPPER.readTree(file.toFile()))
+            .path("files")
+        : MAPPER.createArrayNode();
   }
 
   private static ObjectNode copy(FrozenFile database) {

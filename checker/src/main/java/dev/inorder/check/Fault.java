@@ -12,6 +12,8 @@ public record Fault(Kind kind, String where, String what) {
   public enum Kind {
     /** SQLite itself finds the file damaged. */
     DAMAGED_FILE("damaged file", "damaged database file"),
+    /** The consumer has no database for the producer's source. */
+    UNKNOWN_SOURCE("unknown source"),
     /** A body is not the canonical form of an event, or not of the event that its row names. */
     OTHER_BODY("other body", "invalid stored body"),
     /**

@@ -71,22 +71,41 @@ public final class LedgerCheck {
   }
 
   /**
-   * Checks two databases, and what clients were answered.
+   * Checks a producer against the consumer's database for its source, and what clients were
+   * answered.
    *
    * @param history of the answers that clients of this producer got; may be empty
    * @throws DatabaseUnusable if one of them cannot be read or is not what it should be
    */
   public static Report of(Storage producerDb, Storage consumerDb, List<Answered> history) {
+    Optional<Storage> additional;
     try (var before = freeze(producerDb, ProducerRows.APPLICATION_ID, ProducerRows.LARGE_COLUMNS);
         var consumer = freeze(consumerDb, ConsumerRows.APPLICATION_ID, ConsumerRows.LARGE_COLUMNS);
         var after = before.later()) {
-      var report = compare(before, consumer, after);
-      if (report.count(Kind.DAMAGED_FILE) == 0) {
-        history.forEach(answered -> answered.check(after, report));
-        SubscriptionCheck.definitionsElsewhere(consumerDb, consumer)
-            .ifPresent(first -> checkSubscriptionsOf(first, consumer, report));
+      additional = Sources.additional(before, consumerDb, consumer);
+      if (additional.isEmpty()) {
+        var report = compare(before, consumer, after);
+        if (report.isCompared()) {
+          history.forEach(answered -> answered.check(after, report));
+          SubscriptionCheck.definitionsElsewhere(consumerDb, consumer)
+              .ifPresent(first -> checkSubscriptionsOf(first, consumer, report));
+        }
+        return report;
       }
-      return report;
+    }
+    return of(producerDb, additional.get(), history).of(additional.get());
+  }
+
+  /**
+   * Checks what can be checked of a consumer's database without its producer.
+   *
+   * @param first the first source's database, which has the subscriptions' definitions
+   */
+  static void checkAlone(FrozenDatabase first, FrozenDatabase source, Report report) {
+    requireSound(source, report);
+    if (report.count(Kind.DAMAGED_FILE) == 0) {
+      AuditCheck.run(source, report);
+      SubscriptionCheck.run(first, source, report);
     }
   }
 
@@ -124,7 +143,9 @@ public final class LedgerCheck {
     if (report.isInOrder()) {
       AuditCheck.run(after, report);
       AuditCheck.run(consumer, report);
-      new LedgerCheck(report, before, consumer, after).run();
+      if (!Sources.reportMismatch(after, consumer, report)) {
+        new LedgerCheck(report, before, consumer, after).run();
+      }
       SubscriptionCheck.run(consumer, consumer, report);
     }
     return report;

@@ -1,11 +1,13 @@
 package dev.inorder.check;
 
 import dev.inorder.check.Fault.Kind;
+import dev.inorder.kit.program.Storage;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** What a check found, and how much it looked at. */
@@ -20,6 +22,8 @@ public final class Report {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<Kind, Long> found = new EnumMap<>(Kind.class);
   private final Map<Count, Long> counts = new EnumMap<>(Count.class);
+
+  private Optional<Storage> additionalSource = Optional.empty();
 
   /** What is counted, by the words of the protocol. */
   public enum Count {
@@ -41,6 +45,16 @@ public final class Report {
           new Fault(
               kind, where, what.length() > LONGEST ? what.substring(0, LONGEST) + "…" : what));
     }
+  }
+
+  Report of(Storage source) {
+    additionalSource = Optional.of(source);
+    return this;
+  }
+
+  /** The consumer's database that was checked, if the producer is not its first source. */
+  public Optional<Storage> additionalSource() {
+    return additionalSource;
   }
 
   void warn(String warning) {
@@ -65,6 +79,11 @@ public final class Report {
     return found.isEmpty();
   }
 
+  /** Whether the check got as far as comparing the two databases. */
+  boolean isCompared() {
+    return count(Kind.DAMAGED_FILE) + count(Kind.UNKNOWN_SOURCE) == 0;
+  }
+
   public long count(Kind kind) {
     return found.getOrDefault(kind, 0L);
   }
@@ -83,7 +102,7 @@ public final class Report {
         lines.add("%s: and %d more".formatted(kind.label(), number - TOLD));
       }
     });
-    if (count(Kind.DAMAGED_FILE) == 0) {
+    if (isCompared()) {
       lines.addAll(counted());
     }
     if (counted(Count.VOIDED) + counted(Count.ACKNOWLEDGED) > 0) {

@@ -1,5 +1,7 @@
 package dev.inorder.check;
 
+import static dev.inorder.check.Sources.text;
+
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Ledger.Place;
 import dev.inorder.kit.database.FrozenDatabase;
@@ -147,11 +149,5 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
 
   private void add(Kind kind, Place place, String what) {
     report.add(kind, subscription.name() + (place.flow().isEmpty() ? "" : " " + place), what);
-  }
-
-  private static Optional<String> text(FrozenDatabase database, String sql) {
-    try (var rows = database.rows(sql, row -> row.text(1))) {
-      return rows.present();
-    }
   }
 }

@@ -235,7 +235,7 @@ final class AdvanceCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>(List.of(line(answer)));
     try {
       var explanation = ExplainCommand.ask(servers.producer(), flow);
-      lines.addAll(ExplainCommand.lines(explanation, output.terminal()));
+      lines.addAll(ExplainCommand.lines(explanation, servers, output.terminal()));
     } catch (CommandFailed e) {
       output.warn(String.valueOf(e.getMessage()));
     }

@@ -3,6 +3,7 @@ package dev.inorder.launcher.command;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.check.Backup;
 import dev.inorder.check.Report;
+import dev.inorder.check.Sources;
 import dev.inorder.launcher.Progress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     header = "Back up both databases while the services run.",
     description = {
-      "Copy both databases into a folder and check the copies. The services may be running.",
+      "Copy the producer's database, and the consumer's for every source, into a folder and check"
+          + " the copies. The services may be running.",
       "An existing copy is never overwritten."
     },
     footer = {"", "Example: ./inorder backup backup/$(date +%%F)"})
@@ -33,7 +35,12 @@ final class BackupCommand implements Callable<Integer> {
     var backup = new Backup(folder);
     var producer = Databases.file(databases.producer());
     var consumer = Databases.file(databases.consumer());
-    long all = size(producer) + size(consumer);
+    long all =
+        size(producer)
+            + size(consumer)
+            + Sources.beside(consumer).stream()
+                .mapToLong(source -> size(Sources.file(consumer, source)))
+                .sum();
     var report =
         Progress.watch(
             "copying, then checking",

@@ -18,6 +18,7 @@ import picocli.CommandLine.Mixin;
       "Verify that every accepted event is in the inbox, every applied event was committed, and each"
           + " flow's events were applied once and in order. The check is read-only, and the services"
           + " may be running.",
+      "If the consumer has several sources, the producer is compared with its own.",
       "Exit code 0 if the databases are consistent, 1 if not, 2 if a database cannot be read."
     },
     footer = {"", "Example: ./inorder check --producer-db data/producer.db"})
@@ -34,7 +35,8 @@ final class CheckCommand implements Callable<Integer> {
 
   private List<String> lines(Report report) {
     List<String> lines = new ArrayList<>();
-    lines.add(databases + ":");
+    var consumer = report.additionalSource().orElseGet(databases::consumer);
+    lines.add("%s and %s:".formatted(databases.producer(), consumer));
     lines.addAll(report.lines());
     return lines;
   }

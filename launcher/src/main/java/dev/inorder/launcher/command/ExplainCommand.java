@@ -28,28 +28,38 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var answer = ask(servers.producer(), flow);
-    output.print(lines(answer, output.terminal()));
-    try {
-      addSubscriptions(answer);
-    } catch (CommandFailed e) {
-      // A consumer that is down is often what needs explaining.
-      output.warn("subscriptions are not shown: " + e.getMessage());
-    }
+    output.print(lines(answer, servers, output.terminal()));
+    addConsumersView(answer, flow, servers, output);
     output.print(answer, List::of);
     return ExitCode.DONE.code();
   }
 
-  /** Naming the source makes another producer's consumer refuse, and not show its own flow. */
-  private void addSubscriptions(JsonNode explanation) {
-    var found =
-        servers
-            .consumer()
-            .find(Query.of("/projection/", flow).with("source", servers.producerSource()))
-            .map(projection -> projection.get("subscriptions"));
-    if (found.isPresent() && explanation instanceof ObjectNode members) {
-      members.set("subscriptions", found.get());
+  /** Prints what only the consumer knows of a flow, and adds its subscriptions to the response. */
+  static void addConsumersView(JsonNode response, String flow, Servers servers, Output output) {
+    try {
+      // Naming the source makes another producer's consumer refuse, and not show its own flow.
+      servers
+          .consumer()
+          .find(Query.of("/projection/", flow).with("source", servers.producerSource()))
+          .ifPresent(projection -> addProjection(response, projection, servers, output));
+    } catch (CommandFailed e) {
+      // A consumer that is down is often what needs explaining.
+      output.warn("subscriptions are not shown: " + e.getMessage());
+    }
+  }
+
+  private static void addProjection(
+      JsonNode response, JsonNode projection, Servers servers, Output output) {
+    if (projection.path("blocked").has("detail")) {
+      var detail = projection.at("/blocked/detail").asText();
+      output.print(
+          Text.wrapped("The consumer reports: " + detail, output.terminal().columns(), "  "));
+    }
+    var subscriptions = projection.get("subscriptions");
+    if (subscriptions != null && response instanceof ObjectNode members) {
+      members.set("subscriptions", subscriptions);
       var text = new SubscriptionText(output.terminal(), servers.source());
-      found.get().forEach(progress -> output.print(text.ofFlow(progress)));
+      subscriptions.forEach(progress -> output.print(text.ofFlow(progress)));
     }
   }
 
@@ -58,13 +68,31 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   /** Whose move it is in a flow, and the sentences that say why. */
-  static List<String> lines(JsonNode explanation, Terminal terminal) {
+  static List<String> lines(JsonNode explanation, Servers servers, Terminal terminal) {
     List<String> lines = new ArrayList<>();
     lines.add(move(explanation));
-    lines.addAll(sentence("Why: ", explanation.path("why"), terminal));
-    lines.addAll(sentence("Next action: ", explanation.path("moved_by"), terminal));
-    lines.addAll(sentence("Then: ", explanation.path("then"), terminal));
+    lines.addAll(sentence("Why: ", explanation.path("why").asText(), terminal));
+    lines.addAll(sentence("Next action: ", action(explanation, servers), terminal));
+    lines.addAll(sentence("Then: ", explanation.path("then").asText(), terminal));
     return lines;
+  }
+
+  /** Without --producer, a pasted command would act on the default producer's source. */
+  private static String action(JsonNode explanation, Servers servers) {
+    var action = explanation.path("moved_by").asText();
+    return servers
+        .producerOption()
+        .filter(_ -> action.endsWith("--reason TEXT") && mayHaveSeveralSources(servers))
+        .map(url -> action + " --producer " + Text.shellQuoted(url.toString()))
+        .orElse(action);
+  }
+
+  private static boolean mayHaveSeveralSources(Servers servers) {
+    try {
+      return !servers.knowsConsumer() || servers.sources().size() > 1;
+    } catch (CommandFailed _) {
+      return true;
+    }
   }
 
   private static String move(JsonNode explanation) {
@@ -78,7 +106,7 @@ final class ExplainCommand implements Callable<Integer> {
             .formatted(holder, seq, since.isEmpty() ? "" : " for " + elapsed);
   }
 
-  private static List<String> sentence(String head, JsonNode text, Terminal terminal) {
-    return Text.wrapped(head + Hint.of(text.asText()), terminal.columns(), "  ");
+  private static List<String> sentence(String head, String text, Terminal terminal) {
+    return Text.wrapped(head + Hint.of(text), terminal.columns(), "  ");
   }
 }

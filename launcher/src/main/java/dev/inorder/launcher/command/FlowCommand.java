@@ -68,7 +68,13 @@ final class FlowCommand implements Callable<Integer> {
   public Integer call() {
     if (flow.isPresent()) {
       var found = servers.producer().get(Query.of("/flows/", flow.get()));
-      output.print(found, () -> lines(flow.get(), found));
+      if (!output.isJson()) {
+        output.print(lines(flow.get(), found));
+      }
+      if (servers.knowsConsumer()) {
+        ExplainCommand.addConsumersView(found, flow.get(), servers, output);
+      }
+      output.print(found, List::of);
     } else {
       var producer = servers.producer();
       producer.requireRightProgram(); // The consumer has an overview too.
@@ -109,7 +115,8 @@ final class FlowCommand implements Callable<Integer> {
           "Showing %d of %,d events; use --after-seq N for others."
               .formatted(steps.size(), committed));
     }
-    lines.addAll(ExplainCommand.lines(ExplainCommand.ask(producer, flow), output.terminal()));
+    lines.addAll(
+        ExplainCommand.lines(ExplainCommand.ask(producer, flow), servers, output.terminal()));
     return lines;
   }
 

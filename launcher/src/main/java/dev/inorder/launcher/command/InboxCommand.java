@@ -16,6 +16,7 @@ final class InboxCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
   @Mixin private Listing listing = new Listing();
+  @Mixin private SourceOption source = new SourceOption();
 
   @Option(names = "--flow-id", paramLabel = "ID", description = "Only events of this flow.")
   private Optional<String> flow = Optional.empty();
@@ -30,7 +31,8 @@ final class InboxCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var list = new Query("/inbox").with("flow_id", flow).with("state", state);
+    var query = listing.select(list).with("source", source.orProducers(servers));
     return listing.show(
-        servers.consumer(), list, output, found -> EventTable.of(found, "state", ""));
+        servers.consumer(), query, output, found -> EventTable.of(found, "state", ""));
   }
 }

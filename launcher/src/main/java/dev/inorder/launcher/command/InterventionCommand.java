@@ -60,10 +60,6 @@ abstract class InterventionCommand implements Callable<Integer> {
     return ExitCode.DONE.code();
   }
 
-  Query inbox(String event) {
-    return Query.of("/inbox/", event).with("source", servers.source());
-  }
-
   /** {@code ./inorder void}. */
   @Command(
       name = "void",
@@ -75,9 +71,12 @@ abstract class InterventionCommand implements Callable<Integer> {
     @Parameters(paramLabel = "EVENT", description = "The event id.")
     private String event = "";
 
+    @Mixin private SourceOption source = new SourceOption();
+
     @Override
     Server.Answer send(ObjectNode request) {
-      return servers.consumer().post(inbox(event).below("/void"), request);
+      var query = Query.of("/inbox/", event).with("source", source.orProducers(servers));
+      return servers.consumer().post(query.below("/void"), request);
     }
   }
 
@@ -100,15 +99,18 @@ abstract class InterventionCommand implements Callable<Integer> {
     @Option(names = "--seq", paramLabel = "N", description = "Instead of EVENT: its seq, from 1.")
     private long seq;
 
+    @Mixin private SourceOption source = new SourceOption();
+
     @Override
     Server.Answer send(ObjectNode request) {
       if (event.isPresent() == flow.isPresent() || flow.isPresent() != (seq > 0)) {
         throw new CommandFailed(
             ExitCode.WRONG_USE, "specify either EVENT, or --flow and a --seq of at least 1");
       }
-      return servers
-          .consumer()
-          .post(inbox(event.orElseGet(this::eventAtStep)).below("/evict"), request);
+      var query =
+          Query.of("/inbox/", event.orElseGet(this::eventAtStep))
+              .with("source", source.orProducers(servers));
+      return servers.consumer().post(query.below("/evict"), request);
     }
 
     private String eventAtStep() {
@@ -116,7 +118,7 @@ abstract class InterventionCommand implements Callable<Integer> {
           new Query("/inbox")
               .with("flow_id", flow)
               .with("after_seq", seq - 1)
-              .with("source", servers.source());
+              .with("source", source.orProducers(servers));
       return servers.consumer().list(query, 1).stream()
           .filter(item -> item.at("/event/seq").asLong() == seq)
           .map(item -> item.at("/event/event_id").asText())
@@ -173,7 +175,7 @@ abstract class InterventionCommand implements Callable<Integer> {
     private JsonNode consumersCopy() {
       return servers
           .consumer()
-          .find(inbox(event))
+          .find(Query.of("/inbox/", event).with("source", servers.source()))
           .filter(item -> !item.has("damaged"))
           .orElseThrow(() ->
               new CommandFailed(

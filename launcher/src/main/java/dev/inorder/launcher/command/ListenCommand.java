@@ -3,11 +3,13 @@ package dev.inorder.launcher.command;
 import static dev.inorder.launcher.command.SubscriptionsCommand.SUBSCRIPTIONS;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.SourceId;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
@@ -53,6 +55,17 @@ final class ListenCommand implements Callable<Integer> {
       description = "now, or beginning to include past events. Default: now.")
   private From from = From.NOW;
 
+  @Option(
+      names = "--source",
+      paramLabel = "ID",
+      description = "Only events of this source. Default: that of --producer if given, else all.")
+  private Optional<String> source = Optional.empty();
+
+  /** The only source whose events are printed. */
+  private volatile Optional<String> selected = Optional.empty();
+
+  private volatile boolean showsSource;
+
   private final String name =
       "listen-%012x".formatted(ThreadLocalRandom.current().nextLong(1L << 48));
   private final Query subscription = SUBSCRIPTIONS.item(name);
@@ -63,6 +76,7 @@ final class ListenCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var consumer = servers.consumer();
+    selectSource();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> unsubscribe(consumer)));
     try (var receiver = new WebhookReceiver(this::print)) {
       try {
@@ -73,6 +87,19 @@ final class ListenCommand implements Callable<Integer> {
       }
     }
     return ExitCode.DONE.code();
+  }
+
+  /** A subscription covers all sources, so the others' events are dropped here. */
+  private void selectSource() {
+    var given = source.map(SourceOption::parse).map(SourceId::value);
+    var all = servers.sources();
+    if (given.isPresent() && !all.contains(given) && !all.contains(Optional.<String>empty())) {
+      throw new CommandFailed(
+          ExitCode.REFUSED,
+          "the consumer has no source %s; add it with PUT /sources/%<s".formatted(given.get()));
+    }
+    selected = given.or(() -> servers.producerOption().flatMap(_ -> servers.source()));
+    showsSource = selected.isEmpty() && all.size() > 1;
   }
 
   /** Synchronized, so that a Ctrl-C during the request still deletes what it creates. */
@@ -162,7 +189,11 @@ final class ListenCommand implements Callable<Integer> {
 
   private boolean print(JsonNode message) {
     hasReceived = true;
-    output.print(message, () -> List.of(line(message.path("event"))));
+    var from = message.path("source").asText();
+    if (selected.map(from::equals).orElse(true)) {
+      output.print(
+          message, () -> List.of((showsSource ? from + "  " : "") + line(message.path("event"))));
+    }
     if (output.isClosed()) {
       stopped.countDown();
       return false;

@@ -29,15 +29,21 @@ final class Listing {
     }
   }
 
-  int show(Server server, Query list, Output output, Function<Stream<JsonNode>, Table> table) {
+  /** The one item, or else the list with its filters. */
+  Query select(Query list) {
     checkLimit(limit);
+    return id.map(list::item).orElse(list);
+  }
+
+  /** Shows what {@link #select} chose. */
+  int show(Server server, Query query, Output output, Function<Stream<JsonNode>, Table> table) {
     if (id.isPresent()) {
-      var found = server.get(list.item(id.get()));
+      var found = server.get(query);
       output.print(found, () -> Details.lines(found, output.terminal()));
     } else if (output.isJson()) {
-      output.printPages(server.pages(list, limit));
+      output.printPages(server.pages(query, limit));
     } else {
-      var pages = StreamSupport.stream(server.pages(list, limit).spliterator(), false);
+      var pages = StreamSupport.stream(server.pages(query, limit).spliterator(), false);
       var rows = table.apply(pages.flatMap(page -> page.path("items").valueStream()));
       output.print(rows.isEmpty() ? List.of("No results.") : rows.lines(output.terminal()));
     }

@@ -42,6 +42,9 @@ final class OutboxCommand implements Callable<Integer> {
             .with("accepted", accepted)
             .with("delivery", delivery);
     return listing.show(
-        servers.producer(), list, output, found -> EventTable.of(found, "delivery", "/delivery"));
+        servers.producer(),
+        listing.select(list),
+        output,
+        found -> EventTable.of(found, "delivery", "/delivery"));
   }
 }

@@ -22,6 +22,7 @@ final class ProjectionCommand implements Callable<Integer> {
   @Mixin private Servers servers = new Servers();
   @Mixin private Output output = new Output();
   @Mixin private Listing listing = new Listing();
+  @Mixin private SourceOption source = new SourceOption();
 
   @Option(
       names = "--progress",
@@ -44,7 +45,8 @@ final class ProjectionCommand implements Callable<Integer> {
   public Integer call() {
     var list =
         new Query("/projection").with("progress", progress).with("state", state).with("type", type);
-    return listing.show(servers.consumer(), list, output, ProjectionCommand::table);
+    var query = listing.select(list).with("source", source.orProducers(servers));
+    return listing.show(servers.consumer(), query, output, ProjectionCommand::table);
   }
 
   private static Table table(Stream<JsonNode> projections) {
@@ -61,7 +63,8 @@ final class ProjectionCommand implements Callable<Integer> {
             Column.optional("data"));
     var now = Instant.now();
     projections.forEach(projection ->
-        table.row(
+        table.rowWithNote(
+            projection.at("/blocked/detail").asText(),
             projection.path("flow_id").asText(),
             projection.path("type").asText(),
             projection.path("state").asText(),

@@ -1,6 +1,9 @@
 package dev.inorder.launcher.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.check.Backup;
+import dev.inorder.check.Backup.Restored;
+import dev.inorder.check.Sources;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ./inorder restore}. */
@@ -15,9 +19,9 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     header = "Restore a database from a backup.",
     description = {
-      "Replace one database with its backup copy. Stop the service first. The existing files are"
-          + " renamed and kept.",
-      "Exit code 2 if the copy is unusable or the service is running; nothing is changed then."
+      "Replace a service's databases with their backup copies. Stop the service first. The existing"
+          + " files are renamed and kept.",
+      "Exit code 2 if a copy is unusable or the service is running; nothing is changed then."
     },
     footer = {"", "Example: ./inorder restore producer backup/2026-12-18"})
 final class RestoreCommand implements Callable<Integer> {
@@ -33,6 +37,12 @@ final class RestoreCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "FOLDER", description = "The backup folder.")
   private Path folder = Path.of("");
 
+  @Option(
+      names = "--source",
+      paramLabel = "ID",
+      description = "Only this source of the consumer. Default: all that the backup has.")
+  private Optional<String> source = Optional.empty();
+
   /** The databases that can be put back. */
   enum Which {
     PRODUCER,
@@ -41,23 +51,56 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    var backup = new Backup(folder);
-    var aside =
-        switch (which) {
-          case PRODUCER -> backup.restoreProducer(databases.producerFile());
-          case CONSUMER -> backup.restoreConsumer(databases.consumerFile());
-        };
-    var json = ExactJson.MAPPER.createObjectNode().put("restored", place().toString());
-    aside.ifPresent(before -> json.put("before", before.toString()));
-    output.print(json, () -> lines(aside));
+    var restored = restore(new Backup(folder));
+    var kept = kept(restored);
+    var json = json(restored.getFirst());
+    restored.stream().skip(1).forEach(each -> json.withArrayProperty("sources").add(json(each)));
+    kept.forEach(file -> json.withArrayProperty("kept").add(file.toString()));
+    output.print(json, () -> lines(restored, kept));
     return ExitCode.DONE.code();
   }
 
-  private List<String> lines(Optional<Path> aside) {
+  private List<Restored> restore(Backup backup) {
+    if (which == Which.PRODUCER && source.isPresent()) {
+      throw new CommandFailed(ExitCode.WRONG_USE, "restore producer takes no --source");
+    }
+    return switch (which) {
+      case PRODUCER -> List.of(backup.restoreProducer(databases.producerFile()));
+      case CONSUMER ->
+          source
+              .map(SourceOption::parse)
+              .map(id -> List.of(backup.restoreSource(databases.consumerFile(), id)))
+              .orElseGet(() -> backup.restoreConsumer(databases.consumerFile()));
+    };
+  }
+
+  /** The databases of the sources that the backup lacks. */
+  private List<Path> kept(List<Restored> restored) {
+    if (which == Which.PRODUCER || source.isPresent()) {
+      return List.of();
+    }
+    var first = databases.consumerFile();
+    return Sources.beside(first).stream()
+        .map(id -> Sources.file(first, id))
+        .filter(file -> restored.stream().noneMatch(each -> each.database().equals(file)))
+        .toList();
+  }
+
+  private static ObjectNode json(Restored restored) {
+    var json = ExactJson.MAPPER.createObjectNode().put("restored", restored.database().toString());
+    restored.before().ifPresent(before -> json.put("before", before.toString()));
+    return json;
+  }
+
+  private List<String> lines(List<Restored> restored, List<Path> kept) {
     List<String> lines = new ArrayList<>();
-    lines.add("Restored %s from %s.".formatted(place(), folder));
-    aside.ifPresent(
-        before -> lines.add("The previous database was renamed to %s.".formatted(before)));
+    for (var each : restored) {
+      lines.add("Restored %s from %s.".formatted(each.database(), folder));
+      each.before()
+          .ifPresent(
+              before -> lines.add("The previous database was renamed to %s.".formatted(before)));
+    }
+    kept.forEach(file -> lines.add("%s is not in the backup and stays as it is.".formatted(file)));
     lines.add(
         switch (which) {
           case PRODUCER ->
@@ -65,12 +108,5 @@ final class RestoreCommand implements Callable<Integer> {
           case CONSUMER -> "Start the consumer. Missing events are redelivered automatically.";
         });
     return lines;
-  }
-
-  private Path place() {
-    return switch (which) {
-      case PRODUCER -> databases.producerFile();
-      case CONSUMER -> databases.consumerFile();
-    };
   }
 }

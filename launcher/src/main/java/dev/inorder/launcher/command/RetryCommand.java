@@ -158,7 +158,7 @@ final class RetryCommand implements Callable<Integer> {
         () -> {
           List<String> lines = new ArrayList<>(List.of(line));
           if (exitCode != ExitCode.DONE) {
-            lines.addAll(ExplainCommand.lines(explain(), output.terminal()));
+            lines.addAll(ExplainCommand.lines(explain(), servers, output.terminal()));
           }
           return lines;
         });

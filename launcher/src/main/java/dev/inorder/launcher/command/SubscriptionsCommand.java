@@ -188,12 +188,8 @@ final class SubscriptionsCommand implements Callable<Integer> {
 
   /** The only source of a consumer needs no id. */
   private List<Optional<String>> sources() {
-    var all = servers.consumer().get(new Query("/sources")).path("sources");
-    return source.isPresent() || all.size() < 2
-        ? List.of(source)
-        : all.valueStream()
-            .map(each -> Optional.ofNullable(each.path("source").textValue()))
-            .toList();
+    var all = servers.sources();
+    return source.isPresent() || all.size() < 2 ? List.of(source) : all;
   }
 
   private void change(String done) {

@@ -1,0 +1,24 @@
+package dev.inorder.launcher.command;
+
+import dev.inorder.event.SourceId;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** {@code --source}, for the commands that need nothing else of a producer. */
+final class SourceOption {
+  @Option(
+      names = "--source",
+      paramLabel = "ID",
+      description = "One of the consumer's sources. Default: the producer's.")
+  private Optional<String> source = Optional.empty();
+
+  /** The parameter for the consumer's routes, if one is needed. */
+  Optional<String> orProducers(Servers servers) {
+    return source.map(SourceOption::parse).map(SourceId::value).or(servers::source);
+  }
+
+  static SourceId parse(String text) {
+    return SourceId.parse(text)
+        .orElseThrow(() -> new CommandFailed(ExitCode.WRONG_USE, "--source " + SourceId.RULE));
+  }
+}
