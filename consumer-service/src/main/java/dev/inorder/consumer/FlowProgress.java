@@ -53,7 +53,7 @@ public record FlowProgress(
     /**
      * It is here, was tried, and cannot be applied.
      *
-     * @param violation how its payload violates the schema, if that is the reason
+     * @param violation how a typed payload violates the schema, if that is the reason
      */
     record Blocked(StepOutcome.Blocked step, Optional<String> violation) implements Next {
       public Blocked(StepOutcome.Blocked step) {

@@ -155,6 +155,7 @@ public final class SqlProjections implements Projections {
         .filter(_ -> step.reason().equals(BlockReason.INVALID_PAYLOAD))
         .flatMap(_ -> InboxTable.find(view, step.eventId()))
         .flatMap(InboxEntry::intact)
+        .filter(event -> event.kind().type().isPresent())
         .flatMap(event ->
             types.find(view, event.kind().type()).flatMap(type -> Violations.of(event, type)));
   }
