@@ -2,6 +2,7 @@ package dev.inorder.consumer.store;
 
 import dev.inorder.kit.database.Schema;
 import java.util.List;
+import java.util.Map;
 
 /** What consumer.db contains. */
 public final class ConsumerSchema {
@@ -40,7 +41,25 @@ public final class ConsumerSchema {
               "postgres/006-drop-moved-columns.sql",
               "postgres/007-subscriptions.sql",
               "postgres/008-take-and-fail.sql",
-              "postgres/009-cheaper-take.sql"));
+              "postgres/009-cheaper-take.sql",
+              "postgres/010-functions.sql"),
+          List.of(
+              "inbox_insert",
+              "inbox_delete",
+              "subscription_now",
+              "subscription_retry_at",
+              "subscription_rollback_error",
+              "subscription_damage",
+              "subscription_schemas",
+              "subscription_for_workers",
+              "subscription_read",
+              "subscription_handled",
+              "subscription_fail",
+              "subscription_take",
+              "subscription_count_rollbacks",
+              "take",
+              "fail"),
+          Map.of("inbox_log", List.of("archive", "typed_archive")));
 
   private ConsumerSchema() {}
 }

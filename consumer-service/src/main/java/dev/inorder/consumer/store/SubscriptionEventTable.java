@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /**
  * Changes to the tables {@code subscription_event} and {@code subscription_cursor}. SQL workers
- * make the same changes through the functions in 008-take-and-fail.sql.
+ * make the same changes through the functions in {@code postgres/functions}.
  */
 final class SubscriptionEventTable {
   private static final int PURGED_AT_ONCE = 2_000;
@@ -37,6 +37,9 @@ final class SubscriptionEventTable {
               SELECT ctid FROM subscription_event WHERE ctid = ANY (ARRAY(
                 SELECT (
                   SELECT ctid FROM subscription_event WHERE subscription = own AND flow_id = id
+                  AND seq > coalesce((
+                    SELECT seq FROM subscription_cursor WHERE subscription = own AND flow_id = id
+                    ORDER BY seq DESC LIMIT 1), 0)
                   ORDER BY seq DESC LIMIT 1
                 ) FROM added WHERE is_first
               )) FOR UPDATE SKIP LOCKED
@@ -58,12 +61,24 @@ final class SubscriptionEventTable {
       )\
       """;
   private static final Sql MOVE_CURSOR =
-      Sql.on(
+      new Sql(
           """
-          INSERT INTO subscription_cursor (subscription, flow_id, seq) %1$s
+          INSERT INTO subscription_cursor (subscription, flow_id, seq) VALUES (?, ?, ?)
           ON CONFLICT (subscription, flow_id) DO UPDATE SET seq = excluded.seq\
           """,
-          "VALUES (?, ?, ?)", "SELECT * FROM unnest(?1::bigint[], ?2::text[], ?3::bigint[])");
+          """
+          WITH given AS (
+            SELECT * FROM unnest(?1::bigint[], ?2::text[], ?3::bigint[]) AS given (own, id, last)
+          ), replaced AS (
+            DELETE FROM subscription_cursor WHERE ctid = ANY (ARRAY(
+              SELECT (
+                SELECT ctid FROM subscription_cursor WHERE subscription = own AND flow_id = id
+                ORDER BY seq DESC LIMIT 1
+              ) FROM given
+            ))
+          )
+          INSERT INTO subscription_cursor (subscription, flow_id, seq) SELECT * FROM given\
+          """);
   private static final String FAIL =
       """
       UPDATE subscription_event
@@ -79,6 +94,11 @@ final class SubscriptionEventTable {
       "SELECT 1 FROM subscription_event WHERE subscription = ? ORDER BY flow_id LIMIT 1";
 
   private static final String COUNT_ROLLBACKS = "SELECT subscription_count_rollbacks(?)";
+
+  private static final String LOWER_BOUND =
+      "INSERT INTO subscription_bound (subscription, version, position) VALUES (?, 0, 0) ON CONFLICT DO NOTHING";
+  private static final String PURGE_BOUNDS =
+      "DELETE FROM subscription_bound WHERE subscription = ?";
 
   private static final Sql PURGE_EVENTS = purging("subscription_event");
   private static final Sql PURGE_CURSORS = purging("subscription_cursor");
@@ -126,6 +146,15 @@ final class SubscriptionEventTable {
 
   static void countRollbacks(Transaction tx, long id) {
     tx.defer(COUNT_ROLLBACKS, id);
+  }
+
+  /** Has SQL workers look for ready events from the start, until the bound is next moved. */
+  static void lowerBound(Transaction tx, long id) {
+    tx.defer(LOWER_BOUND, id);
+  }
+
+  static void purgeBounds(Transaction tx, long id) {
+    tx.defer(PURGE_BOUNDS, id);
   }
 
   static boolean isEmpty(Snapshot view, long id) {

@@ -2,59 +2,25 @@ package dev.inorder.consumer.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.scratch.Engine;
+import dev.inorder.scratch.HostileSession;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SQL functions, called by a role that has no table rights. */
 @EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
-class TakeTest extends SubscriptionFixture {
-  private final List<Connection> connections = new ArrayList<>();
-  private String schema = "";
-
-  @Override
-  Engine engine() {
-    return Engine.POSTGRES;
-  }
-
-  @BeforeEach
-  void grant() {
-    schema = consumer.tables().rows("SELECT current_schema()").getFirst();
-    consumer
-        .tables()
-        .change(
-            """
-            CREATE ROLE %1$s_worker LOGIN; GRANT USAGE ON SCHEMA %1$s TO %1$s_worker;
-            GRANT EXECUTE ON FUNCTION take, fail TO %1$s_worker\
-            """
-                .formatted(schema));
-    subscribe("stock", "");
-  }
-
-  @AfterEach
-  void disconnect() throws SQLException {
-    for (var connection : connections) {
-      connection.close();
-    }
-  }
-
+class TakeTest extends TakeFixture {
   @Test
   void takeReturnsTheExactEvent() throws SQLException {
     var payload =
@@ -329,48 +295,75 @@ class TakeTest extends SubscriptionFixture {
     assertThat(query(worker(), "SELECT seq FROM $_renamed.take('stock')")).containsExactly("1");
   }
 
-  @Test
-  void damagedBodyRaisesUntilItIsBackedOff() throws SQLException {
-    queue("", logged("A", 1), logged("B", 1));
-    consumer.tables().change("UPDATE inbox SET body = substr(body, 1, 20) WHERE flow_id = 'A'");
+  @ParameterizedTest
+  @ValueSource(strings = {"substr(body, 1, 20)", "replace(body, '{}', '{,}')", "''"})
+  void damagedBodyFailsOnlyItsEvent(String damaged) throws SQLException {
+    queue("", logged("A", 1), logged("A", 2), logged("A", 3), logged("B", 1));
+    consumer.tables().change("UPDATE inbox SET body = " + damaged + " WHERE event_id = 'A-2'");
     var worker = worker();
-    assertRaises(() -> take(worker, 10), "XX001", "seq 1 of flow 'A' is damaged");
+
+    assertThat(take(worker, 10)).containsExactly("A1", "B1");
+    worker.commit();
+
+    assertThat(status("stock").at("/last_error/error").asText())
+        .contains("seq 2 of flow 'A' is damaged");
     eventually(() -> {
       worker.rollback();
-      assertThatCode(() -> assertThat(take(worker, 10)).containsExactly("B1"))
-          .doesNotThrowAnyException();
+      assertRaises(() -> take(worker, 10), "XX001", "seq 2 of flow 'A' is damaged");
     });
+    worker.rollback();
+    awaitStatus("stock", "/last_error/attempts", 2);
+    assertThat(status("stock").at("/last_error/error").asText()).contains("is damaged");
   }
 
-  /** Applies events of the first source, and waits until they can be taken. */
-  private void queue(String query, String... events) {
-    applyTo(query, events);
-    var caughtUp =
-        "SELECT 1 FROM subscription_feed WHERE position = (SELECT max(position) FROM effect)";
-    eventually(() -> assertThat(consumer.tables().rows(caughtUp)).isNotEmpty());
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"payload\":{\"a\":1},\"schema\":2,\"seq\":7}",
+        "{\"a\":{},\"schema\":1,\"seq\":1}",
+        "{\"a\":[{\"a\":{},\"schema\":65535,\"seq\":1}]}",
+        "{\"a\":\"订单订单订单订单订单订单订单订单订单\\\\\"}"
+      })
+  void payloadThatResemblesAnEventIsReturnedExactly(String payload) throws SQLException {
+    queue("", event("A", 1, "log.noted", payload));
+    assertThat(query(worker(), "SELECT schema, payload FROM $.take('stock')"))
+        .containsExactly("1|" + payload);
   }
 
-  private Connection worker() throws SQLException {
-    var url = Objects.requireNonNull(settings.get("CONSUMER_DB"));
-    var connection =
-        DriverManager.getConnection(url.replaceFirst("user=.*", "user=" + schema + "_worker"));
-    connection.setAutoCommit(false);
-    connections.add(connection);
-    return connection;
+  @Test
+  void callersSettingsAndCollationsChangeNothing() throws SQLException {
+    queue("", event("Müller", 1, "log.noted", "{\"a\":\"\\\\é\"}"), logged("müller", 1));
+    consumer.tables().change(HostileSession.COLLATION);
+    var worker = worker();
+    HostileSession.changeSettings(worker);
+    var stock = "'stock' COLLATE $.ignoring_case";
+
+    assertThat(query(worker, "SELECT $.fail(" + stock + ", 'müller', 1, 'why')"))
+        .containsExactly("t");
+    assertThat(query(worker, "SELECT flow_id, payload FROM $.take(" + stock + ")"))
+        .containsExactly("Müller|{\"a\":\"\\\\é\"}");
+    assertRaises(
+        () -> query(worker, "SELECT $.take('STOCK' COLLATE $.ignoring_case)"), "42704", "STOCK");
   }
 
-  private List<String> take(Connection worker, int limit) throws SQLException {
-    return query(worker, "SELECT flow_id || seq FROM $.take('stock', %d)".formatted(limit));
-  }
-
-  /** Runs a query in which {@code $} stands for the schema. */
-  private List<String> query(Connection worker, String sql) throws SQLException {
-    return Tables.rows(worker, sql.replace("$", schema));
-  }
-
-  private static void assertRaises(ThrowingCallable call, String state, String message) {
-    assertThatThrownBy(call)
-        .hasMessageContaining(message)
-        .hasFieldOrPropertyWithValue("SQLState", state);
+  @Test
+  void workersTemporaryTypesNeverRunAsTheOwner() throws SQLException {
+    queue("?source=" + SOURCE, logged("A", 1), logged("B", 1));
+    consumer.put("/sources/" + OTHER_SOURCE, "{}");
+    applyTo("?source=" + OTHER_SOURCE, logged("C", 1));
+    var worker = worker();
+    HostileSession.shadowTypes(worker, schema);
+    // Without a collation, a call uses the compiled form that the validator has left.
+    for (var stock : List.of("'stock'", HostileSession.withoutCollation("stock"))) {
+      assertThat(query(worker, "SELECT $.fail(" + stock + ", 'A', 1, 'why')")).containsExactly("t");
+      assertThatCode(() -> query(worker, "SELECT $.take(" + stock + ", 1)"))
+          .doesNotThrowAnyException();
+      worker.commit();
+    }
+    eventually(() -> {
+      take(worker, 10);
+      worker.commit();
+      assertThat(status("stock").path("lag").asInt(-1)).isZero();
+    });
   }
 }

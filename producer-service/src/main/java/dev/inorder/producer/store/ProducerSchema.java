@@ -2,6 +2,7 @@ package dev.inorder.producer.store;
 
 import dev.inorder.kit.database.Schema;
 import java.util.List;
+import java.util.Map;
 
 /** What producer.db contains. */
 public final class ProducerSchema {
@@ -40,7 +41,32 @@ public final class ProducerSchema {
               "postgres/006-narrow-queue.sql",
               "postgres/007-drop-moved-columns.sql",
               "postgres/008-canonical-json.sql",
-              "postgres/009-append.sql"));
+              "postgres/009-append.sql",
+              "postgres/010-functions.sql"),
+          List.of(
+              "flow_insert",
+              "outbox_insert",
+              "outbox_delete",
+              "dispatch_wake",
+              "epoch_stamp",
+              "epoch_home",
+              "append_refuse",
+              "canonical_sort_key",
+              "canonical_json",
+              "canonical_duplicate",
+              "canonical_quotes",
+              "canonical_payload",
+              "append_rules",
+              "append_check",
+              "append_traceparent",
+              "append_find",
+              "append_next_state",
+              "append_history",
+              "append_refuse_step",
+              "append_payload",
+              "append_validated",
+              "append"),
+          Map.of("outbox_log", List.of("archive", "typed_archive", "late_mark")));
 
   private ProducerSchema() {}
 }

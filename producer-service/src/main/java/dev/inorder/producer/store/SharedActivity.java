@@ -7,7 +7,7 @@ public record SharedActivity(Database database) {
   private static final String FINGERPRINT =
       """
       SELECT concat_ws(' ', (SELECT max(position) FROM outbox_log), (SELECT max(version) FROM dispatch_state),
-        (SELECT epoch FROM epoch ORDER BY number DESC LIMIT 1))\
+        (SELECT (epoch, xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1))\
       """;
 
   /** Changes with the epoch and the backlog. A commit out of order shows once it is claimed. */

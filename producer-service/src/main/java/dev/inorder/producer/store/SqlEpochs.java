@@ -58,12 +58,18 @@ public final class SqlEpochs implements Epochs {
       WHERE number = (SELECT max(number) FROM epoch) AND restored = ?\
       """;
 
-  /** Tells the SQL function append that this very database was checked. See 009-append.sql. */
-  private static final String STAMP =
+  private static final String UNSTAMPED =
       """
-      UPDATE epoch SET stamp = epoch_stamp(pg_current_xact_id()::xid, tableoid)
-      WHERE number = (SELECT max(number) FROM epoch) AND stamp IS DISTINCT FROM epoch_stamp(xmin, tableoid)\
+      WHERE number = (SELECT max(number) FROM epoch)
+      AND (stamp, home) IS DISTINCT FROM (epoch_stamp(xmin, tableoid), epoch_home(tableoid))\
       """;
+
+  private static final String NEEDS_STAMP = "SELECT 1 FROM epoch " + UNSTAMPED;
+
+  /** Tells the SQL function append that this very database was checked. */
+  private static final String STAMP =
+      "UPDATE epoch SET stamp = epoch_stamp(pg_current_xact_id()::xid, tableoid), home = epoch_home(tableoid) "
+          + UNSTAMPED;
 
   private static final String HOLDS =
       """
@@ -136,6 +142,10 @@ public final class SqlEpochs implements Epochs {
 
   @Override
   public Epoch latest() {
+    // Maintenance may have rewritten or recreated the table.
+    if (database.isShared() && database.peek(NEEDS_STAMP, _ -> true).isPresent()) {
+      return database.write(this::stamp);
+    }
     return database.poll(SqlEpochs::present, _ -> false);
   }
 

@@ -15,6 +15,7 @@ final class Continuity {
       "SELECT indexname FROM pg_indexes WHERE schemaname = current_schema() AND CAST(tablename AS text) IN (?)";
 
   private final String name;
+  private final Schema schema;
   private final Set<String> tables;
   private final Consumer<DatabaseEvent> events;
   private final List<Consumer<Transaction>> hooks = new CopyOnWriteArrayList<>();
@@ -26,6 +27,7 @@ final class Continuity {
 
   Continuity(String name, Schema schema, OpenTransaction tx, Consumer<DatabaseEvent> events) {
     this.name = name;
+    this.schema = schema;
     this.tables = Requirements.tables(schema);
     this.events = events;
     this.identity = Identity.read(tx.statements());
@@ -75,6 +77,9 @@ final class Continuity {
           "the database is still being restored, or has an older schema; if the restore has ended, restart the service");
     }
     identity = isRestored && !hasMoved ? found.restoredInPlace(tx, stamp) : found;
+    if (isRestored) {
+      Sequences.catchUp(tx, schema);
+    }
     hooks.forEach(hook -> hook.accept(tx));
     open.commit();
     verified = new Verified(stamp, identity, indexes);

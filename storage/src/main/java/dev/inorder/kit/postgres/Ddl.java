@@ -18,7 +18,7 @@ record Ddl(Schema schema) {
   static final String REFUSED = "IN000";
 
   /** What the schema of an additional source adds to the first schema's name. */
-  static final String SOURCE_SUFFIX = "_[0-9a-f]{8}(?:_[0-9a-f]{4}){3}_[0-9a-f]{12}";
+  static final String SOURCE_SUFFIX = "_[0-9a-f]{8}(_[0-9a-f]{4}){3}_[0-9a-f]{12}";
 
   static final Pattern VIEW = Pattern.compile("(?m)^CREATE (?:OR REPLACE )?VIEW (\\w+)");
   private static final Pattern FUNCTION =
@@ -85,6 +85,30 @@ record Ddl(Schema schema) {
       END $$\
       """;
 
+  /**
+   * The owner of a schema can replace what is in it, and its code would then run as the service.
+   * This reads only the catalog.
+   */
+  private static final String FOREIGN_SOURCE =
+      """
+      SELECT format('the schema %%I belongs to the role %%s', own.nspname, own.nspowner::regrole)
+      FROM pg_namespace AS own, pg_namespace AS first, pg_class AS known
+      WHERE own.nspname = %s AND first.nspname = substring(own.nspname FROM '^(.*)%s$')
+      AND known.relnamespace = first.oid AND known.relname = 'identity'
+      AND own.nspowner <> first.nspowner AND NOT pg_has_role(own.nspowner, known.relowner, 'MEMBER')
+      AND NOT EXISTS (
+        SELECT FROM pg_class WHERE relnamespace = own.oid AND relname = 'identity' AND relowner = known.relowner)\
+      """;
+
+  /**
+   * Refuses the schema that an SQL expression names, if another role made it look like a source's.
+   */
+  static Requirements.Check foreignSource(String name) {
+    return new Requirements.Check(
+        FOREIGN_SOURCE.formatted(name, SOURCE_SUFFIX),
+        "%s, so it cannot hold a source; drop it, or give it to the owner of the first source");
+  }
+
   /** Of several processes that start at once, one migrates and the others find it done. */
   String lock() {
     return "DO $$ BEGIN PERFORM pg_advisory_xact_lock(%d); END $$"
@@ -97,11 +121,14 @@ record Ddl(Schema schema) {
         schema.applicationId(), Identity.CLUSTER, id, isWhole, createdAt);
   }
 
-  /** The statements that lead to a version from the one before. */
+  /** The statements that lead to a version from the one before. The last brings the functions. */
   List<String> migration(int version) {
     var script = schema.script(version);
     var statements = new ArrayList<>(List.of(script));
     statements.addAll(Renames.moveDependents(script));
+    if (version == schema.version()) {
+      statements.addAll(schema.functionSources());
+    }
     statements.add("UPDATE identity SET version = " + version);
     return statements;
   }
@@ -142,6 +169,6 @@ record Ddl(Schema schema) {
   private String allScripts() {
     return IntStream.rangeClosed(1, schema.version())
         .mapToObj(schema::script)
-        .collect(joining("\n", CREATE_IDENTITY, ""));
+        .collect(joining("\n", CREATE_IDENTITY, String.join("", schema.functionSources())));
   }
 }

@@ -39,10 +39,14 @@ public final class PostgresDatabase implements Database {
   /** A server that starts together with the service gets this long to accept connections. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
+  /** Another role could create a schema with such a name, so the tables' owner must match too. */
   private static final String OTHERS =
       """
       SELECT substr(nspname, length(current_schema()) + 2) FROM pg_namespace
-      WHERE starts_with(nspname, current_schema() || '_') ORDER BY nspname\
+      WHERE starts_with(nspname, current_schema() || '_') AND EXISTS (
+        SELECT FROM pg_class WHERE relnamespace = pg_namespace.oid AND relname = 'identity'
+        AND relowner = (SELECT relowner FROM pg_class WHERE oid = to_regclass('identity'))
+      ) ORDER BY nspname\
       """;
 
   private final String url;

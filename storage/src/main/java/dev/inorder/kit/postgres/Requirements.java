@@ -41,8 +41,8 @@ final class Requirements {
 
   /** Fails if the query returns a value, which replaces {@code %s} in the message. */
   record Check(String query, String message) {
-    void require(Snapshot tx) {
-      var found = tx.find(query, row -> row.text(1));
+    void require(Snapshot tx, Object... arguments) {
+      var found = tx.find(query, row -> row.text(1), arguments);
       if (found.isPresent()) {
         throw new DatabaseUnusable(message.replace("%s", found.get()));
       }

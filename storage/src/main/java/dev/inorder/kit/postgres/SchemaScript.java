@@ -111,7 +111,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
           SELECT format('SELECT, INSERT, UPDATE, DELETE ON %%s', oid::regclass) FROM pg_class
           WHERE relnamespace = to_regnamespace(quote_ident(place)) AND relname = ANY (%2$s)
           UNION ALL
-          SELECT format('USAGE ON SEQUENCE %%s', pg_get_serial_sequence(attrelid::regclass::text, attname))
+          SELECT format('USAGE, UPDATE ON SEQUENCE %%s', pg_get_serial_sequence(attrelid::regclass::text, attname))
           FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid
           WHERE attidentity <> '' AND NOT attisdropped
           AND relnamespace = to_regnamespace(quote_ident(place)) AND relname = ANY (%2$s)
@@ -130,7 +130,9 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
   /** Creates the tables, and the schema if it is missing. */
   public String create() {
     var ddl = new Ddl(schema);
-    var body = new ArrayList<>(List.of(check(Requirements.UNICODE), CREATE_SCHEMA, ENTER_SCHEMA));
+    var body =
+        new ArrayList<>(List.of(check(Requirements.UNICODE), check(Ddl.foreignSource("place"))));
+    body.addAll(List.of(CREATE_SCHEMA, ENTER_SCHEMA));
     body.add(REQUIRE_VERSION.formatted(schema.applicationId(), 0, "creates new tables"));
     body.add(execute(ddl.requireOwnerOfFirstSource()));
     body.add(execute(Ddl.CREATE_IDENTITY));

@@ -74,6 +74,9 @@ final class Setup {
       Requirements.requireWritableServer(tx);
       tx.list(LIFT_LIMITS, _ -> true);
       tx.runScript(ddl.lock());
+      url.searchPath().stream()
+          .flatMap(path -> SchemaChoice.names(path).stream().limit(1))
+          .forEach(first -> Ddl.foreignSource("?").require(tx, first));
       var onDefaultPath =
           Connector.isPooled(connection)
               ? SchemaChoice.installed(tx, schema.applicationId())
@@ -89,6 +92,7 @@ final class Setup {
       requireFilling(found, filledFrom);
       Requirements.requireTables(tx, schema);
       tx.runScript(ddl.pinSearchPaths());
+      Sequences.catchUp(tx, schema);
       tx.find(Monitor.WRITE_TO_WAL, _ -> true);
       open.commit();
       return new Ready(home, how(found.id(), isNew, found.isCopy()));

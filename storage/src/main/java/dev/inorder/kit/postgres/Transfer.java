@@ -142,15 +142,17 @@ public final class Transfer {
           from.read(view -> view.list(KEYS, row -> new Key(row.text(1), row.text(2)), table));
       if (keys.size() == 1) {
         copy(table, keys.getFirst());
-        if (keys.getFirst().name().equals("position")) {
-          goOnCounting(names.getValue());
-        }
       } else if (keys.size() > 1) {
         bring(Table.byColumns(table, keys.stream().map(Key::name).toList()));
       } else if (!columns(table, table).isEmpty()) {
         throw new IllegalStateException(table + " has no primary key");
       }
     }
+    var _ =
+        to.write(tx -> {
+          Sequences.catchUp(tx, ofServer);
+          return true;
+        });
   }
 
   private record Key(String name, String type) {}
@@ -216,13 +218,6 @@ public final class Transfer {
         """
             .formatted(table);
     var _ = to.write(tx -> tx.change(sql, from.incarnation(), to.incarnation()));
-  }
-
-  private void goOnCounting(String table) {
-    var sql =
-        "SELECT setval(pg_get_serial_sequence('%1$s', 'position'), max(position)) FROM %1$s"
-            .formatted(table);
-    var _ = to.write(tx -> tx.find(sql, _ -> true));
   }
 
   /** The next rows as a JSON array, within a byte budget. */

@@ -1,0 +1,61 @@
+-- A worker that dies cannot call fail, but its rolled-back transaction leaves its ID in the xmax of the rows it took.
+-- The consumer counts that as an attempt, and backs a flow's first row off from the second one. It calls this about
+-- once a second, so it also moves the subscription's bound here.
+CREATE OR REPLACE FUNCTION subscription_count_rollbacks(own bigint) RETURNS void LANGUAGE plpgsql
+SET enable_bitmapscan = off SET enable_sort = off AS $$
+DECLARE
+  head pg_catalog.record;
+  oldest pg_catalog.record;
+  bound pg_catalog.record;
+  hold bigint;
+BEGIN
+  IF NOT pg_try_advisory_xact_lock('subscription_bound'::regclass::integer, hashint8(own)) THEN
+    RETURN; -- Another replica is doing it.
+  END IF;
+  -- Workers take first rows in these two orders, so the taken ones are near the start.
+  FOR head IN
+    SELECT flow_id, seq, position FROM (
+      (SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 5000)
+      UNION ALL
+      (SELECT * FROM subscription_head WHERE subscription = own AND retry_at <= (SELECT subscription_now())
+        ORDER BY retry_at LIMIT 5000)
+    ) AS first WHERE is_taken
+  LOOP
+    PERFORM FROM subscription_event WHERE subscription = own AND flow_id = head.flow_id AND seq = head.seq
+    AND xmax <> '0' AND xmax <> xmin FOR UPDATE SKIP LOCKED;
+    CONTINUE WHEN NOT FOUND;
+    UPDATE subscription_event SET attempts = attempts + 1, failed_at = subscription_now(),
+      error = CASE WHEN seq = head.seq AND (SELECT payload IS NULL FROM subscription_read(head.flow_id, head.seq, head.position))
+        THEN subscription_damage(flow_id, seq) ELSE subscription_rollback_error() END,
+      ready = CASE WHEN attempts = 0 THEN ready ELSE 0 END,
+      retry_at = CASE WHEN attempts > 0 AND seq = head.seq THEN subscription_retry_at(attempts) ELSE retry_at END
+    WHERE ctid = ANY (ARRAY(
+      SELECT ctid FROM subscription_event WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM subscription_event WHERE subscription = own AND flow_id = head.flow_id AND seq >= head.seq
+        ORDER BY seq LIMIT 1000))
+      AND xmax <> '0' AND xmax <> xmin FOR UPDATE SKIP LOCKED));
+  END LOOP;
+
+  -- A worker that takes the same events again at once keeps them locked. If the oldest taken row has a new taker since
+  -- the last call, take leaves rolled-back rows alone until they are counted.
+  SELECT position, taker::text INTO oldest FROM (
+    SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 5000
+  ) AS first WHERE is_taken LIMIT 1;
+  SELECT * INTO bound FROM subscription_bound WHERE subscription = own AND version > 0 ORDER BY version DESC LIMIT 1;
+  SELECT subscription_now() + 5000 INTO hold FROM subscription_feed
+  WHERE subscription = own AND watched = oldest.position AND (watched_xmax <> oldest.taker OR bound.held_until IS NOT NULL);
+  UPDATE subscription_feed SET watched = oldest.position, watched_xmax = oldest.taker
+  WHERE subscription = own AND coalesce(watched, oldest.position) IS NOT NULL;
+
+  -- One statement, so that the new bound covers every row for which it removes a lowered one. It searches from the
+  -- start, so a wrong bound cannot last.
+  WITH lowest AS (
+    SELECT coalesce(
+      (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1),
+      (SELECT position + 1 FROM subscription_feed WHERE subscription = own)) AS position
+  ), added AS (
+    INSERT INTO subscription_bound SELECT own, coalesce(bound.version, 0) + 1, position, hold FROM lowest
+    WHERE position IS NOT NULL AND (position, hold) IS DISTINCT FROM (bound.position, bound.held_until) RETURNING 1
+  )
+  DELETE FROM subscription_bound WHERE subscription = own AND (version = 0 OR EXISTS (SELECT FROM added));
+END $$;

@@ -1,0 +1,24 @@
+-- Backs off an event if this schema has it. Without may_write it only tells whether it does.
+CREATE OR REPLACE FUNCTION subscription_fail(own bigint, flow text, number bigint, why text, origin text, may_write boolean)
+RETURNS boolean LANGUAGE plpgsql SET search_path FROM CURRENT SET enable_indexscan = on SET enable_tidscan = on
+SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off AS $$
+DECLARE
+  taker pg_catalog.xid;
+BEGIN
+  SELECT xmax INTO taker FROM subscription_event WHERE subscription = own AND flow_id = flow AND seq = number
+  AND (origin IS NULL OR origin = (SELECT source FROM source WHERE one = 1));
+  IF FOUND AND may_write THEN
+    -- The rest of the batch is not to blame for the rollback. Rewriting its rows clears their xmax.
+    UPDATE subscription_event SET ready = 1 WHERE taker <> '0' AND ctid = ANY (ARRAY(
+      SELECT ctid FROM subscription_event WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 5000))
+      AND xmax = taker FOR UPDATE SKIP LOCKED));
+    -- The consumer may have counted the rollback before this call.
+    UPDATE subscription_event
+    SET attempts = attempts + (error IS DISTINCT FROM subscription_rollback_error())::integer,
+      retry_at = subscription_retry_at(attempts + (error IS DISTINCT FROM subscription_rollback_error())::integer),
+      ready = 0, error = left(coalesce(why, ''), 1000), failed_at = subscription_now()
+    WHERE subscription = own AND flow_id = flow AND seq = number;
+  END IF;
+  RETURN FOUND;
+END $$;

@@ -1,0 +1,66 @@
+-- Takes events of this schema's source. The lock on a flow's first row keeps other workers away from the whole flow.
+-- Statements name rows by key, so that they follow a row that the consumer has updated meanwhile. Each starts at a
+-- lower bound, so that it does not read the rows that an old snapshot keeps.
+CREATE OR REPLACE FUNCTION subscription_take(own bigint, wanted integer)
+RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json)
+LANGUAGE plpgsql SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan SET jit = off
+SET enable_indexscan = on SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off AS $$
+DECLARE
+  heads pg_catalog.refcursor;
+  first bigint;
+  last bigint;
+  queued pg_catalog.record;
+  damage pg_catalog.text;
+  taken integer := 0;
+  may_retake boolean := (
+    SELECT held_until > subscription_now() FROM subscription_bound WHERE subscription = own ORDER BY version DESC LIMIT 1
+  ) IS NOT TRUE;
+BEGIN
+  source := (SELECT origin.source FROM source AS origin WHERE one = 1);
+  -- A failed event is taken alone, so that it cannot roll back others. It goes first in one call of four, which
+  -- random() cannot decide, because the caller can set its seed.
+  <<turns>>
+  FOR turn IN (CASE WHEN gen_random_uuid() < '40000000-0000-0000-0000-000000000000' THEN 0 ELSE 1 END) .. 2 LOOP
+    IF turn = 1 THEN
+      OPEN heads FOR SELECT head.flow_id, head.seq FROM subscription_head AS head
+      WHERE subscription = own AND ready = 1 AND (may_retake OR NOT is_taken) AND position >= (SELECT least(
+        coalesce((SELECT position FROM subscription_bound WHERE subscription = own AND version > 0 ORDER BY version DESC LIMIT 1), 0),
+        (SELECT position FROM subscription_bound WHERE subscription = own AND version = 0 ORDER BY position LIMIT 1)))
+      ORDER BY position FOR UPDATE OF head SKIP LOCKED;
+    ELSE
+      OPEN heads FOR SELECT head.flow_id, head.seq FROM subscription_head AS head
+      WHERE subscription = own AND retry_at <= (SELECT subscription_now()) AND NOT is_taken
+      ORDER BY retry_at FOR UPDATE OF head SKIP LOCKED;
+    END IF;
+    WHILE taken < (CASE WHEN turn = 1 THEN wanted ELSE 1 END) LOOP
+      FETCH heads INTO flow_id, first;
+      EXIT WHEN NOT FOUND;
+      last := NULL;
+      FOR queued IN
+        SELECT e.seq, e.position, e.retry_at IS NOT NULL OR e.attempts > 1 AS has_failed FROM subscription_event AS e
+        WHERE e.subscription = own AND e.flow_id = subscription_take.flow_id COLLATE "C" AND e.seq >= first
+        ORDER BY e.seq LIMIT (CASE WHEN turn = 1 THEN wanted - taken ELSE 1 END)
+      LOOP
+        EXIT WHEN last IS NOT NULL AND queued.has_failed;
+        seq := queued.seq;
+        SELECT * INTO event_id, kind, schema, payload FROM subscription_read(flow_id, seq, queued.position);
+        IF payload IS NULL THEN
+          damage := subscription_damage(flow_id, seq);
+          PERFORM subscription_fail(own, flow_id, seq, damage, NULL, true);
+          EXIT;
+        END IF;
+        last := seq;
+        taken := taken + 1;
+        RETURN NEXT;
+      END LOOP;
+      IF last IS NOT NULL THEN
+        PERFORM subscription_handled(own, flow_id, first, last, turn <> 1);
+      END IF;
+    END LOOP;
+    CLOSE heads;
+    EXIT turns WHEN taken > 0;
+  END LOOP;
+  IF damage IS NOT NULL AND taken = 0 THEN
+    RAISE USING MESSAGE = damage, ERRCODE = 'data_corrupted';
+  END IF;
+END $$;

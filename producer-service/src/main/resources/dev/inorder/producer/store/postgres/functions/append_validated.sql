@@ -1,0 +1,111 @@
+-- Appends a payload in canonical form, and returns the seq as text. digest names the definition that the payload was
+-- validated against, or is empty if it was not. For any other digest nothing is written, and the stored definition is
+-- returned. PL/pgSQL prepares each expression again in every transaction, so the common path has few and small ones.
+-- Arguments bring the caller's collation along, so each comparison of one names its own.
+CREATE OR REPLACE FUNCTION append_validated(flow_id text, kind text, payload text, event_id text, expected_seq bigint, schema integer,
+  traceparent text, digest text) RETURNS text
+LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan AS $$
+#variable_conflict use_variable
+DECLARE
+  type_name constant pg_catalog.text COLLATE pg_catalog."C" := split_part(kind COLLATE "C", '.', 1);
+  event_name constant pg_catalog.text COLLATE pg_catalog."C" := substr(kind, length(type_name) + 2);
+  now_ms constant bigint := date_part('epoch', clock_timestamp()) * 1000;
+  -- A UUIDv7, so that the index of event IDs grows at its end.
+  id constant pg_catalog.text COLLATE pg_catalog."C" := coalesce(event_id,
+    overlay(lpad(to_hex(now_ms), 12, '0') PLACING '-' FROM 9 FOR 0) || '-7' || right(gen_random_uuid()::text, 21));
+  head pg_catalog.text COLLATE pg_catalog."C";
+  stored_digest pg_catalog.text COLLATE pg_catalog."C";
+  rules pg_catalog.jsonb;
+  is_used boolean;
+  may_commit boolean;
+  first_state pg_catalog.text COLLATE pg_catalog."C";
+  history pg_catalog.text COLLATE pg_catalog."C";
+  recorded pg_catalog.record;
+  seen_seq bigint;
+  seq bigint;
+  new_position bigint;
+  flow pg_catalog.record;
+BEGIN
+  SELECT own.digest, own.rules, EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C"),
+    (SELECT restored_at IS NULL AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid))
+      FROM epoch ORDER BY number DESC LIMIT 1)
+  INTO stored_digest, rules, is_used, may_commit FROM flow_type AS own WHERE type = type_name;
+  IF (is_used AND schema = 1 AND expected_seq IS NULL AND event_id IS NULL AND traceparent IS NULL
+    AND payload IS NOT NULL AND octet_length(flow_id) <= 255 AND flow_id COLLATE "C" ~ '^[0-9A-Za-z][ -~]*$') IS NOT TRUE
+  THEN
+    head := append_check(flow_id COLLATE "C", kind, event_id, expected_seq, schema);
+    traceparent := append_traceparent(traceparent COLLATE "C");
+    IF NOT is_used THEN
+      -- The definition may still change in ways that would invalidate this event. Registration waits for this lock.
+      SELECT own.digest, own.rules INTO stored_digest, rules FROM flow_type AS own WHERE type = type_name FOR SHARE;
+    END IF;
+    IF stored_digest IS NULL THEN
+      RETURN append_refuse(400, format('kind names the unknown flow type %s; register it with PUT /flow-types/%1$s,'
+        ' or add its file to the flows folder and restart the producer', type_name));
+    ELSIF payload IS NULL THEN
+      RETURN append_refuse(400, 'the payload must be a JSON object, but is NULL');
+    END IF;
+  END IF;
+  IF digest IS NULL OR digest COLLATE "C" NOT IN ('', stored_digest) THEN
+    RETURN (SELECT definition FROM flow_type WHERE type = type_name);
+  ELSIF digest COLLATE "C" = '' THEN
+    IF NOT rules -> 'versions' -> event_name @> to_jsonb(schema) THEN
+      RETURN append_refuse(400, format('schema is %s, but must be a known schema version of %s: %s',
+        schema, kind, rules -> 'versions' -> event_name));
+    END IF;
+  END IF;
+  head := concat('{"event_id":', to_json(id), ',"flow_id":', to_json(flow_id), ',"kind":"', kind, '","payload":', payload,
+    ',"schema":', schema, ',"seq":');
+  first_state := append_next_state(rules, rules ->> 'initial', event_name);
+
+  -- At most two rounds: the first leaves the flow locked.
+  LOOP
+    IF event_id IS NOT NULL THEN
+      recorded := append_find(flow_id COLLATE "C", id);
+      IF recorded.body = head || coalesce(expected_seq + 1, recorded.seq) || '}' THEN
+        RETURN recorded.seq;
+      ELSIF recorded.seq IS NOT NULL THEN
+        RETURN append_refuse(409, format('event %s was already committed with a different flow, seq or body', id));
+      END IF;
+      -- If the flow moves before it is locked, the event that moved it may be this one.
+      seen_seq := recorded.flow_seq;
+    END IF;
+    IF may_commit IS NOT TRUE THEN
+      RETURN append_refuse(503, CASE WHEN (SELECT restored_at FROM epoch ORDER BY number DESC LIMIT 1) IS NULL
+        THEN 'the database was restored, copied or upgraded since the producer last checked it; start or restart the producer'
+        ELSE 'the producer was restored to an older state and rejects new events until you run ./inorder resume' END);
+    END IF;
+
+    -- An upsert reads no index range, so flows do not conflict with their neighbours at SERIALIZABLE.
+    INSERT INTO flow_state AS own (flow_id, seq, state, amount, history, type)
+    VALUES (flow_id, 1, coalesce(first_state, ''), 0, append_history('', head, 0), type_name)
+    ON CONFLICT ON CONSTRAINT flow_pkey DO UPDATE SET seq = own.seq + 1,
+      state = append_next_state(rules, own.state, event_name), history = append_history(own.history, head, own.seq)
+    WHERE own.type = type_name AND own.seq = coalesce(expected_seq, seen_seq, own.seq)
+      AND append_next_state(rules, own.state, event_name) IS NOT NULL
+    RETURNING own.seq, own.history INTO seq, history;
+    IF FOUND THEN
+      INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, traceparent, committed_at, history)
+      VALUES (id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
+      ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING RETURNING own.position INTO new_position;
+      EXIT WHEN FOUND;
+    END IF;
+
+    SELECT own.seq, own.state, own.type INTO STRICT flow FROM flow_state AS own WHERE own.flow_id = flow_id COLLATE "C";
+    CONTINUE WHEN flow.seq <> seen_seq;
+    RETURN append_refuse_step(flow_id COLLATE "C", flow.seq, flow.state, flow.type, kind, expected_seq, rules);
+  END LOOP;
+
+  INSERT INTO outbox_pending (position, seq, flow_id) VALUES (new_position, seq, flow_id);
+
+  -- A refusal rolls back the writes above.
+  IF seq = 1 AND (first_state IS NULL OR expected_seq > 0) THEN
+    RETURN append_refuse_step(flow_id COLLATE "C", 0, rules ->> 'initial', type_name, kind, expected_seq, rules);
+  ELSIF octet_length(head) + length(seq::text) >= 262144 THEN
+    RETURN append_refuse(400, format('the event has %s bytes in canonical form, but may have at most 262144',
+      octet_length(head) + length(seq::text) + 1));
+  ELSIF NOT is_used THEN
+    INSERT INTO flow_type_event VALUES (kind, type_name);
+  END IF;
+  RETURN seq;
+END $$;

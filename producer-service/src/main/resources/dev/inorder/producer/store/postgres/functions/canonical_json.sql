@@ -1,0 +1,55 @@
+-- jsonb prints scalars in canonical form, but sorts names by length. Starting a query costs more than everything else
+-- here, so only sorting uses one, and the objects of an array share it while their names are the same.
+-- A short number can have a long canonical form, so the work stops as soon as the result exceeds the budget in bytes.
+CREATE OR REPLACE FUNCTION canonical_json(tree jsonb, depth integer, budget integer) RETURNS text LANGUAGE plpgsql STABLE AS $$
+DECLARE
+  is_array constant boolean := jsonb_typeof(tree) = 'array';
+  items pg_catalog.text[] := '{}';
+  item pg_catalog.jsonb := tree;
+  names pg_catalog.text[];
+  name pg_catalog.text;
+  members pg_catalog.text[];
+  member pg_catalog.jsonb;
+  value pg_catalog.text;
+BEGIN
+  IF NOT is_array AND jsonb_typeof(tree) <> 'object' THEN
+    value := tree;
+    IF jsonb_typeof(tree) = 'number' AND length(translate(value, '-.', '')) > 400 THEN
+      RETURN append_refuse(400, 'a number in the payload must have at most 400 digits in plain notation');
+    END IF;
+    RETURN value;
+  ELSIF depth > 32 THEN
+    RETURN append_refuse(400, 'the payload must be nested at most 32 levels deep');
+  END IF;
+  FOR i IN 1 .. CASE WHEN is_array THEN jsonb_array_length(tree) ELSE 1 END LOOP
+    EXIT WHEN budget < 0;
+    IF is_array THEN
+      item := tree -> (i - 1);
+      IF jsonb_typeof(item) <> 'object' OR depth = 32 THEN
+        items[i] := canonical_json(item, depth + 1, budget);
+        budget := budget - octet_length(items[i]) - 1;
+        CONTINUE;
+      END IF;
+    END IF;
+    IF (cardinality(names) < 100 AND item ?& names AND item - names = '{}') IS NOT TRUE THEN
+      names := ARRAY(SELECT key FROM (SELECT jsonb_object_keys(item)) AS keys (key)
+        ORDER BY CASE WHEN octet_length(key) = length(key) THEN key ELSE canonical_sort_key(key) END COLLATE "C");
+    END IF;
+    members := '{}';
+    FOREACH name IN ARRAY names LOOP
+      member := item -> name;
+      value := CASE WHEN jsonb_typeof(member) NOT IN ('object', 'array') THEN member::text END;
+      IF value IS NULL OR octet_length(value) > 400 THEN
+        value := canonical_json(member, depth + is_array::integer + 1, budget);
+      END IF;
+      members := members || (to_json(name) || ':' || value);
+      budget := budget - octet_length(value) - octet_length(name);
+      EXIT WHEN budget < 0;
+    END LOOP;
+    items[i] := '{' || array_to_string(members, ',') || '}';
+  END LOOP;
+  IF budget < 0 THEN
+    RETURN append_refuse(400, 'the event has more than 262144 bytes in canonical form');
+  END IF;
+  RETURN CASE WHEN is_array THEN '[' || array_to_string(items, ',') || ']' ELSE items[1] END;
+END $$;

@@ -1,0 +1,3 @@
+-- Matches the stored stamp only in the very row that the producer wrote after it had checked for a restore.
+CREATE OR REPLACE FUNCTION epoch_stamp(written_by xid, own_table oid) RETURNS text LANGUAGE sql STABLE
+AS $$ SELECT written_by::text || ' ' || own_table::text || ' ' || current_database()::text $$;
