@@ -155,10 +155,10 @@ class SchemaCommandIT extends StackTest {
 
   private void assertSecondSourceNeedsItsScript(String owner) throws IOException {
     var source = ReleasedData.SECOND_SOURCE;
-    assertThat(consumer().put("/sources/" + source, "{}").status()).isGreaterThanOrEqualTo(500);
-    await()
-        .untilAsserted(
-            () -> assertThat(List.copyOf(log)).anyMatch(line -> line.contains("inorder schema")));
+    var refused = consumer().put("/sources/" + source, "{}");
+    assertThat(refused.status()).isEqualTo(503);
+    assertThat(refused.body().path("detail").asText())
+        .contains("permission denied", "inorder schema");
 
     psql(owner, script("consumer", "--source=" + source, "--grant=service"));
 
@@ -168,6 +168,40 @@ class SchemaCommandIT extends StackTest {
         """;
     assertThat(consumer().post("/inbox?source=" + source, event).status()).isEqualTo(202);
     awaitTaken(owner, "B|1");
+  }
+
+  @Test
+  void serviceThatOwnsNothingRaisesASequenceOrNamesTheGrant() throws IOException {
+    var owner = newDatabase();
+    psql(
+        owner,
+        script("producer", "--grant=service") + "INSERT INTO outbox.late_mark VALUES (7, 'a');");
+    var service = as("service", owner);
+    var sequence = "outbox.outbox_position_seq";
+
+    open(service, "outbox", "producer").close();
+    assertThat(psql(owner, "SELECT nextval('%s')".formatted(sequence))).isEqualTo("8");
+
+    psql(
+        owner,
+        "ALTER SEQUENCE %1$s RESTART; REVOKE UPDATE ON %1$s FROM service".formatted(sequence));
+    assertThatThrownBy(() -> open(service, "outbox", "producer"))
+        .hasMessageContainingAll(sequence, "grant UPDATE");
+  }
+
+  @Test
+  void scriptRefusesASourcesSchemaThatAnotherRoleHasCreated() throws IOException {
+    var owner = newDatabase();
+    psql(owner, script("consumer"));
+    var schema = "inbox_" + ReleasedData.SECOND_SOURCE.replace('-', '_');
+    psql(
+        as("inorder", owner),
+        "CREATE SCHEMA %1$s AUTHORIZATION app; GRANT ALL ON SCHEMA %1$s TO PUBLIC"
+            .formatted(schema));
+
+    assertThatThrownBy(
+            () -> psql(owner, script("consumer", "--source=" + ReleasedData.SECOND_SOURCE)))
+        .hasMessageContaining(schema + " belongs to the role app");
   }
 
   @Test

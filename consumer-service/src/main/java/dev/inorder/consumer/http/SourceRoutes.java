@@ -2,14 +2,17 @@ package dev.inorder.consumer.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.Origin;
+import dev.inorder.event.Mark;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Problem;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -18,8 +21,23 @@ public final class SourceRoutes {
   /** The parameter that says which source is meant. */
   public static final String SOURCE = "source";
 
-  private final Supplier<List<Origin>> origins;
+  private final Supplier<List<Listed>> origins;
   private final Consumer<SourceId> adding;
+
+  /**
+   * A source in the list.
+   *
+   * @param error why its database cannot be used
+   */
+  public record Listed(Optional<SourceId> source, Optional<Mark> mark, Optional<String> error) {
+    public static Listed of(Origin origin) {
+      return new Listed(origin.source(), origin.latest(), Optional.empty());
+    }
+
+    public static Listed unusable(String source, String cause) {
+      return new Listed(Optional.of(new SourceId(source)), Optional.empty(), Optional.of(cause));
+    }
+  }
 
   /**
    * Prepares the routes.
@@ -27,7 +45,7 @@ public final class SourceRoutes {
    * @param origins those whose events are taken
    * @param adding takes the events of one more from now on; adding it again does nothing
    */
-  public SourceRoutes(Supplier<List<Origin>> origins, Consumer<SourceId> adding) {
+  public SourceRoutes(Supplier<List<Listed>> origins, Consumer<SourceId> adding) {
     this.origins = origins;
     this.adding = adding;
   }
@@ -42,6 +60,13 @@ public final class SourceRoutes {
   public static Refused unknown(String why) {
     var detail = why + "; nothing was written";
     return new Refused(new Problem(403, "unknown_source", "Unknown source", detail));
+  }
+
+  /** The refusal of a request for a source whose database cannot be opened or created. */
+  public static Refused unusable(SourceId source, String cause) {
+    return new Refused(
+        ProblemCode.STORAGE_UNAVAILABLE.problem(
+            "source %s is unusable: %s".formatted(source, cause)));
   }
 
   /** The source that a text names. */
@@ -62,10 +87,11 @@ public final class SourceRoutes {
     return Answer.json(200, ConsumerJson.object().put("source", source.value()));
   }
 
-  private static ObjectNode item(Origin origin) {
+  private static ObjectNode item(Listed origin) {
     var item = ConsumerJson.object();
     origin.source().ifPresent(source -> item.put("source", source.value()));
-    origin.latest().ifPresent(mark -> item.put("mark", mark.toString()));
+    origin.mark.ifPresent(mark -> item.put("mark", mark.toString()));
+    origin.error.ifPresent(cause -> item.put("error", cause));
     return item;
   }
 }

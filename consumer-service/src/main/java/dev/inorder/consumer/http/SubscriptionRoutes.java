@@ -84,7 +84,11 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   }
 
   private ObjectNode json(Subscription subscription) {
-    return SubscriptionJson.subscription(subscription, subscriptions.backlog(subscription));
+    var json = SubscriptionJson.subscription(subscription, subscriptions.backlog(subscription));
+    subscriptions
+        .unusableSources()
+        .forEach(source -> json.withArray("unusable_sources").add(source));
+    return json;
   }
 
   private static Answer result(int status, String result, String name) {

@@ -7,6 +7,7 @@ import dev.inorder.kit.operations.Gauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.InstantSource;
+import java.util.function.IntSupplier;
 
 /** How the consumer stands now, as metrics. */
 final class ConsumerGauges {
@@ -18,7 +19,12 @@ final class ConsumerGauges {
     this.clock = clock;
   }
 
-  void show(Overview overview) {
+  void show(Overview overview, IntSupplier unusableSources) {
+    new Gauges<>(registry, unusableSources::getAsInt)
+        .show(
+            "inorder.sources.unusable",
+            "Additional sources whose database fails; the other gauges leave them out",
+            count -> count);
     var gauges =
         new Gauges<>(registry, overview::totals)
             .show("inorder.events.accepted", "Total events accepted", Totals::accepted)

@@ -8,6 +8,7 @@ import dev.inorder.consumer.subscription.Runner;
 import dev.inorder.consumer.subscription.Runners;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.webhook.WebhookTargets;
 import dev.inorder.consumer.webhook.Webhooks;
 import dev.inorder.event.Event;
 import dev.inorder.kit.http.HttpServer;
@@ -20,6 +21,7 @@ import dev.inorder.types.FlowFiles;
 import dev.inorder.types.http.FlowTypeRoutes;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The wiring of the consumer: a lane for each source, and what they share. */
@@ -45,21 +47,21 @@ public final class ConsumerService implements AutoCloseable {
       ConsumerSettings settings, InstantSource clock, KitTelemetry kit) {
     var runners = new Runners();
     var shared = new Lane.Shared(settings, clock, kit, new ConsumerTelemetry(kit), runners);
-    var lanes = Lanes.open(settings.database(), storage -> Lane.open(storage, shared));
+    var lanes = Lanes.open(shared);
     try {
-      settings.sources().forEach(lanes::add);
       FlowFiles.register(settings.flowTypes(), lanes);
       var subscriptions = startSubscriptions(lanes, shared);
-      new ConsumerGauges(kit.registry(), clock).show(lanes::totals);
+      new ConsumerGauges(kit.registry(), clock).show(lanes::totals, () -> lanes.unusable().size());
       DatabaseGauges.register(kit, lanes::databases);
       var routes =
           Stream.of(
                   lanes.routes(subscriptions),
                   new SubscriptionRoutes(subscriptions).routes(),
                   new FlowTypeRoutes(lanes).routes(),
-                  new SourceRoutes(lanes::origins, lanes::add).routes(),
+                  new SourceRoutes(lanes::listed, lanes::add).routes(),
                   new ApiRoutes(ConsumerService.class, Event.class, FlowTypeRoutes.class).routes(),
-                  new OperationsRoutes(kit.registry(), lanes::fault).routes())
+                  new OperationsRoutes(kit.registry(), lanes::fault, () -> healthDetails(lanes))
+                      .routes())
               .flatMap(List::stream)
               .map(new Sealing(settings.secrets(), clock)::protect)
               .toList();
@@ -72,16 +74,22 @@ public final class ConsumerService implements AutoCloseable {
     }
   }
 
+  private static Map<String, Integer> healthDetails(Lanes lanes) {
+    int unusable = lanes.unusable().size();
+    return unusable == 0 ? Map.of() : Map.of("unusable_sources", unusable);
+  }
+
   private static Subscriptions startSubscriptions(Lanes lanes, Lane.Shared shared) {
     var database = lanes.firstDatabase();
     var runners = shared.runners();
     var hosts = shared.settings().webhookHosts();
+    var targets = new WebhookTargets(hosts, shared.settings().subscriptions());
     var store = new SqlSubscriptionStore(database, shared.clock());
     var policy = new Subscriptions.Policy(hosts, database.isShared());
     var subscriptions = new Subscriptions(store, lanes, policy, runners::changed);
     SubscriptionFile.declare(shared.settings().subscriptions(), subscriptions);
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
-    var webhooks = new Webhooks(hosts, shared.clock(), shared.kit().tracing(), telemetry::on);
+    var webhooks = new Webhooks(targets, shared.clock(), shared.kit().tracing(), telemetry::on);
     runners.start(
         new Runner.Context(store, lanes, webhooks::senderFor, telemetry::on, runners::changed));
     return subscriptions;

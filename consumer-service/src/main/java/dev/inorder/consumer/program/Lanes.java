@@ -3,7 +3,6 @@ package dev.inorder.consumer.program;
 import static dev.inorder.consumer.http.SourceRoutes.SOURCE;
 
 import dev.inorder.consumer.ChangeFeed;
-import dev.inorder.consumer.Origin;
 import dev.inorder.consumer.Overview.Totals;
 import dev.inorder.consumer.http.SourceRoutes;
 import dev.inorder.consumer.subscription.SourceQueue;
@@ -11,6 +10,7 @@ import dev.inorder.consumer.subscription.Sources;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.Database;
+import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
@@ -20,12 +20,13 @@ import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
 import dev.inorder.types.Registration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,20 +37,30 @@ import java.util.stream.Stream;
  * that names itself.
  */
 final class Lanes implements FlowTypes, Sources, AutoCloseable {
-  private final Function<Storage, Lane> opening;
   private final Lane first;
-  private final Map<String, Lane> others = new ConcurrentSkipListMap<>();
+  private final SourceFaults faults;
+  private final AdditionalLanes others;
 
-  private Lanes(Storage storage, Function<Storage, Lane> opening) {
-    this.opening = opening;
-    this.first = opening.apply(storage);
+  private Lanes(Storage storage, Lane.Shared shared) {
+    var log = shared.kit().log();
+    this.first = Lane.open(storage, shared);
+    this.faults =
+        new SourceFaults((source, cause) ->
+            log.error("source {} is unusable and will be retried: {}", source, cause));
+    this.others =
+        new AdditionalLanes(
+            first,
+            place -> Lane.open(place, shared),
+            faults,
+            cause -> log.warn("failed to list the sources; will retry", cause));
   }
 
-  /** Opens the first database, and those beside it that other sources have. */
-  static Lanes open(Storage storage, Function<Storage, Lane> opening) {
-    var lanes = new Lanes(storage, opening);
+  /** Opens the first database, and those beside it that other sources have or the settings name. */
+  static Lanes open(Lane.Shared shared) {
+    var lanes = new Lanes(shared.settings().database(), shared);
     try {
-      lanes.openOthers();
+      lanes.others.discover();
+      shared.settings().sources().forEach(source -> lanes.add(source, lanes.others::configure));
       return lanes;
     } catch (RuntimeException e) {
       lanes.close();
@@ -57,27 +68,23 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
     }
   }
 
-  /** Takes the events of a source from now on. */
-  synchronized void add(SourceId source) {
-    if (!others.containsKey(source.value()) && !first.origin().settle(source)) {
-      open(source);
+  /**
+   * Takes the events of a source from now on.
+   *
+   * @throws Refused if it cannot get a database
+   */
+  void add(SourceId source) {
+    try {
+      add(source, others::open);
+    } catch (DatabaseUnusable e) {
+      throw SourceRoutes.unusable(source, String.valueOf(e.getMessage()));
     }
   }
 
-  /** Those that there are, by now: another process may have added one to a shared database. */
-  private synchronized void openOthers() {
-    first.database().others().stream()
-        .flatMap(name -> SourceId.parse(name).stream())
-        .filter(source -> !others.containsKey(source.value()))
-        .forEach(this::open);
-  }
-
-  private void open(SourceId source) {
-    var lane = opening.apply(first.storage().beside(source.value()));
-    others.put(source.value(), lane);
-    var _ = lane.origin().settle(source);
-    // Also completes a registration that a crash interrupted.
-    list().forEach(lane.types()::register);
+  private void add(SourceId source, Consumer<SourceId> asAdditional) {
+    if (others.has(source) || !first.origin().settle(source)) {
+      asAdditional.accept(source);
+    }
   }
 
   @Override
@@ -92,14 +99,18 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
 
   /** Registers a definition for all sources, unless the events of any of them forbid the change. */
   @Override
-  public synchronized Registration register(FlowType type) {
-    openOthers();
-    return all()
+  public Registration register(FlowType type) {
+    return others.changeTypes(
+        usable -> register(type, Stream.concat(Stream.of(first), usable.stream()).toList()));
+  }
+
+  private static Registration register(FlowType type, List<Lane> lanes) {
+    return lanes.stream()
         .map(lane -> lane.types().dryRun(type))
         .filter(outcome -> outcome.isRefused() || outcome.result() == Registration.Result.SUBSET)
         .max(Comparator.comparing(Registration::isRefused))
         .orElseGet(() ->
-            all()
+            lanes.stream()
                 .map(lane -> lane.types().register(type))
                 .max(Comparator.comparing(Registration::isRefused))
                 .orElseThrow());
@@ -128,31 +139,62 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
   @Override
   public List<SourceQueue> discoverQueues() {
     if (first.database().isShared()) {
-      openOthers();
+      others.discover();
     }
     return queues();
   }
 
-  List<Origin> origins() {
-    return all().map(Lane::origin).toList();
+  @Override
+  public <T> Optional<T> attempt(SourceQueue queue, Function<SourceQueue, T> work) {
+    return others.bySource().entrySet().stream()
+        .filter(lane -> lane.getValue().queue().equals(queue))
+        .findFirst()
+        .map(lane -> faults.attempt(lane.getKey(), () -> work.apply(queue)))
+        .orElseGet(() -> Optional.of(work.apply(queue)));
+  }
+
+  @Override
+  public Map<String, String> unusable() {
+    return faults.current();
+  }
+
+  /** The usable sources, then the others. */
+  List<SourceRoutes.Listed> listed() {
+    var usable = each(lane -> SourceRoutes.Listed.of(lane.origin())).toList();
+    var causes = unusable();
+    return Stream.concat(
+            usable.stream()
+                .filter(each ->
+                    each.source().map(SourceId::value).filter(causes::containsKey).isEmpty()),
+            causes.entrySet().stream()
+                .map(each -> SourceRoutes.Listed.unusable(each.getKey(), each.getValue())))
+        .toList();
   }
 
   List<Database> databases() {
     return all().map(Lane::database).toList();
   }
 
-  /** Of all lanes together. */
+  /** Of all usable lanes together. */
   Totals totals() {
-    return all().map(lane -> lane.overview().totals()).reduce(Totals::plus).orElseThrow();
+    return each(lane -> lane.overview().totals()).reduce(Totals::plus).orElseThrow();
   }
 
+  /** Only the first lane decides: a load balancer would otherwise cut off the usable ones too. */
   Optional<String> fault() {
-    var checks =
-        all()
-            .map(lane ->
-                CompletableFuture.supplyAsync(lane.database()::fault, Thread::startVirtualThread))
-            .toList();
-    return checks.stream().map(CompletableFuture::join).flatMap(Optional::stream).findFirst();
+    Map<String, CompletableFuture<Optional<String>>> checks = new HashMap<>();
+    others
+        .bySource()
+        .forEach((source, lane) ->
+            checks.put(
+                source,
+                CompletableFuture.supplyAsync(lane.database()::fault, Thread::startVirtualThread)));
+    var fault = first.database().fault();
+    if (fault.isEmpty()) {
+      checks.forEach(
+          (source, check) -> check.join().ifPresent(cause -> faults.fail(source, cause, 0)));
+    }
+    return fault;
   }
 
   /** Lets those go who wait for something to happen. */
@@ -162,11 +204,17 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
 
   @Override
   public void close() {
-    all().forEach(Lane::close);
+    others.close();
+    first.close();
   }
 
   private Stream<Lane> all() {
-    return Stream.concat(Stream.of(first), others.values().stream());
+    return Stream.concat(Stream.of(first), others.bySource().values().stream());
+  }
+
+  /** The results of the first lane, whose failure is thrown, and of the others that have one. */
+  private <T> Stream<T> each(Function<Lane, T> work) {
+    return all().flatMap(lane -> attempt(lane.queue(), _ -> work.apply(lane)).stream());
   }
 
   private Route route(Function<Lane, List<Route>> routes, int at) {
@@ -202,10 +250,17 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
         .orElse(first);
   }
 
+  private void discover(SourceId source) {
+    others.discover();
+    if (others.has(source) && !others.bySource().containsKey(source.value())) {
+      throw SourceRoutes.unusable(source, unusable().getOrDefault(source.value(), "see the log"));
+    }
+  }
+
   private Lane lane(SourceId source) {
     return findLane(source)
         .or(() -> {
-          openOthers();
+          discover(source);
           return findLane(source).or(() -> unnamedLane(source));
         })
         .orElseThrow(() ->
@@ -214,7 +269,7 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
   }
 
   private Optional<Lane> findLane(SourceId source) {
-    return Optional.ofNullable(others.get(source.value()))
+    return Optional.ofNullable(others.bySource().get(source.value()))
         .or(() ->
             Optional.of(first).filter(lane -> lane.origin().source().equals(Optional.of(source))));
   }

@@ -5,6 +5,7 @@ import dev.inorder.consumer.Origin;
 import dev.inorder.consumer.subscription.Attempt;
 import dev.inorder.consumer.subscription.Backlog;
 import dev.inorder.consumer.subscription.Backlog.Failure;
+import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.subscription.QueuedEvent;
 import dev.inorder.consumer.subscription.SourceQueue;
 import dev.inorder.consumer.subscription.Subscription;
@@ -58,14 +59,16 @@ public final class SqlSourceQueue implements SourceQueue {
   }
 
   @Override
-  public Feed advance(Subscription subscription, List<Attempt> attempts) {
+  public Feed advance(
+      Subscription subscription, List<Attempt> attempts, Supplier<Optional<Definition>> stored) {
     long id = subscription.id();
-    if (attempts.isEmpty()
-        && SubscriptionFeedTable.peek(database, id)
-            .filter(feed -> feed.position() >= feed.end() && !isRewound(feed))
-            .isPresent()) {
+    var seen = SubscriptionFeedTable.peek(database, id);
+    boolean isCaughtUp = seen.filter(feed -> feed.position() >= feed.end()).isPresent();
+    if (attempts.isEmpty() && isCaughtUp && !isRewound(seen.orElseThrow())) {
       return Feed.CAUGHT_UP;
     }
+    long end = seen.map(SubscriptionFeedTable.Feed::end).orElseGet(this::position);
+    var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
     return database.writeReadCommitted(tx -> {
       tx.reusePlans();
       var feed = lock(tx, subscription);
@@ -73,12 +76,15 @@ public final class SqlSourceQueue implements SourceQueue {
       if (isRewound(feed)) {
         return Feed.REWOUND;
       }
-      var page = SubscriptionFeedTable.next(tx, id, feed);
+      if (definition.isEmpty()) {
+        return Feed.CAUGHT_UP;
+      }
+      var page = SubscriptionFeedTable.next(tx, id, feed.position(), end);
       SubscriptionEventTable.add(
           tx,
           id,
           page.stream()
-              .filter(each -> each.kind().filter(subscription.definition()::matches).isPresent())
+              .filter(each -> each.kind().filter(definition.get()::matches).isPresent())
               .toList());
       return SubscriptionFeedTable.isFull(page) ? Feed.BEHIND : Feed.CAUGHT_UP;
     });
@@ -142,8 +148,12 @@ public final class SqlSourceQueue implements SourceQueue {
         subscription,
         action,
         What.SKIP,
-        (tx, event) ->
-            SubscriptionEventTable.skip(tx, subscription.id(), event.flow(), event.seq()));
+        (tx, event) -> {
+          if (subscription.definition().webhook().isEmpty()) {
+            SubscriptionEventTable.lowerBound(tx, subscription.id());
+          }
+          return SubscriptionEventTable.skip(tx, subscription.id(), event.flow(), event.seq());
+        });
   }
 
   @Override
@@ -159,6 +169,9 @@ public final class SqlSourceQueue implements SourceQueue {
       }
       if (!SubscriptionEventTable.purgeCursors(tx, id)) {
         SubscriptionFeedTable.delete(tx, id);
+        if (database.isShared()) {
+          SubscriptionEventTable.purgeBounds(tx, id);
+        }
       }
       return true;
     });

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.consumer.Acts.What;
+import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.subscription.DefinitionReader;
 import dev.inorder.consumer.subscription.Subscription;
 import dev.inorder.consumer.subscription.Subscription.Condition;
@@ -36,6 +37,8 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
       SELECT name, id, definition, declared, starts, paused_at, paused_reason, down_at, down_reason
       FROM subscription WHERE ?1 IN ('', name) ORDER BY name\
       """;
+  private static final String DEFINITION =
+      "SELECT definition FROM subscription WHERE name = ? AND id = ?";
   private static final String PUT =
       """
       INSERT INTO subscription (name, id, definition, declared, starts) VALUES (?, ?, ?, ?, ?)
@@ -76,6 +79,13 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
   @Override
   public Optional<Subscription> find(String name) {
     return database.read(view -> list(view, name)).stream().findFirst();
+  }
+
+  @Override
+  public Optional<Definition> definition(Subscription subscription) {
+    var name = subscription.name();
+    return database.peek(
+        DEFINITION, row -> DefinitionReader.read(name, row.text(1)), name, subscription.id());
   }
 
   @Override

@@ -34,7 +34,7 @@ final class SubscriptionFeedTable {
   private static final String EFFECTS =
       """
       SELECT flow_id, seq, position, CASE WHEN voided_to IS NULL THEN kind END FROM effect
-      WHERE position > ? ORDER BY position LIMIT (SELECT ?)\
+      WHERE position > ? AND position <= ? ORDER BY position LIMIT (SELECT ?)\
       """;
   private static final String IDS = "SELECT subscription FROM subscription_feed";
   private static final String DELETE = "DELETE FROM subscription_feed WHERE subscription = ?";
@@ -69,12 +69,13 @@ final class SubscriptionFeedTable {
   }
 
   /** Reads the next page of effects and moves past it. Their positions are in commit order. */
-  static List<Applied> next(Transaction tx, long id, Feed feed) {
+  static List<Applied> next(Transaction tx, long id, long after, long last) {
     var page =
         tx.list(
             EFFECTS,
             row -> new Applied(row.text(1), row.integer(2), row.integer(3), row.optionalText(4)),
-            feed.position,
+            after,
+            last,
             PAGE);
     if (!page.isEmpty()) {
       tx.defer(MOVE, page.getLast().position, id);

@@ -63,6 +63,11 @@ public final class Runner implements AutoCloseable {
     return subscription;
   }
 
+  /** Reads a source's next events, or none if the source is unusable. */
+  public List<QueuedEvent> next(SourceQueue queue, SourceQueue.Wanted wanted) {
+    return context.sources.attempt(queue, _ -> queue.next(subscription, wanted)).orElse(List.of());
+  }
+
   /** Whether a request may start now. It may not while a change, such as a pause, is unread. */
   public boolean maySend() {
     return !isStopping
@@ -98,7 +103,7 @@ public final class Runner implements AutoCloseable {
       sender.ifPresent(webhook -> {
         webhook.close();
         if (holdsLease()) {
-          context.sources.queues().forEach(this::advance);
+          var _ = context.sources.each(context.sources.queues(), this::advance);
           context.store.release(subscription);
         }
       });
@@ -120,7 +125,7 @@ public final class Runner implements AutoCloseable {
       return wait;
     }
     var queues = context.sources.queues();
-    boolean isBehind = queues.stream().filter(this::advance).count() > 0;
+    boolean isBehind = context.sources.each(queues, this::advance).contains(true);
     if (sender.isPresent()) {
       sender.get().takeGone().ifPresent(this::pause);
       reportOutage(sender.get().outage());
@@ -132,7 +137,21 @@ public final class Runner implements AutoCloseable {
   private void tick() {
     var queues = context.sources.discoverQueues();
     if (sender.isEmpty()) {
-      queues.forEach(queue -> queue.countRollbacks(subscription));
+      var _ =
+          context.sources.each(
+              queues,
+              queue -> {
+                queue.countRollbacks(subscription);
+                return true;
+              });
+      return;
+    }
+    // Once the refusal is recorded, a replica whose settings allow the URL can take over.
+    if (sender.get().isRefused() && subscription.outage().isPresent()) {
+      if (holdsLease()) {
+        leaseEnd = System.nanoTime();
+        context.store.release(subscription);
+      }
       return;
     }
     long start = System.nanoTime();
@@ -147,7 +166,7 @@ public final class Runner implements AutoCloseable {
       leaseEnd = start + SubscriptionStore.LEASE.toNanos();
       // Without an event to probe with, an outage could never end.
       if (sender.get().outage().isPresent()
-          && queues.stream().allMatch(queue -> queue.isEmpty(subscription))) {
+          && !context.sources.each(queues, queue -> queue.isEmpty(subscription)).contains(false)) {
         sender.get().setOutage(Optional.empty());
       }
     }
@@ -175,7 +194,7 @@ public final class Runner implements AutoCloseable {
   /** Returns whether there is more to queue. */
   private boolean advance(SourceQueue queue) {
     var attempts = sender.map(webhook -> webhook.finished(queue)).orElse(List.of());
-    var feed = queue.advance(subscription, attempts);
+    var feed = queue.advance(subscription, attempts, this::storedDefinition);
     sender.ifPresent(webhook -> webhook.recorded(queue, attempts));
     if (feed == Feed.REWOUND) {
       // What SQL workers wrote is in the same database, and was restored with it.
@@ -185,6 +204,11 @@ public final class Runner implements AutoCloseable {
       queue.acceptRewind(subscription);
     }
     return feed != Feed.CAUGHT_UP;
+  }
+
+  /** Read anew, because this consumer learns late of a change at another one. */
+  private Optional<Definition> storedDefinition() {
+    return context.store.definition(subscription);
   }
 
   private void pause(String reason) {

@@ -1,6 +1,5 @@
 package dev.inorder.consumer.subscription;
 
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.kit.program.Loop;
@@ -52,9 +51,8 @@ public final class Runners implements AutoCloseable {
 
   private Duration reconcile(Runner.Context context) {
     // Read before the definitions, so that a new subscription's rows are never taken for garbage.
-    var used =
-        context.sources().queues().stream()
-            .collect(toMap(queue -> queue, SourceQueue::subscriptionIds));
+    var sources = context.sources();
+    var used = sources.each(sources.queues(), queue -> Map.entry(queue, queue.subscriptionIds()));
     var stored = context.store().list();
     var ids = stored.stream().map(Subscription::id).collect(toSet());
     for (long id : List.copyOf(runners.keySet())) {
@@ -67,10 +65,12 @@ public final class Runners implements AutoCloseable {
     stored.forEach(each -> runners.computeIfAbsent(each.id(), _ -> new Runner(each, context)));
     context.events().accept(new SubscriptionEvent.Loaded(stored));
     var wait = IDLE;
-    for (var source : used.entrySet()) {
+    for (var source : used) {
       for (long id : source.getValue()) {
         if (!ids.contains(id)) {
-          wait = source.getKey().purge(id) || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
+          boolean hasPurged =
+              sources.attempt(source.getKey(), queue -> queue.purge(id)).orElse(false);
+          wait = hasPurged || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
         }
       }
     }

@@ -21,6 +21,9 @@ public interface Sender extends AutoCloseable {
   /** Why the receiver has asked to be sent nothing more, if it has since the last call. */
   Optional<String> takeGone();
 
+  /** Whether this consumer's settings forbid the subscription's URL. */
+  boolean isRefused();
+
   Optional<Condition> outage();
 
   /** Replaces what it has learned about the endpoint. */

@@ -6,6 +6,7 @@ import dev.inorder.event.SourceId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The unhandled events of one source, for all subscriptions. Each method is one transaction. */
 public interface SourceQueue {
@@ -25,8 +26,14 @@ public interface SourceQueue {
     REWOUND
   }
 
-  /** Records webhook attempts, then queues the next page of applied events. */
-  Feed advance(Subscription subscription, List<Attempt> attempts);
+  /**
+   * Records webhook attempts, then queues the next page of applied events.
+   *
+   * @param stored reads the subscription's definition, unless it was deleted. It is called after
+   *     the page's events were applied, so it has every change that was confirmed before them.
+   */
+  Feed advance(
+      Subscription subscription, List<Attempt> attempts, Supplier<Optional<Definition>> stored);
 
   /** Makes {@link #advance} report that the source is about to resend what was lost. */
   void markRewound(Subscription subscription);

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A stored subscription.
  *
- * @param isDeclared whether its definition comes from the file, which the host allow-list trusts
+ * @param isDeclared whether its definition comes from a subscriptions file
  * @param starts for each database, by its identity, the effect position after which it begins
  * @param outage present while its endpoint is considered down
  */

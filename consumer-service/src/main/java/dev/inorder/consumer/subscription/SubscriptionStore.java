@@ -26,6 +26,9 @@ public interface SubscriptionStore {
 
   Optional<Subscription> find(String name);
 
+  /** Its definition as it is now, or nothing if it was deleted. */
+  Optional<Definition> definition(Subscription subscription);
+
   /**
    * Stores all definitions or none. An existing subscription keeps its ID, start and pause.
    *

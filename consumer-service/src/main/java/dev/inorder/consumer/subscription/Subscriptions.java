@@ -2,17 +2,20 @@ package dev.inorder.consumer.subscription;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.consumer.subscription.SourceQueue.Feed;
 import dev.inorder.consumer.subscription.SubscriptionStore.Result;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** What users and operators can do with subscriptions, across all sources. */
 public final class Subscriptions {
   private static final RandomGenerator IDS = new SecureRandom();
+  private static final int CATCH_UP_PAGES = 100;
 
   private final SubscriptionStore store;
   private final Sources sources;
@@ -46,10 +49,15 @@ public final class Subscriptions {
     return store.find(name);
   }
 
+  /** Of all usable sources together. */
   public Backlog backlog(Subscription subscription) {
-    return sources.discoverQueues().stream()
-        .map(queue -> queue.backlog(subscription))
+    return sources.each(sources.discoverQueues(), queue -> queue.backlog(subscription)).stream()
         .reduce(Backlog.NONE, Backlog::plus);
+  }
+
+  /** The sources that {@link #backlog} has to leave out. */
+  public Set<String> unusableSources() {
+    return sources.unusable().keySet();
   }
 
   /**
@@ -103,6 +111,11 @@ public final class Subscriptions {
   }
 
   private List<Result> put(List<Subscription> subscriptions) {
+    for (var wanted : subscriptions) {
+      find(wanted.name())
+          .filter(old -> !old.definition().kinds().equals(wanted.definition().kinds()))
+          .ifPresent(old -> sources.each(sources.discoverQueues(), queue -> catchUp(old, queue)));
+    }
     return announce(
         store.put(
             subscriptions,
@@ -114,6 +127,15 @@ public final class Subscriptions {
                 known.put(each.name(), each.definition());
               }
             }));
+  }
+
+  /** Queues what is already applied, so that a change of the kinds does not take it away. */
+  private Feed catchUp(Subscription subscription, SourceQueue queue) {
+    var feed = Feed.BEHIND;
+    for (int page = 0; page < CATCH_UP_PAGES && feed == Feed.BEHIND; page++) {
+      feed = queue.advance(subscription, List.of(), () -> store.definition(subscription));
+    }
+    return feed;
   }
 
   private void check(Definition wanted, Map<String, Definition> known) {
@@ -139,12 +161,16 @@ public final class Subscriptions {
     }
   }
 
+  /** An unusable source starts at its first event, so that none is skipped. */
   private Map<String, Long> starts(Definition definition) {
     return switch (definition.from()) {
       case BEGINNING -> Map.of();
       case NOW ->
-          sources.discoverQueues().stream()
-              .collect(toMap(SourceQueue::identity, SourceQueue::position));
+          sources
+              .each(
+                  sources.discoverQueues(), queue -> Map.entry(queue.identity(), queue.position()))
+              .stream()
+              .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
     };
   }
 

@@ -80,7 +80,7 @@ final class WebhookSender implements Sender {
 
   private void read(SourceQueue queue, Selection selection) {
     wanted(queue, selection)
-        .map(wanted -> queue.next(runner.subscription(), wanted))
+        .map(wanted -> runner.next(queue, wanted))
         .filter(events -> !events.isEmpty())
         .ifPresent(events -> start(queue, queue.source(), selection, events));
   }
@@ -209,6 +209,11 @@ final class WebhookSender implements Sender {
     var reason = gone;
     gone = Optional.empty();
     return reason;
+  }
+
+  @Override
+  public boolean isRefused() {
+    return webhooks.targets().refusal(runner.subscription(), webhook().url()).isPresent();
   }
 
   @Override

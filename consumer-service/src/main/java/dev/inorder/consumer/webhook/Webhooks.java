@@ -4,7 +4,6 @@ import dev.inorder.consumer.subscription.Runner;
 import dev.inorder.consumer.subscription.Sender;
 import dev.inorder.consumer.subscription.Subscription;
 import dev.inorder.consumer.subscription.SubscriptionEvent;
-import dev.inorder.consumer.subscription.WebhookHosts;
 import dev.inorder.consumer.webhook.Response.Result;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.tracing.Tracing;
@@ -14,7 +13,7 @@ import java.util.function.Consumer;
 
 /** What the senders of all subscriptions share. */
 public record Webhooks(
-    WebhookHosts hosts,
+    WebhookTargets targets,
     InstantSource clock,
     Optional<Tracing> tracing,
     Consumer<SubscriptionEvent> events) {
@@ -26,10 +25,9 @@ public record Webhooks(
   /** Makes one attempt, in a span of the event's trace. */
   Response deliver(WebhookClient client, Subscription subscription, Outgoing outgoing) {
     var queued = outgoing.event();
-    var url = client.webhook().url();
-    // The list may have been narrowed since the subscription was stored.
-    if (!subscription.isDeclared() && !hosts.allows(url)) {
-      return Response.of(Result.UNREACHABLE, "the URL " + hosts.refusal(url));
+    var refusal = targets.refusal(subscription, client.webhook().url());
+    if (refusal.isPresent()) {
+      return Response.of(Result.UNREACHABLE, refusal.get());
     }
     if (queued.event().isEmpty()) {
       return Response.of(

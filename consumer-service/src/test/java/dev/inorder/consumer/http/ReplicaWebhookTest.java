@@ -3,7 +3,10 @@ package dev.inorder.consumer.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.scratch.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.InstantSource;
+import java.util.HashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -31,6 +34,29 @@ class ReplicaWebhookTest extends SubscriptionFixture {
     }
 
     assertThat(receiver.steps()).containsExactly("A1", "A2", "A3");
+  }
+
+  @Test
+  void urlFromAFileIsSentToOnlyByAConsumerThatHasTheFile() throws IOException {
+    var file =
+        Files.writeString(folder.resolve("own.yaml"), "mail: {" + receiver.webhook("") + "}");
+    settings.put("CONSUMER_WEBHOOK_HOSTS", "staging.example");
+    var production = new HashMap<>(settings);
+    production.put("CONSUMER_SUBSCRIPTIONS", file.toString());
+    consumer.close();
+    RunningConsumer.with(production, InstantSource.system()).close();
+    start(InstantSource.system());
+
+    apply(logged("A", 1));
+
+    awaitStatus("mail", "/state", "down");
+    assertThat(status("mail").path("reason").asText())
+        .contains("CONSUMER_WEBHOOK_HOSTS", "CONSUMER_SUBSCRIPTIONS");
+    assertThat(receiver.steps()).isEmpty();
+    try (var _ = RunningConsumer.with(production, InstantSource.system())) {
+      awaitHandled("mail");
+      assertThat(receiver.steps()).containsExactly("A1");
+    }
   }
 
   @Test

@@ -3,11 +3,9 @@ package dev.inorder.consumer.http;
 import static dev.inorder.consumer.Samples.altered;
 import static dev.inorder.consumer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.event.Event;
-import dev.inorder.kit.database.DatabaseUnusable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,11 +123,13 @@ class SourcesTest {
     var name = "consumer.db." + OTHER.substring("?source=".length());
     var away = folder.resolve("away");
     Files.move(folder.resolve(name), away);
-    assertThatThrownBy(() -> RunningConsumer.auto(folder))
-        .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageContaining(name + " is missing");
-    Files.move(away, folder.resolve(name));
     consumer = RunningConsumer.auto(folder);
+
+    assertThat(receive(OTHER, step("A", 1)).word()).isEqualTo("storage_unavailable");
+    assertThat(consumer.get("/sources").body().at("/sources/1/error").asText())
+        .contains(name + " is missing");
+    assertThat(folder.resolve(name)).doesNotExist();
+    assertThat(receive(ONE, step("A", 2)).word()).isEqualTo("accepted");
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.scratch.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,30 @@ class SubscriptionDefinitionTest extends SubscriptionFixture {
       assertThat(status("earlier").path("reason").asText()).contains("CONSUMER_WEBHOOK_HOSTS");
       assertThat(other.steps()).containsExactly("A1");
     }
+  }
+
+  @Test
+  void damagedFileOfASecondSourceStopsNoWebhookOfTheFirst() throws IOException {
+    subscribe("mail", receiver.webhook(""));
+    consumer.put("/sources/" + SOURCE, "{}");
+    consumer.put("/sources/" + OTHER_SOURCE, "{}");
+    consumer.stop();
+    var second = Path.of(settings.get("CONSUMER_DB") + "." + OTHER_SOURCE);
+    var intact = Files.readAllBytes(second);
+    Files.writeString(second, "no database".repeat(1_000));
+
+    start(InstantSource.system());
+    apply(logged("A", 1));
+
+    eventually(() -> assertThat(receiver.steps()).containsExactly("A1"));
+    assertThat(consumer.get("/health/ready").body().path("unusable_sources").asInt()).isOne();
+    assertThat(consumer.get("/overview?source=" + OTHER_SOURCE).status()).isEqualTo(503);
+    Files.move(
+        Files.write(folder.resolve("intact"), intact), second, StandardCopyOption.ATOMIC_MOVE);
+    eventually(
+        () -> assertThat(consumer.get("/overview?source=" + OTHER_SOURCE).status()).isEqualTo(200));
+    applyTo("?source=" + OTHER_SOURCE, logged("B", 1));
+    eventually(() -> assertThat(receiver.steps()).containsExactly("A1", "B1"));
   }
 
   @Test
