@@ -1,5 +1,8 @@
 package dev.inorder.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
@@ -10,7 +13,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A working copy of the databases that the release wrote: two files or two JDBC URLs. */
+/** A working copy of the databases that a release wrote: two files or two JDBC URLs. */
 record ReleasedData(String producer, String consumer) {
   static final Path FIXTURES = StackTest.HOME.resolve("system-tests/src/test/released");
   static final String SECOND_SOURCE = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
@@ -27,8 +30,8 @@ record ReleasedData(String producer, String consumer) {
       """;
 
   /** A server that wrote these rows would be past their transaction IDs. */
-  private static final String PASS_TRANSACTION_IDS =
-      "DO $$ BEGIN WHILE pg_current_xact_id() < '1000' LOOP COMMIT; END LOOP; END $$";
+  static final String PASS_TRANSACTION_IDS =
+      "DO $$ BEGIN WHILE pg_current_xact_id() < '2000' LOOP COMMIT; END LOOP; END $$";
 
   /** The clock of this machine may be behind the one that wrote the dump. */
   private static final String MAKE_DUE = "UPDATE producer.outbox SET ready_at = position";
@@ -52,14 +55,19 @@ record ReleasedData(String producer, String consumer) {
 
   /** Loads both dumps into a new PostgreSQL database. */
   static ReleasedData loadDumps() throws IOException, SQLException {
-    var server = PostgresServer.newPlace().replaceFirst("&currentSchema=.*", "");
-    var name = "released" + DATABASES.incrementAndGet();
-    execute(server, "CREATE DATABASE " + name);
-    var url = server.replace("/postgres?", "/" + name + "?");
+    var url = newDatabase();
     execute(url, Files.readString(FIXTURES.resolve("postgres/producer.sql")));
     execute(url, Files.readString(FIXTURES.resolve("postgres/consumer.sql")));
     execute(url, MAKE_DUE);
     return new ReleasedData(url + "&currentSchema=producer", url + "&currentSchema=consumer");
+  }
+
+  /** The URL of an empty database on the shared PostgreSQL server. */
+  static String newDatabase() throws SQLException {
+    var server = PostgresServer.newPlace().replaceFirst("&currentSchema=.*", "");
+    var name = "released" + DATABASES.incrementAndGet();
+    execute(server, "CREATE DATABASE " + name);
+    return server.replace("/postgres?", "/" + name + "?");
   }
 
   static void copy(String fixture, Path folder) throws IOException {
@@ -75,7 +83,19 @@ record ReleasedData(String producer, String consumer) {
     return Map.of("PRODUCER_DB", producer, "CONSUMER_DB", consumer);
   }
 
-  private static void execute(String url, String sql) throws SQLException {
+  /** Runs {@code inorder check}, which must find nothing and report these counts. */
+  void check(String counts) throws IOException {
+    var json = new ObjectMapper();
+    var report =
+        StackTest.runCommand(
+            "check", "--json", "--producer-db=" + producer, "--consumer-db=" + consumer);
+    assertThat(
+            RecordedSession.differences(
+                "", json.readTree(counts), json.readTree(report).path("counts")))
+        .isEmpty();
+  }
+
+  static void execute(String url, String sql) throws SQLException {
     try (var connection = DriverManager.getConnection(url);
         var statement = connection.createStatement()) {
       statement.execute(sql);

@@ -2,7 +2,6 @@ package dev.inorder.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.launcher.Service;
 import dev.inorder.launcher.Step;
 import dev.inorder.scratch.Engine;
@@ -21,9 +20,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The current build on the data and requests of the release; see src/test/released/README.md. */
+/** The current build on the data and requests of 92487ad; see src/test/released/README.md. */
 class UpgradeIT extends StackTest {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final List<Service> SERVICES = List.of(Service.PRODUCER, Service.CONSUMER);
   private static final List<String> UNFINISHED = List.of("open", "gap", "quarantined", "unsent");
 
@@ -156,21 +154,21 @@ class UpgradeIT extends StackTest {
     var moved = new ReleasedData(PostgresServer.newPlace(), PostgresServer.newPlace());
     assertThat(startMigrate(files.producer(), moved.producer()).waitFor()).isZero();
     assertThat(startMigrate(files.consumer(), moved.consumer()).waitFor()).isZero();
-    check(moved, RELEASED_COUNTS);
+    moved.check(RELEASED_COUNTS);
     start(moved.settings());
     finishFlows(moved);
     advanceSecondSource();
   }
 
   private void upgrade(ReleasedData data, Engine engine) throws IOException {
-    check(data, RELEASED_COUNTS);
+    data.check(RELEASED_COUNTS);
     start(data.settings());
     replay(engine.name().toLowerCase(Locale.ROOT));
-    check(data, RELEASED_COUNTS);
+    data.check(RELEASED_COUNTS);
   }
 
   private void resumeAndFinish(ReleasedData data) throws IOException {
-    check(data, RELEASED_COUNTS);
+    data.check(RELEASED_COUNTS);
     start(data.settings());
     assertThat(resume()).contains("The producer resumed in epoch ");
     finishFlows(data);
@@ -193,7 +191,7 @@ class UpgradeIT extends StackTest {
                   assertThat(flow.at("/ledgers/applied").asInt()).isEqualTo(3);
                   assertThat(flow.at("/processing/progress").asText()).isEqualTo("idle");
                 }));
-    await().untilAsserted(() -> check(data, FINAL_COUNTS));
+    await().untilAsserted(() -> data.check(FINAL_COUNTS));
   }
 
   private void advanceSecondSource() {
@@ -222,18 +220,5 @@ class UpgradeIT extends StackTest {
           ReleasedData.FIXTURES.resolve("http/%s-%s.jsonl".formatted(service.word(), session));
       RecordedSession.replay(file, stack.client(service).url());
     }
-  }
-
-  private static void check(ReleasedData data, String counts) throws IOException {
-    var report =
-        runCommand(
-            "check",
-            "--json",
-            "--producer-db=" + data.producer(),
-            "--consumer-db=" + data.consumer());
-    assertThat(
-            RecordedSession.differences(
-                "", JSON.readTree(counts), JSON.readTree(report).path("counts")))
-        .isEmpty();
   }
 }

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** During an upgrade, relays of both versions read each other's records. */
 class ReleasedRecordTest {
@@ -19,9 +21,10 @@ class ReleasedRecordTest {
   private static final Path RECORD =
       Path.of("src/test/resources/dev/inorder/relay/kafka/released-record.txt");
 
-  @Test
-  void releasedRecordIsReadAndWrittenBackUnchanged() throws IOException {
-    var lines = Files.readAllLines(RECORD);
+  @ParameterizedTest
+  @ValueSource(strings = {"released-record.txt", "released-typed-record.txt"})
+  void releasedRecordIsReadAndWrittenBackUnchanged(String file) throws IOException {
+    var lines = Files.readAllLines(RECORD.resolveSibling(file));
     var released = new ConsumerRecord<>("inorder", 0, 0, lines.get(0), lines.get(1));
     for (var line : lines.subList(2, lines.size())) {
       var header = line.split("=", 2);
