@@ -36,6 +36,7 @@
     <program>false</program>
     <program.main />
     <format.mode>check</format.mode>
+    <api.check.phase>verify</api.check.phase>
     <classes.folder>classes</classes.folder>
     <compile.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR</compile.checks>
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
@@ -426,6 +427,8 @@
         <maven.test.skip>true</maven.test.skip>
         <exec.skip>true</exec.skip>
         <enforcer.skip>true</enforcer.skip>
+        <!-- Unlike japicmp.skip, this also saves the plugin's download. -->
+        <api.check.phase>none</api.check.phase>
         <compile.checks>-g</compile.checks>
         <!-- Apart, so that the next full build does not take unchecked classes as up to date. -->
         <classes.folder>quick-classes</classes.folder>
@@ -642,6 +645,36 @@
               <disable>true</disable>
             </statelessTestsetInfoReporter>
           </configuration>
+        </plugin>
+        <plugin>
+          <!-- Fails if a program written against the released jar would no longer link or compile. -->
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp-maven-plugin</artifactId>
+          <version>0.26.1</version>
+          <executions>
+            <execution>
+              <id>released-api</id>
+              <phase>${api.check.phase}</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${maven.multiModuleProjectDirectory}/system-tests/src/test/released/44a1cedc/jars/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+                <parameter>
+                  <onlyModified>true</onlyModified>
+                  <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                  <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                </parameter>
+                <skipHtmlReport>true</skipHtmlReport>
+                <skipMarkdownReport>true</skipMarkdownReport>
+                <skipXmlReport>true</skipXmlReport>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
