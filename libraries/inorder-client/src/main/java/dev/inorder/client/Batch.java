@@ -2,39 +2,45 @@ package dev.inorder.client;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transaction's events, and how far their handling came. Only {@link #abort} may be called by
- * another thread.
+ * One transaction's events, and how far their handling came. Other threads may ask for its {@link
+ * #age} and {@link #progress}, and {@link #abort} it.
  */
 final class Batch {
   private static final int VALIDATION_SECONDS = 5;
 
-  private final Inbox inbox;
-  private final Handler handler;
-  private List<ReceivedEvent> events = List.of();
-  private @Nullable ReceivedEvent running;
+  /** Half the shortest transaction timeout that Spring or JDBC can express. */
+  private static final Duration MAY_TIME_OUT = Duration.ofMillis(500);
+
+  private final WorkerLoop.Shared shared;
+  private final long start = System.nanoTime();
+  private volatile List<ReceivedEvent> events = List.of();
+  private volatile @Nullable ReceivedEvent running;
+  private Duration handling = Duration.ZERO;
   private boolean isDisconnected;
   private @Nullable Connection inUse;
   private volatile boolean isAborted;
 
-  Batch(Inbox inbox, Handler handler) {
-    this.inbox = inbox;
-    this.handler = handler;
+  Batch(WorkerLoop.Shared shared) {
+    this.shared = shared;
   }
 
   void takeAndHandle(Connection connection, int limit) throws Exception {
     use(connection);
     try {
-      requireNotAborted();
-      var taken = inbox.take(connection, limit);
+      if (shared.shutdown().hasBegun()) {
+        return;
+      }
+      var taken = shared.inbox().take(connection, limit);
       events = taken.events();
       if (!events.isEmpty()) {
         handle(connection);
-        inbox.requireIntact(connection, taken);
+        shared.inbox().requireIntact(connection, taken, shared.log()::committedEarly);
       }
     } finally {
       use(null);
@@ -44,9 +50,15 @@ final class Batch {
   private void handle(Connection connection) throws Exception {
     var guarded = GuardedConnection.of(connection);
     try {
-      for (var event : events) {
+      long latest = 0;
+      for (int done = 0; done < events.size(); done++) {
+        requireTimeFor(events.size() - done, latest);
+        var event = events.get(done);
         running = event;
-        handler.handle(guarded, event);
+        long before = System.nanoTime();
+        shared.handler().handle(guarded, event);
+        latest = System.nanoTime() - before;
+        handling = handling.plusNanos(latest);
         requireNotAborted();
       }
       running = null;
@@ -59,8 +71,40 @@ final class Batch {
     }
   }
 
+  /** Only a whole batch can commit, so one that cannot finish starts no further event. */
+  private void requireTimeFor(int remaining, long nanosecondsEach) throws SQLException {
+    if (remaining * nanosecondsEach > shared.shutdown().timeLeft() && !isAborted) {
+      isAborted = true;
+      shared
+          .log()
+          .abandoned(
+              "a batch of %d events, whose last %d would not finish in time"
+                  .formatted(events.size(), remaining));
+    }
+    requireNotAborted();
+  }
+
   List<ReceivedEvent> events() {
     return events;
+  }
+
+  /** The time spent in the handler. */
+  Duration handling() {
+    return handling;
+  }
+
+  Duration age() {
+    return Duration.ofNanos(System.nanoTime() - start);
+  }
+
+  String progress() {
+    var event = running;
+    return "a batch of %d events, %s"
+        .formatted(
+            events.size(),
+            event == null
+                ? "waiting for the database"
+                : "at seq %d of flow %s (%s)".formatted(event.seq(), event.flowId(), event.kind()));
   }
 
   /** Whether the database is at fault. A handler's error may be about another connection. */
@@ -68,12 +112,17 @@ final class Batch {
     return running == null ? SqlErrors.isDisconnect(error) : isDisconnected;
   }
 
-  /** The event that caused an error; empty if it could be any of several. */
+  /**
+   * The event that caused an error; empty if it could be any of several. A transaction timeout has
+   * many forms, and strikes whichever event is running when earlier ones have used up the time.
+   */
   Optional<ReceivedEvent> culprit(Throwable error) {
-    if (events.size() == 1) {
+    if (events.size() == 1 || events.get(0).equals(running)) {
       return Optional.of(events.get(0));
     }
-    return SqlErrors.followsEarlierError(error) ? Optional.empty() : Optional.ofNullable(running);
+    return SqlErrors.followsEarlierError(error) || age().compareTo(MAY_TIME_OUT) > 0
+        ? Optional.empty()
+        : Optional.ofNullable(running);
   }
 
   boolean isAborted() {
@@ -94,7 +143,7 @@ final class Batch {
 
   private void requireNotAborted() throws SQLException {
     if (isAborted) {
-      throw new SQLException("The worker's shutdown timeout has passed", "57014");
+      throw new SQLException("The batch cannot finish within the shutdown timeout", "57014");
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.inorder.client;
 import java.time.Duration;
 
 /**
- * Adapts the size and concurrency of a worker's batches to their failures. Its threads share it,
+ * Restricts the size and concurrency of a worker's batches after failures. Its threads share it,
  * because any of them may retake the events of a rolled-back batch. Times are in nanoseconds.
  */
 final class BatchPolicy {
@@ -11,18 +11,16 @@ final class BatchPolicy {
   private static final long LONGEST_SERIAL_PERIOD = Duration.ofMinutes(15).toNanos();
 
   private final int limit;
-  private int size;
   private int suspects;
   private long serialSince;
   private long serialPeriod;
 
   BatchPolicy(int limit) {
     this.limit = limit;
-    this.size = limit;
   }
 
-  synchronized int size() {
-    return suspects > 0 ? 1 : size;
+  synchronized int size(int wanted) {
+    return suspects > 0 ? 1 : wanted;
   }
 
   /** Whether batches must run one at a time. */
@@ -30,15 +28,9 @@ final class BatchPolicy {
     return serialPeriod > 0 && now - serialSince < serialPeriod;
   }
 
-  synchronized void committed(int events) {
+  /** These events have committed, or are known to fail. */
+  synchronized void settled(int events) {
     suspects = Math.max(0, suspects - events);
-    size = Math.min(limit, size + 1 + size / 4);
-  }
-
-  /** A known event failed. Smaller batches waste less work if more are about to. */
-  synchronized void failed() {
-    suspects = Math.max(0, suspects - 1);
-    size = Math.max(1, size / 2);
   }
 
   /** One of these events failed. Taking them singly finds it. */
@@ -49,10 +41,9 @@ final class BatchPolicy {
   /**
    * A batch deadlocked or could not be serialised. Batches that share rows will do so again, and
    * PostgreSQL needs a second to detect each deadlock, so they take turns for a period that grows
-   * while conflicts recur. Smaller batches help against the application's other transactions.
+   * while conflicts recur.
    */
   synchronized void conflicted(long now) {
-    size = Math.max(1, size / 4);
     if (!isSerial(now)) {
       boolean recurs = serialPeriod > 0 && now - serialSince < 2 * serialPeriod;
       serialPeriod =

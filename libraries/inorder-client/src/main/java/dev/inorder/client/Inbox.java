@@ -8,10 +8,11 @@ import java.util.List;
 /** The SQL that a worker runs for one subscription. */
 record Inbox(SchemaName schema, String subscription) {
   private static final String TAKE =
-      "SELECT source, flow_id, seq, event_id, kind, schema, payload, txid_current() FROM %s.take(?, ?)";
+      "SELECT source, flow_id, seq, event_id, kind, schema, payload, pg_catalog.txid_current() FROM %s.take(?, ?)";
   private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
-  private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock(hashtextextended(?, 0))";
-  private static final String TRANSACTION = "SELECT txid_current()";
+  private static final String TRY_LOCK =
+      "SELECT pg_catalog.pg_try_advisory_xact_lock(pg_catalog.hashtextextended(?, 0))";
+  private static final String TRANSACTION = "SELECT pg_catalog.txid_status(?)";
 
   /** As many as the consumer stores. */
   private static final int ERROR_CHARACTERS = 1000;
@@ -20,6 +21,11 @@ record Inbox(SchemaName schema, String subscription) {
   record Taken(List<ReceivedEvent> events, long transaction) {}
 
   Taken take(Connection connection, int limit) throws SQLException {
+    if (connection.getAutoCommit()) {
+      throw new SQLException(
+          "The worker's connection is in autocommit mode, so events would count as handled before their handler ran. Give it the connection of an open transaction",
+          "25P01");
+    }
     try (var statement = connection.prepareStatement(schema.in(TAKE))) {
       statement.setString(1, subscription);
       statement.setInt(2, limit);
@@ -47,15 +53,19 @@ record Inbox(SchemaName schema, String subscription) {
 
   /**
    * Throws if the transaction has failed, because a driver may report its commit as a success, or
-   * has been replaced by another.
+   * has been rolled back. If a handler has committed it, the events are gone from the subscription,
+   * and only another commit saves the rest of their writes.
    */
-  void requireIntact(Connection connection, Taken taken) throws SQLException {
-    try (var statement = connection.prepareStatement(TRANSACTION);
-        var row = statement.executeQuery()) {
-      if (!row.next() || row.getLong(1) != taken.transaction()) {
-        throw new SQLException(
-            "A handler ended the worker's transaction. If it committed, the rest of its batch counts as handled",
-            "2D000");
+  void requireIntact(Connection connection, Taken taken, Runnable ifCommitted) throws SQLException {
+    try (var statement = connection.prepareStatement(TRANSACTION)) {
+      statement.setLong(1, taken.transaction());
+      try (var row = statement.executeQuery()) {
+        var status = row.next() ? row.getString(1) : null;
+        if ("committed".equals(status)) {
+          ifCommitted.run();
+        } else if (!"in progress".equals(status)) {
+          throw new SQLException("A handler ended the worker's transaction", "2D000");
+        }
       }
     } catch (SQLException e) {
       throw SqlErrors.followsEarlierError(e)

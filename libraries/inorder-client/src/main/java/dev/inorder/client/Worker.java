@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
@@ -22,16 +21,16 @@ import javax.sql.DataSource;
  * }</pre>
  *
  * <p>One transaction takes a batch of events, calls the handler for each, and marks them as handled
- * by committing. If an event fails, the batch rolls back, that event's flow is retried with
- * backoff, and the other events are taken again. If batches deadlock, they run one at a time for a
- * while. While the database or the subscription is missing, the worker logs that once and keeps
- * trying.
+ * by committing. Batches start at one event, and grow while the handler needs less than 100 ms for
+ * them. If an event fails, the batch rolls back, that event's flow is retried with backoff, and the
+ * other events are taken again. If batches deadlock, they run one at a time for a while. While the
+ * database or the subscription is missing, the worker logs that once and keeps trying.
  *
  * <p>The worker's threads keep the JVM alive until {@link #close}.
  */
 public final class Worker implements AutoCloseable {
   private final WorkerLoop.Shared shared;
-  private final Duration shutdownTimeout;
+  private final Watchdog watchdog;
   private final Map<Thread, WorkerLoop> threads = new LinkedHashMap<>();
 
   private Worker(Builder builder) {
@@ -41,16 +40,16 @@ public final class Worker implements AutoCloseable {
             new Inbox(builder.schema, builder.subscription),
             builder.handler,
             new BatchPolicy(builder.batchSize),
-            new WorkerLog(builder.subscription, builder.listener),
+            new WorkerLog(builder.subscription, builder.listener, builder.logger),
             builder.pollInterval,
-            new CountDownLatch(1));
-    shutdownTimeout = builder.shutdownTimeout;
+            new Shutdown(builder.shutdownTimeout));
     for (int i = 1; i <= builder.concurrency; i++) {
-      var loop = new WorkerLoop(shared);
+      var loop = new WorkerLoop(shared, builder.batchSize);
       var thread = new Thread(loop, "inorder-" + builder.subscription + "-" + i);
       thread.setDaemon(false);
       threads.put(thread, loop);
     }
+    watchdog = new Watchdog(shared, threads, builder.stuckAfter);
   }
 
   /** Prepares a worker that borrows a connection for each transaction, so pass a pool. */
@@ -64,37 +63,38 @@ public final class Worker implements AutoCloseable {
     return new Builder(transactions, subscription, handler);
   }
 
-  /** Why events cannot be taken at present; empty if they can. A failing event is no outage. */
+  /**
+   * Why events cannot be taken at present, or which batch is stuck; otherwise empty. A failing
+   * event is no outage.
+   */
   public Optional<Throwable> outage() {
-    return shared.log().outage();
+    return shared.log().outage().or(watchdog::findStuck);
   }
 
-  /** Starts no further batch, and returns at once. */
+  /** Starts the shutdown timeout and no further batch, and returns at once. */
   public void stop() {
-    shared.stop().countDown();
+    shared.shutdown().begin();
   }
 
   /**
-   * Stops, and waits for the running batches. Those that exceed the shutdown timeout are rolled
-   * back, and their threads are interrupted. A handler that wants to end its own worker calls
-   * {@link #stop}.
+   * Stops, and waits for the running batches to commit. One that cannot finish within the shutdown
+   * timeout is rolled back and logged, and its thread is interrupted. A handler that wants to end
+   * its own worker calls {@link #stop}.
    */
   @Override
   public void close() {
     stop();
-    long deadline = System.nanoTime() + shutdownTimeout.toNanos();
     threads.forEach((thread, loop) -> {
-      if (!thread.equals(Thread.currentThread()) && !ends(thread, deadline)) {
-        shared.log().warn("rolling back a batch that is still running at shutdown", null);
+      if (!thread.equals(Thread.currentThread()) && !ends(thread)) {
         loop.abort();
         thread.interrupt();
       }
     });
   }
 
-  private static boolean ends(Thread thread, long deadline) {
+  private boolean ends(Thread thread) {
     try {
-      NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+      NANOSECONDS.timedJoin(thread, shared.shutdown().timeLeft());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -127,7 +127,9 @@ public final class Worker implements AutoCloseable {
     private int batchSize = 100;
     private Duration pollInterval = Duration.ofMillis(100);
     private Duration shutdownTimeout = Duration.ofSeconds(20);
+    private Duration stuckAfter = Duration.ofSeconds(20);
     private Listener listener = new Listener() {};
+    private System.Logger logger = WorkerLog.DEFAULT;
 
     private Builder(Transactions transactions, String subscription, Handler handler) {
       if (!SUBSCRIPTION.matcher(subscription).matches()) {
@@ -170,6 +172,21 @@ public final class Worker implements AutoCloseable {
       return this;
     }
 
+    /**
+     * How long a batch may run before it is logged and counts as an {@link Worker#outage}: 1 ms to
+     * 1 hour. It is not interrupted. Default: 20 s.
+     */
+    public Builder stuckAfter(Duration time) {
+      stuckAfter = Ranges.require("stuck-after time", time, Duration.ofMillis(1), LONGEST);
+      return this;
+    }
+
+    /** Where the worker logs. Default: the system logger that is named after {@link Worker}. */
+    public Builder logger(System.Logger logger) {
+      this.logger = requireNonNull(logger, "logger");
+      return this;
+    }
+
     /** Sets the listener. Failures are logged with or without one. */
     public Builder listener(Listener listener) {
       this.listener = requireNonNull(listener, "listener");
@@ -180,6 +197,9 @@ public final class Worker implements AutoCloseable {
     public Worker start() {
       var worker = new Worker(this);
       worker.threads.keySet().forEach(Thread::start);
+      var watching = new Thread(worker.watchdog, "inorder-" + subscription + "-watchdog");
+      watching.setDaemon(true);
+      watching.start();
       return worker;
     }
   }

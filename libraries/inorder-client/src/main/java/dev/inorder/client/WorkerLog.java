@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports what a worker does to the log and to its listener. */
 final class WorkerLog {
-  private static final Logger LOG = System.getLogger(Worker.class.getName());
+  static final Logger DEFAULT = System.getLogger(Worker.class.getName());
 
+  private final Logger logger;
   private final String prefix;
   private final Worker.Listener listener;
   private final AtomicReference<@Nullable Throwable> outage = new AtomicReference<>();
 
-  WorkerLog(String subscription, Worker.Listener listener) {
+  WorkerLog(String subscription, Worker.Listener listener, Logger logger) {
+    this.logger = logger;
     this.prefix = "Subscription " + subscription + ": ";
     this.listener = listener;
   }
@@ -27,7 +29,7 @@ final class WorkerLog {
 
   void available() {
     if (outage.getAndSet(null) != null) {
-      LOG.log(Level.INFO, prefix + "taking events again");
+      info("taking events again");
     }
   }
 
@@ -35,7 +37,7 @@ final class WorkerLog {
   void unavailable(Throwable error) {
     var previous = outage.getAndSet(error);
     if (previous == null || !withoutNumbers(previous).equals(withoutNumbers(error))) {
-      LOG.log(
+      logger.log(
           Level.WARNING,
           prefix + "cannot take events, and will keep trying: " + SqlErrors.describe(error));
     }
@@ -50,7 +52,7 @@ final class WorkerLog {
   }
 
   void failed(ReceivedEvent event, Throwable error) {
-    LOG.log(
+    logger.log(
         Level.WARNING,
         prefix
             + "seq %d of flow %s (%s) failed, and will be retried"
@@ -60,7 +62,7 @@ final class WorkerLog {
   }
 
   void retrying(int events, String how, Throwable error) {
-    LOG.log(
+    logger.log(
         Level.INFO,
         prefix
             + "rolled back %d events, and will retry %s: %s"
@@ -68,8 +70,28 @@ final class WorkerLog {
     tell(() -> listener.retrying(error));
   }
 
+  void committedEarly() {
+    warn(
+        "a handler committed the worker's transaction, so its batch counted as handled before it was. A failure at that point loses events",
+        null);
+  }
+
+  void abandoned(String batch) {
+    var message = "shutdown rolls back " + batch;
+    warn(message, null);
+    // The default backend drops its handlers as soon as the JVM begins to exit.
+    if (logger.equals(DEFAULT)
+        && java.util.logging.Logger.getLogger("").getHandlers().length == 0) {
+      System.err.println(prefix + message);
+    }
+  }
+
+  void info(String message) {
+    logger.log(Level.INFO, prefix + message);
+  }
+
   void warn(String message, @Nullable Throwable error) {
-    LOG.log(Level.WARNING, prefix + message, error);
+    logger.log(Level.WARNING, prefix + message, error);
   }
 
   private void tell(Runnable call) {

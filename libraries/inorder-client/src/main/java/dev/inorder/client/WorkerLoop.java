@@ -1,10 +1,9 @@
 package dev.inorder.client;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** One thread of a worker: runs batches, and decides what follows a failed one. */
 final class WorkerLoop implements Runnable {
@@ -23,7 +22,7 @@ final class WorkerLoop implements Runnable {
       BatchPolicy policy,
       WorkerLog log,
       Duration pollInterval,
-      CountDownLatch stop) {}
+      Shutdown shutdown) {}
 
   private enum Outcome {
     PROGRESS,
@@ -34,21 +33,25 @@ final class WorkerLoop implements Runnable {
   private final Shared shared;
   private final BatchPolicy policy;
   private final WorkerLog log;
-  private volatile Batch batch;
+  private final Pace pace;
+  private volatile @Nullable Batch current;
   private int conflicts;
 
-  WorkerLoop(Shared shared) {
+  WorkerLoop(Shared shared, int batchSize) {
     this.shared = shared;
     this.policy = shared.policy();
     this.log = shared.log();
-    this.batch = new Batch(shared.inbox(), shared.handler());
+    this.pace = new Pace(batchSize);
   }
 
   @Override
   public void run() {
     long wait = 0;
-    while (!isStoppedWithin(wait)) {
-      var outcome = step();
+    while (!shared.shutdown().beginsWithin(wait)) {
+      var batch = new Batch(shared);
+      current = batch;
+      var outcome = step(batch);
+      current = null;
       if (outcome != Outcome.OUTAGE) {
         log.available();
       }
@@ -61,48 +64,54 @@ final class WorkerLoop implements Runnable {
     }
   }
 
+  /** Empty while the thread waits for its next poll. */
+  Optional<Batch> batch() {
+    return Optional.ofNullable(current);
+  }
+
   void abort() {
+    var batch = current;
+    if (batch == null || batch.isAborted()) {
+      return;
+    }
+    var progress = batch.progress();
     try {
       batch.abort();
     } catch (SQLException e) {
       log.warn("cannot close the connection of a running handler", e);
     }
+    log.abandoned(progress);
   }
 
-  private boolean isStoppedWithin(long nanoseconds) {
-    try {
-      return shared.stop().await(nanoseconds, NANOSECONDS);
-    } catch (InterruptedException e) {
-      // Only Worker.close ends the loop, not a stray interrupt that was meant for a handler.
-      return shared.stop().getCount() == 0;
-    }
-  }
-
-  private Outcome step() {
-    batch = new Batch(shared.inbox(), shared.handler());
-    long start = System.nanoTime();
+  private Outcome step(Batch batch) {
     try {
       shared
           .transactions()
           .run(connection -> {
-            if (!policy.isSerial(start) || shared.inbox().tryLock(connection)) {
-              batch.takeAndHandle(connection, policy.size());
+            if (!policy.isSerial(System.nanoTime()) || shared.inbox().tryLock(connection)) {
+              batch.takeAndHandle(connection, policy.size(pace.size()));
             }
           });
     } catch (Exception | Error e) {
-      return batch.isAborted() ? Outcome.OUTAGE : recover(e);
+      return batch.isAborted() ? Outcome.OUTAGE : recover(batch, e);
     }
     if (batch.events().isEmpty()) {
+      pace.restart();
       return Outcome.IDLE;
     }
     conflicts = 0;
-    policy.committed(batch.events().size());
-    log.handled(batch.events(), Duration.ofNanos(System.nanoTime() - start));
+    policy.settled(batch.events().size());
+    pace.committed(batch.events().size(), batch.handling());
+    log.handled(batch.events(), batch.age());
     return Outcome.PROGRESS;
   }
 
-  private Outcome recover(Throwable error) {
+  private Outcome recover(Batch batch, Throwable error) {
     int events = batch.events().size();
+    // A failed event is retried alone, and failing again says nothing about the others.
+    if (events != 1) {
+      pace.restart();
+    }
     if (SqlErrors.isConflict(error) && (events != 1 || ++conflicts < CONFLICTS)) {
       policy.conflicted(System.nanoTime());
       log.retrying(events, "one batch at a time", error);
@@ -123,7 +132,7 @@ final class WorkerLoop implements Runnable {
 
   private Outcome fail(ReceivedEvent event, Throwable error) {
     conflicts = 0;
-    policy.failed();
+    policy.settled(1);
     try {
       shared.transactions().run(connection -> shared.inbox().fail(connection, event, error));
       return Outcome.PROGRESS;

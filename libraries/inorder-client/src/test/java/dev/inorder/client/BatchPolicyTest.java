@@ -9,25 +9,12 @@ class BatchPolicyTest {
   private final BatchPolicy policy = new BatchPolicy(100);
 
   @Test
-  void failuresShrinkBatchesAndCommitsRestoreThem() {
-    for (int i = 0; i < 10; i++) {
-      policy.failed();
-    }
-    assertThat(policy.size()).isEqualTo(1);
-    for (int i = 0; i < 20; i++) {
-      policy.committed(policy.size());
-    }
-    assertThat(policy.size()).isEqualTo(100);
-  }
-
-  @Test
-  void suspectsAreTakenSinglyEvenAfterOneHasFailed() {
+  void suspectsAreTakenSinglyUntilAllAreSettled() {
     policy.failedAmong(3);
-    policy.failed();
-    policy.committed(1);
-    assertThat(policy.size()).isEqualTo(1);
-    policy.committed(1);
-    assertThat(policy.size()).isGreaterThan(50);
+    policy.settled(2);
+    assertThat(policy.size(50)).isEqualTo(1);
+    policy.settled(1);
+    assertThat(policy.size(50)).isEqualTo(50);
   }
 
   @Test

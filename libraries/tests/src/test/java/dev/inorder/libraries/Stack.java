@@ -182,6 +182,11 @@ final class Stack {
   /** Appends one event for each flow ID, and waits until the subscription has them all. */
   static void queue(String subscription, String kind, List<String> flows) throws SQLException {
     int before = subscription(subscription).path("lag").asInt();
+    append(kind, flows);
+    awaitLag(subscription, before + flows.size());
+  }
+
+  static void append(String kind, List<String> flows) throws SQLException {
     var outbox = new Outbox();
     try (var connection = transaction()) {
       for (var flow : flows) {
@@ -189,7 +194,6 @@ final class Stack {
       }
       connection.commit();
     }
-    awaitLag(subscription, before + flows.size());
   }
 
   static Connection transaction() throws SQLException {

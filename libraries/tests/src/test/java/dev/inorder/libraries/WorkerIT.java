@@ -24,11 +24,12 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 class WorkerIT extends WorkerFixture {
   @Test
   void eventsArriveExactlyAndInBatches() throws SQLException {
-    queue("A", "A", "A", "B", "B");
+    queue("A", "A", "A", "A", "A", "B", "B", "B", "B");
     List<ReceivedEvent> events = new CopyOnWriteArrayList<>();
     start(worker((connection, event) -> events.add(event)).batchSize(3));
 
-    Stack.eventually(() -> assertThat(batches).containsExactly(3, 2));
+    Stack.eventually(() -> assertThat(batches.stream().mapToInt(size -> size).sum()).isEqualTo(9));
+    assertThat(batches).startsWith(1).contains(2).allMatch(size -> size <= 3);
     var first = events.stream().filter(event -> label(event).equals("A1")).findAny().orElseThrow();
     assertThat(first.source()).hasSize(36);
     assertThat(Stack.committed(name + ":A").get(0)).contains("\"event_id\":\"" + first.eventId());
@@ -164,25 +165,85 @@ class WorkerIT extends WorkerFixture {
 
   @Test
   void closeFinishesTheBatchAndStartsNoOther() throws Exception {
-    queue("A", "A", "A");
+    queue("A", "A", "A", "A");
     var entered = new CountDownLatch(1);
     var release = new CountDownLatch(1);
+    List<String> started = new CopyOnWriteArrayList<>();
     var worker =
         start(
             worker(
                     (connection, event) -> {
-                      entered.countDown();
-                      release.await();
-                      write(connection, event);
+                      started.add(label(event));
+                      if (event.seq() > 1) {
+                        entered.countDown();
+                        release.await();
+                        write(connection, event);
+                      }
                     })
-                .batchSize(2)
                 .shutdownTimeout(Duration.ofMinutes(2)));
     entered.await();
     worker.stop();
     var closed = CompletableFuture.runAsync(worker::close);
     release.countDown();
     closed.get();
-    assertThat(effects()).containsExactly("A1", "A2");
+    assertThat(started).startsWith("A1", "A2").doesNotContain("A4");
+    assertThat(effects()).isEqualTo(started.subList(1, started.size()));
+  }
+
+  @Test
+  void autocommitIsRefusedBeforeAnythingIsTaken() throws SQLException {
+    queue("A");
+    var worker =
+        start(
+            Worker.builder(
+                work -> {
+                  try (var connection = Stack.POOL.getConnection()) {
+                    work.run(connection);
+                  }
+                },
+                name,
+                this::write));
+    Stack.eventually(() ->
+        assertThat(worker.outage().map(Throwable::getMessage).orElse("")).contains("autocommit"));
+    assertThat(effects()).isEmpty();
+    Stack.awaitLag(name, 1);
+  }
+
+  @Test
+  void commitBehindTheWorkersBackLosesNoLaterWrite() throws SQLException {
+    queue("A", "A", "A");
+    start(
+        worker((connection, event) -> {
+          Stack.execute(connection, "COMMIT");
+          write(connection, event);
+        }));
+    awaitEffects("A1", "A2", "A3");
+    assertThat(failed).isEmpty();
+  }
+
+  @Test
+  void searchPathCannotReplaceTheWorkersFunctions() throws SQLException {
+    Stack.POSTGRES.query(
+        """
+        CREATE SCHEMA %s; GRANT USAGE ON SCHEMA %<s TO app;
+        CREATE FUNCTION %<s.txid_current() RETURNS bigint LANGUAGE sql AS 'SELECT 1 / 0';
+        CREATE FUNCTION %<s.txid_status(bigint) RETURNS text LANGUAGE sql AS 'SELECT 1 / 0'
+        """
+            .formatted(name));
+    queue("A");
+    var url = Stack.APP_URL + "&currentSchema=" + name + ",pg_catalog,public";
+    start(Worker.builder(new DriverManagerDataSource(url), name, this::write));
+    awaitEffects("A1");
+  }
+
+  @Test
+  void readOnlySessionIsAnOutage() throws SQLException {
+    queue("A");
+    var url = Stack.APP_URL + "&options=-c%20default_transaction_read_only=on";
+    var worker = start(Worker.builder(new DriverManagerDataSource(url), name, this::write));
+    Stack.eventually(() ->
+        assertThat(worker.outage().map(Throwable::getMessage).orElse("")).contains("read-only"));
+    Stack.awaitLag(name, 1);
   }
 
   @Test
