@@ -1,28 +1,17 @@
 package dev.inorder.spring;
 
-import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NEVER;
-import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
-import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
-
 import dev.inorder.client.ReceivedEvent;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.util.ReflectionUtils;
 
 /** A validated {@link InorderHandler} method, which is called through its bean's proxy. */
 final class HandlerMethod {
-  private static final Set<Integer> LEAVING =
-      Set.of(PROPAGATION_REQUIRES_NEW, PROPAGATION_NOT_SUPPORTED, PROPAGATION_NEVER);
-
   private final Object bean;
   private final Class<?> type;
   private final Method declared;
@@ -33,11 +22,13 @@ final class HandlerMethod {
     Object of(ReceivedEvent event) throws Exception;
   }
 
-  HandlerMethod(Object bean, Method method, PayloadMapper mapper) {
+  HandlerMethod(Object bean, Class<?> type, Method method, PayloadMapper mapper) {
     this.bean = bean;
-    this.type = AopUtils.getTargetClass(bean);
+    this.type = type;
     this.declared = method;
-    requireSameTransaction();
+    require(
+        method.getReturnType() == void.class,
+        "must return void, and finish its work before it returns");
     this.invocable = invocable();
     var parameters = method.getParameterTypes();
     int last = parameters.length - 1;
@@ -52,21 +43,6 @@ final class HandlerMethod {
     if (takesEvent) {
       arguments.add(event -> event);
     }
-  }
-
-  private void requireSameTransaction() {
-    require(
-        declared.getReturnType() == void.class,
-        "must return void, and finish its work before it returns");
-    require(
-        !AnnotatedElementUtils.hasAnnotation(declared, Async.class)
-            && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
-        "must not be @Async, because it would leave the transaction that took the event");
-    var transaction =
-        new AnnotationTransactionAttributeSource(false).getTransactionAttribute(declared, type);
-    require(
-        transaction == null || !LEAVING.contains(transaction.getPropagationBehavior()),
-        "has a @Transactional propagation that leaves the transaction that took the event");
   }
 
   private Method invocable() {

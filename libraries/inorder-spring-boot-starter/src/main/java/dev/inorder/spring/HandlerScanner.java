@@ -1,56 +1,158 @@
 package dev.inorder.spring;
 
-import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.MethodIntrospector;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.util.ClassUtils;
 
-/** Finds the {@link InorderHandler} methods of all beans, also of lazy ones. */
-record HandlerScanner(ConfigurableListableBeanFactory beans, PayloadMapper mapper) {
-  private static final System.Logger LOG = System.getLogger(HandlerScanner.class.getName());
+/**
+ * Finds the {@link InorderHandler} methods of all beans. A factory may return a subclass of the
+ * type that it declares, so its bean is created to find out, even if it is lazy.
+ */
+final class HandlerScanner {
+  private final ConfigurableListableBeanFactory root;
+  private final HandlerClasses classes;
+  private final PayloadMapper mapper;
+  private final HandlerTransactions transactions;
+  private final Map<String, Subscription> subscriptions = new TreeMap<>();
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final List<IllegalStateException> unsearched = new ArrayList<>();
 
-  Map<String, Subscription> scan() {
-    Map<String, Subscription> subscriptions = new TreeMap<>();
-    for (var beanName : beans.getBeanNamesForType(Object.class)) {
-      for (var method : methods(beanName)) {
-        var annotation =
-            Objects.requireNonNull(
-                AnnotatedElementUtils.findMergedAnnotation(method, InorderHandler.class));
-        var name =
-            Objects.requireNonNullElse(beans.resolveEmbeddedValue(annotation.subscription()), "");
-        subscriptions
-            .computeIfAbsent(name, Subscription::new)
-            .add(new HandlerMethod(beans.getBean(beanName), method, mapper), annotation.kinds());
-      }
+  HandlerScanner(ConfigurableListableBeanFactory beans, SpringTransactions transactions) {
+    this.root = beans;
+    this.classes = beans.getBean(HandlerClasses.class);
+    this.mapper = PayloadMapper.of(beans);
+    this.transactions = new HandlerTransactions(beans, transactions);
+  }
+
+  /** Finds the handlers that Spring knows of without creating other beans. */
+  Map<String, Subscription> scanDeclared() {
+    for (var name : root.getBeanNamesForType(Object.class)) {
+      scanDeclared(root, name);
     }
     return subscriptions;
   }
 
-  private Set<Method> methods(String beanName) {
-    var type =
-        ScopedProxyUtils.isScopedTarget(beanName)
-            ? null
-            : AutoProxyUtils.determineTargetClass(beans, beanName);
-    if (type == null || !AnnotationUtils.isCandidateClass(type, InorderHandler.class)) {
-      return Set.of();
+  /** Finds all handlers, also in parent contexts that have no workers of their own, or throws. */
+  Map<String, Subscription> scanAll() {
+    BeanFactory next = root;
+    while (next instanceof ConfigurableListableBeanFactory beans
+        && (beans.equals(root) || beans.getBeanNamesForType(HandlerWorkers.class).length == 0)) {
+      for (var name : beans.getBeanNamesForType(Object.class)) {
+        scan(beans, BeanFactoryUtils.transformedBeanName(name));
+      }
+      next = beans.getParentBeanFactory();
     }
+    for (var failure : unsearched) {
+      // Without a wildcard, the events of a missed handler fail or wait, and are not lost.
+      if (subscriptions.values().stream().anyMatch(Subscription::hasWildcard)) {
+        throw failure;
+      }
+      LogFactory.getLog(HandlerScanner.class).warn(failure.getMessage(), failure.getCause());
+    }
+    classes.complete();
+    return subscriptions;
+  }
+
+  private void scan(ConfigurableListableBeanFactory beans, String name) {
+    if (ScopedProxyUtils.isScopedTarget(name)) {
+      return;
+    }
+    if (beans.isFactoryBean(name)) {
+      scanDeclared(beans, BeanFactory.FACTORY_BEAN_PREFIX + name);
+    }
+    var target = target(beans, name);
+    if (!mayHideItsClass(beans, target)) {
+      scanDeclared(beans, name);
+      return;
+    }
+    Object bean;
     try {
-      return MethodIntrospector.selectMethods(
-          type,
-          (ReflectionUtils.MethodFilter)
-              method -> AnnotatedElementUtils.hasAnnotation(method, InorderHandler.class));
-    } catch (IllegalStateException | LinkageError e) {
-      // Library beans may have methods whose optional parameter types cannot be loaded.
-      LOG.log(System.Logger.Level.DEBUG, "Cannot search bean " + beanName + " for handlers", e);
-      return Set.of();
+      bean = beans.getBean(target);
+    } catch (BeansException e) {
+      // Other beans may need arguments or a request. HandlerClasses sees them once they exist.
+      if (!beans.containsBeanDefinition(target)
+          || beans.getMergedBeanDefinition(target).isSingleton()) {
+        unsearched.add(
+            new IllegalStateException(
+                "Cannot create bean %s to search it for @InorderHandler methods".formatted(name),
+                e));
+      }
+      scanDeclared(beans, name);
+      return;
+    }
+    add(beans, name, HandlerClasses.of(bean));
+  }
+
+  /** The bean behind a scoped proxy, or else the bean itself. */
+  private static String target(ConfigurableListableBeanFactory beans, String name) {
+    var scoped = ScopedProxyUtils.getTargetBeanName(name);
+    return beans.containsLocalBean(scoped) ? scoped : name;
+  }
+
+  private static boolean mayHideItsClass(ConfigurableListableBeanFactory beans, String name) {
+    if (beans.containsSingleton(name) || beans.isFactoryBean(name)) {
+      return true;
+    }
+    if (!(beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)) {
+      return true;
+    }
+    var type = beans.getType(name);
+    var factory = definition.getResolvedFactoryMethod();
+    return (definition.getFactoryMethodName() != null || definition.getInstanceSupplier() != null)
+        && (type == null || !Modifier.isFinal(type.getModifiers()))
+        && (factory == null
+            || !factory.getDeclaringClass().getName().startsWith("org.springframework."));
+  }
+
+  private void scanDeclared(ConfigurableListableBeanFactory beans, String name) {
+    var type =
+        ScopedProxyUtils.isScopedTarget(name)
+            ? null
+            : name.startsWith(BeanFactory.FACTORY_BEAN_PREFIX)
+                ? beans.getType(name)
+                : AutoProxyUtils.determineTargetClass(beans, target(beans, name));
+    if (type != null) {
+      add(beans, name, ClassUtils.getUserClass(type));
+    }
+  }
+
+  private void add(ConfigurableListableBeanFactory beans, String name, Class<?> type) {
+    var methods = classes.methods(type);
+    if (methods.isEmpty()) {
+      return;
+    }
+    var bean = beans.getBean(name);
+    if (!seen.add(bean)) {
+      return;
+    }
+    classes.found(type, name);
+    for (var method : methods) {
+      var annotation =
+          Objects.requireNonNull(
+              AnnotatedElementUtils.findMergedAnnotation(method, InorderHandler.class));
+      var handler = new HandlerMethod(bean, type, method, mapper);
+      transactions.requireJoining(handler, method, type);
+      subscriptions
+          .computeIfAbsent(
+              Objects.requireNonNullElse(root.resolveEmbeddedValue(annotation.subscription()), ""),
+              Subscription::new)
+          .add(handler, annotation.kinds());
     }
   }
 }

@@ -33,8 +33,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   @Override
   public void afterSingletonsInstantiated() {
     var settings = properties.handlers();
-    scanner
-        .scan()
+    (settings.enabled() ? scanner.scanAll() : scanner.scanDeclared())
         .forEach((name, subscription) ->
             builders.put(
                 name,
@@ -44,6 +43,8 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                     .batchSize(settings.batchSize())
                     .pollInterval(settings.pollInterval())
                     .shutdownTimeout(settings.shutdownTimeout())
+                    .stuckAfter(settings.stuckAfter())
+                    .logger(new CommonsLogger(Worker.class))
                     .listener(metrics.listener(name))));
   }
 
@@ -68,7 +69,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
     return !workers.isEmpty();
   }
 
-  /** For each running subscription, {@link #RUNNING} or why it cannot take events. */
+  /** For each running subscription, {@link #RUNNING} or why it cannot take events or is stuck. */
   Map<String, String> states() {
     Map<String, String> states = new TreeMap<>();
     workers.forEach((name, worker) ->

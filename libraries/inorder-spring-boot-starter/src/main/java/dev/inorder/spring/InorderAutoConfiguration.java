@@ -2,6 +2,9 @@ package dev.inorder.spring;
 
 import dev.inorder.client.Outbox;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -10,6 +13,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ClassUtils;
 
@@ -43,12 +48,21 @@ public final class InorderAutoConfiguration {
   }
 
   @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static HandlerClasses inorderHandlerClasses() {
+    return new HandlerClasses();
+  }
+
+  @Bean
+  SmartInitializingSingleton inorderCommitGuards(
+      ObjectProvider<ConfigurableTransactionManager> managers) {
+    return () -> managers.forEach(transactions::guard);
+  }
+
+  @Bean
   HandlerWorkers inorderWorkers(ConfigurableListableBeanFactory beans) {
     return new HandlerWorkers(
-        new HandlerScanner(beans, PayloadMapper.of(beans)),
-        transactions,
-        properties,
-        metrics(beans));
+        new HandlerScanner(beans, transactions), transactions, properties, metrics(beans));
   }
 
   private static Metrics metrics(BeanFactory beans) {

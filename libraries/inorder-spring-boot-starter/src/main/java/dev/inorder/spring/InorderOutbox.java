@@ -27,8 +27,9 @@ import org.springframework.transaction.IllegalTransactionStateException;
  * }
  * </pre>
  *
- * <p>If an append fails, the transaction is marked rollback-only, so it cannot commit without its
- * event.
+ * <p>If an append fails, the transaction cannot commit, even if the exception is caught. To append
+ * for an application event, use {@code @EventListener}: Spring may delay or drop the call of a
+ * {@code @TransactionalEventListener}.
  */
 public class InorderOutbox {
   private static final SQLExceptionTranslator TRANSLATOR = new SQLExceptionSubclassTranslator();
@@ -78,7 +79,7 @@ public class InorderOutbox {
   private long inTransaction(Supplier<NewEvent> event) {
     var result = "error";
     try {
-      long seq = transactions.join(status -> outbox.append(transactions.connection(), event.get()));
+      long seq = transactions.append(connection -> outbox.append(connection, event.get()));
       result = "appended";
       return seq;
     } catch (AppendRefusedException e) {

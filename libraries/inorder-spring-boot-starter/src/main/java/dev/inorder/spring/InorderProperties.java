@@ -30,11 +30,13 @@ record InorderProperties(
    * @param batchSize Limit of events in one transaction, 1 to 1000.
    * @param pollInterval Longest wait between two polls while idle.
    * @param shutdownTimeout How long shutdown waits for a running batch before rolling it back.
+   * @param stuckAfter How long a batch may run before it is logged and health is down.
    */
   record Handlers(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("1") int concurrency,
       @DefaultValue("100") int batchSize,
       @DefaultValue("100ms") Duration pollInterval,
-      @DefaultValue("20s") Duration shutdownTimeout) {}
+      @DefaultValue("20s") Duration shutdownTimeout,
+      @DefaultValue("20s") Duration stuckAfter) {}
 }

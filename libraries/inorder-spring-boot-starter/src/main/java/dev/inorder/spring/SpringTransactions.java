@@ -5,27 +5,30 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import dev.inorder.client.Handler;
 import dev.inorder.client.Transactions;
 import java.sql.Connection;
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.orm.jpa.DefaultJpaDialect;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
-import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Starts and joins transactions of the application's manager, on that manager's own data source.
+ * Starts and joins transactions of the application's manager. It uses only the connection that the
+ * manager has bound for its transaction, and never asks the data source for one.
  */
 final class SpringTransactions implements Transactions {
   private static final TransactionDefinition MANDATORY =
@@ -33,6 +36,12 @@ final class SpringTransactions implements Transactions {
   private static final boolean HAS_JPA =
       isPresent("org.springframework.orm.jpa.JpaTransactionManager")
           && isPresent("jakarta.persistence.EntityManager");
+  private static final String NO_TRANSACTION =
+      "InorderOutbox.append needs an open transaction. Call it from a @Transactional method, through that bean's proxy, and not after the commit";
+  private static final String OTHER_MANAGER =
+      "InorderOutbox.append needs a transaction of the primary transaction manager, but the current one belongs to another";
+  private static final String HIDDEN_CONNECTION =
+      "Inorder cannot join JPA transactions, because their JpaDialect does not expose the JDBC connection. Give the entity manager factory a JpaVendorAdapter, such as HibernateJpaVendorAdapter";
 
   private final PlatformTransactionManager manager;
   private final DataSource dataSource;
@@ -49,41 +58,32 @@ final class SpringTransactions implements Transactions {
     }
     this.manager = manager;
     this.dataSource = found;
-    ((ConfigurableTransactionManager) manager)
-        .addListener(
-            new TransactionExecutionListener() {
-              @Override
-              public void beforeCommit(TransactionExecution transaction) {
-                if (TransactionSynchronizationManager.isSynchronizationActive()) {
-                  TransactionSynchronizationManager.registerSynchronization(new CommitWitness());
-                }
-              }
-            });
+    guard((ConfigurableTransactionManager) manager);
   }
 
-  /** Spring still reports a transaction as active during its {@code afterCommit} callbacks. */
-  private static final class CommitWitness implements TransactionSynchronization {
-    private boolean isCommitted;
-
-    static boolean hasSeenCommit() {
-      return TransactionSynchronizationManager.getSynchronizations().stream()
-          .anyMatch(each -> each instanceof CommitWitness witness && witness.isCommitted);
+  /** Other managers need this too, because they may share the primary one's transactions. */
+  void guard(ConfigurableTransactionManager any) {
+    var guard = new CommitGuard(dataSource);
+    if (!any.getTransactionExecutionListeners().contains(guard)) {
+      any.addListener(guard);
     }
+  }
 
-    @Override
-    public int getOrder() {
-      return HIGHEST_PRECEDENCE;
-    }
-
-    @Override
-    public void afterCommit() {
-      isCommitted = true;
-    }
+  /** Whether that manager takes part in this one's transactions instead of starting its own. */
+  boolean isSharedWith(TransactionManager other) {
+    return other instanceof ResourceTransactionManager resources
+        && TransactionSynchronizationUtils.sameResourceFactory(
+            resources, ((ResourceTransactionManager) manager).getResourceFactory());
   }
 
   /** Code that runs in a transaction. */
-  interface Step<T, E extends Exception> {
+  private interface Step<T, E extends Exception> {
     T run(TransactionStatus status) throws E;
+  }
+
+  /** Appends an event, and returns its seq. */
+  interface Append {
+    long run(Connection connection) throws SQLException;
   }
 
   @Override
@@ -91,51 +91,83 @@ final class SpringTransactions implements Transactions {
     complete(
         manager.getTransaction(TransactionDefinition.withDefaults()),
         status -> {
-          work.run(connection());
+          if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+            throw new IllegalStateException(
+                "Inorder needs a transaction manager whose synchronization is on");
+          }
+          work.run(current().connection());
           return true;
         });
   }
 
-  /** Runs a step in the current transaction, which becomes rollback-only if the step throws. */
-  <T, E extends Exception> T join(Step<T, E> step) throws E {
+  /** Runs an append in the current transaction, which cannot commit if that fails. */
+  long append(Append append) throws SQLException {
     // After completion, the connection is still bound to the thread, but synchronization is over.
     if (!TransactionSynchronizationManager.isActualTransactionActive()
-        || !TransactionSynchronizationManager.isSynchronizationActive()
-        || CommitWitness.hasSeenCommit()) {
-      throw new IllegalTransactionStateException(
-          "InorderOutbox.append needs an open transaction. Call it from a @Transactional method, through that bean's proxy, and not after the commit");
+        || !TransactionSynchronizationManager.isSynchronizationActive()) {
+      throw new IllegalTransactionStateException(NO_TRANSACTION);
     }
-    TransactionStatus status;
+    TransactionStatus joined;
     try {
-      status = manager.getTransaction(MANDATORY);
+      joined = manager.getTransaction(MANDATORY);
     } catch (IllegalTransactionStateException e) {
-      throw new IllegalTransactionStateException(
-          "InorderOutbox.append needs a transaction of the primary transaction manager, but the current one belongs to another",
-          e);
+      throw veto(new IllegalTransactionStateException(OTHER_MANAGER, e));
     }
-    return complete(status, step);
+    return complete(joined, status -> append(current(), append));
   }
 
-  /** The current transaction's connection. */
-  Connection connection() {
-    return DataSourceUtils.getConnection(dataSource);
+  private static long append(JoinedTransaction transaction, Append append) throws SQLException {
+    if (transaction.isSuspended()) {
+      throw veto(new IllegalTransactionStateException(OTHER_MANAGER));
+    }
+    if (transaction.hasEnded()) {
+      throw new IllegalTransactionStateException(NO_TRANSACTION);
+    }
+    try {
+      return append.run(transaction.connection());
+    } catch (SQLException | RuntimeException | Error e) {
+      try {
+        transaction.preventCommit();
+      } catch (SQLException | RuntimeException broken) {
+        e.addSuppressed(broken);
+      }
+      throw e;
+    }
+  }
+
+  private static RuntimeException veto(RuntimeException refusal) {
+    TransactionSynchronizationManager.registerSynchronization(new CommitGuard.Veto(refusal));
+    return refusal;
+  }
+
+  /** Needs a transaction of the manager. */
+  private JoinedTransaction current() {
+    // Under JPA, a synchronized holder has a second connection, which JdbcTemplate has borrowed.
+    if (TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+        && (manager instanceof DataSourceTransactionManager
+            || !holder.isSynchronizedWithTransaction())) {
+      return JoinedTransaction.of(holder);
+    }
+    throw new IllegalStateException(HIDDEN_CONNECTION);
   }
 
   /** Makes an event's failure show before the next event, which then reads no stale entities. */
   Handler isolate(Handler handler) {
     return (connection, event) ->
-        join(status -> {
-          handler.handle(connection, event);
-          if (status.isRollbackOnly()) {
-            throw new UnexpectedRollbackException(
-                "The handler returned normally, but its transaction is marked rollback-only; did it catch an exception?");
-          }
-          status.flush();
-          if (HAS_JPA) {
-            Jpa.clear(manager);
-          }
-          return true;
-        });
+        complete(
+            manager.getTransaction(MANDATORY),
+            status -> {
+              handler.handle(connection, event);
+              if (status.isRollbackOnly()) {
+                throw new UnexpectedRollbackException(
+                    "The handler returned normally, but its transaction is marked rollback-only; did it catch an exception?");
+              }
+              status.flush();
+              if (HAS_JPA) {
+                Jpa.clear(manager);
+              }
+              return true;
+            });
   }
 
   private <T, E extends Exception> T complete(TransactionStatus status, Step<T, E> step) throws E {
@@ -162,7 +194,13 @@ final class SpringTransactions implements Transactions {
   /** A class of its own, so that it is loaded only where JPA is present. */
   private static final class Jpa {
     static @Nullable DataSource dataSource(PlatformTransactionManager manager) {
-      return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
+      if (!(manager instanceof JpaTransactionManager jpa)) {
+        return null;
+      }
+      if (jpa.getJpaDialect().getClass() == DefaultJpaDialect.class) {
+        throw new IllegalStateException(HIDDEN_CONNECTION);
+      }
+      return jpa.getDataSource();
     }
 
     static void clear(PlatformTransactionManager manager) {

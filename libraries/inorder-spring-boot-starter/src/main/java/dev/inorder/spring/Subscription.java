@@ -30,6 +30,10 @@ final class Subscription implements Handler {
     }
   }
 
+  boolean hasWildcard() {
+    return methods.keySet().stream().anyMatch(kind -> kind.endsWith("*"));
+  }
+
   @Override
   public void handle(Connection connection, ReceivedEvent event) throws Exception {
     var kind = event.kind();

@@ -7,23 +7,31 @@ import dev.inorder.client.ReceivedEvent;
 import dev.inorder.spring.InorderAutoConfiguration;
 import dev.inorder.spring.InorderHandler;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Mistakes stop the application's start, before it needs a database. */
@@ -70,6 +78,61 @@ class HandlerValidationIT {
     void handle() {}
   }
 
+  static class OtherManager {
+    @Transactional("other")
+    @InorderHandler(subscription = "s")
+    void handle() {}
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @Transactional(transactionManager = "${manager:other}")
+  @interface Reporting {}
+
+  @Reporting
+  static class OtherManagerOfClass {
+    @InorderHandler(subscription = "s")
+    void handle() {}
+  }
+
+  @Qualifier("other")
+  static class OtherManagerByQualifier {
+    @jakarta.transaction.Transactional
+    @InorderHandler(subscription = "s")
+    void handle() {}
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class OtherManagerByDefault implements TransactionManagementConfigurer {
+    @Override
+    public TransactionManager annotationDrivenTransactionManager() {
+      return new JdbcTransactionManager(new DriverManagerDataSource());
+    }
+
+    @Component
+    static class Handlers {
+      @Transactional
+      @InorderHandler(subscription = "s")
+      void handle() {}
+    }
+  }
+
+  @jakarta.transaction.Transactional(jakarta.transaction.Transactional.TxType.REQUIRES_NEW)
+  static class OwnJakartaTransaction {
+    @InorderHandler(subscription = "s")
+    void handle() {}
+  }
+
+  @Qualifier("stock")
+  static class SameManager {
+    @Transactional("main")
+    @InorderHandler(subscription = "s", kinds = "a.c")
+    void byName() {}
+
+    @Transactional
+    @InorderHandler(subscription = "s", kinds = "a.d")
+    void byDefault() {}
+  }
+
   @Transactional
   static class FinalOnProxy {
     public void other() {}
@@ -100,6 +163,11 @@ class HandlerValidationIT {
         Arguments.of(Primitive.class, "cannot receive a JSON object as long"),
         Arguments.of(Asynchronous.class, "must not be @Async"),
         Arguments.of(OwnTransaction.class, "propagation that leaves the transaction"),
+        Arguments.of(OwnJakartaTransaction.class, "propagation that leaves the transaction"),
+        Arguments.of(OtherManager.class, "another transaction manager"),
+        Arguments.of(OtherManagerOfClass.class, "another transaction manager"),
+        Arguments.of(OtherManagerByQualifier.class, "another transaction manager"),
+        Arguments.of(OtherManagerByDefault.class, "another transaction manager"),
         Arguments.of(FinalOnProxy.class, "must not be private or final"),
         Arguments.of(BadKind.class, "invalid kind \"order*\""),
         Arguments.of(BadName.class, "subscription name \"my stock\""));
@@ -109,6 +177,13 @@ class HandlerValidationIT {
   @MethodSource("mistakes")
   void invalidHandlerFailsTheStart(Class<?> bean, String message) {
     assertThatThrownBy(() -> start(bean, Map.of()).close()).hasMessageContaining(message);
+  }
+
+  @Test
+  void handlerMayNameThePrimaryManager() {
+    try (var context = start(SameManager.class, Map.of())) {
+      assertThat(context.getBean("inorderWorkers", SmartLifecycle.class).isRunning()).isTrue();
+    }
   }
 
   @Test
@@ -148,9 +223,13 @@ class HandlerValidationIT {
         .getEnvironment()
         .getPropertySources()
         .addFirst(new MapPropertySource("test", properties));
-    context.registerBean(
-        JdbcTransactionManager.class,
-        () -> new JdbcTransactionManager(new DriverManagerDataSource()));
+    for (var name : List.of("main", "other")) {
+      context.registerBean(
+          name,
+          JdbcTransactionManager.class,
+          () -> new JdbcTransactionManager(new DriverManagerDataSource()),
+          definition -> definition.setPrimary(name.equals("main")));
+    }
     context.register(Proxies.class, InorderAutoConfiguration.class, Valid.class, bean);
     context.refresh();
     return context;

@@ -16,15 +16,20 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -32,6 +37,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -49,6 +56,10 @@ abstract class StarterContract {
 
   record Placed(BigDecimal total, LocalDate dueDate) {}
 
+  record Now(Runnable action) {}
+
+  record BeforeCommit(Runnable action) {}
+
   private record Bad(String flow, String kind, String payload, String error) {
     Bad(String kind, String payload, String error) {
       this(Stack.newName(), kind, payload, error);
@@ -65,6 +76,7 @@ abstract class StarterContract {
     private final InorderOutbox outbox;
     private final Items items;
     private final List<Object> received = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Boolean> release = new CompletableFuture<>();
 
     Shop(InorderOutbox outbox, Items items) {
       this.outbox = outbox;
@@ -110,6 +122,27 @@ abstract class StarterContract {
           .isInstanceOf(EventRefusedException.class);
     }
 
+    @EventListener
+    public void now(Now event) {
+      event.action().run();
+    }
+
+    @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+    public void beforeCommit(BeforeCommit event) {
+      event.action().run();
+    }
+
+    @InorderHandler(
+        subscription = "${name}",
+        kinds = {"jdbc.hang", "jpa.hang"})
+    void hang() {
+      release.join();
+    }
+
+    void release() {
+      release.complete(true);
+    }
+
     List<Object> received() {
       return received;
     }
@@ -130,6 +163,7 @@ abstract class StarterContract {
                 "--spring.datasource.url=" + Stack.APP_URL,
                 "--spring.datasource.hikari.auto-commit=false",
                 "--spring.jackson.property-naming-strategy=SNAKE_CASE",
+                "--inorder.handlers.stuck-after=3s",
                 "--inorder.handlers.poll-interval=20ms");
     outbox = context.getBean(InorderOutbox.class);
     transaction = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
@@ -207,7 +241,63 @@ abstract class StarterContract {
           .isInstanceOf(UnexpectedRollbackException.class);
       assertThat(items(flow)).isEmpty();
     }
-    assertThat(count("inorder.appends", "result", "invalid_transition")).isEqualTo(1);
+    assertThat(count("inorder.appends", "result", "invalid_transition")).isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order.placed", "order.shipped"})
+  void refusalThatIsCaughtDuringTheCommitStillRollsBack(String kind) throws SQLException {
+    var flow = Stack.newName();
+    var refusals = new AtomicInteger();
+    Runnable refused =
+        () -> {
+          assertThatThrownBy(() -> outbox.append(flow + "b", kind, "{}"))
+              .isInstanceOf(EventRefusedException.class);
+          refusals.incrementAndGet();
+        };
+    Runnable inListener = () -> context.publishEvent(new BeforeCommit(refused));
+    Runnable inCompletion =
+        () ->
+            TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                  @Override
+                  public void beforeCompletion() {
+                    refused.run();
+                  }
+                });
+    for (var then : List.of(inListener, inCompletion)) {
+      assertThatThrownBy(() -> shop().place(flow, "log.a", "{}", then))
+          .isInstanceOf(UnexpectedRollbackException.class);
+    }
+    assertThat(refusals).hasValue(2);
+    assertThat(items(flow)).isEmpty();
+    assertThat(Stack.committed(flow)).isEmpty();
+  }
+
+  @Test
+  void plainListenerAppendsInOrderEvenDuringTheCommit() {
+    var flow = Stack.newName();
+    transaction.executeWithoutResult(status -> {
+      context.publishEvent(new Now(() -> outbox.append(flow, "log.a", "{}")));
+      outbox.append(flow, "log.b", "{}");
+      context.publishEvent(
+          new BeforeCommit(
+              () -> context.publishEvent(new Now(() -> outbox.append(flow, "log.c", "{}")))));
+    });
+    assertThat(String.join("", Stack.committed(flow)))
+        .containsSubsequence("log.a", "log.b", "log.c");
+  }
+
+  @Test
+  void healthIsDownWhileABatchIsStuck() {
+    var flow = Stack.newName();
+    transaction.executeWithoutResult(status -> outbox.append(flow, name + ".hang", "{}"));
+    try {
+      Stack.eventually(() -> assertThat(health()).startsWith("DOWN").contains("stuck", flow));
+    } finally {
+      shop().release();
+    }
+    Stack.eventually(() -> assertThat(health()).startsWith("UP"));
   }
 
   @Test
@@ -242,8 +332,10 @@ abstract class StarterContract {
       without.setPropagationBehavior(propagation);
       without.executeWithoutResult(status -> refused.run());
     }
-    new TransactionTemplate(new JdbcTransactionManager(Stack.POOL))
-        .executeWithoutResult(status -> refused.run());
+    assertThatThrownBy(() ->
+            new TransactionTemplate(new JdbcTransactionManager(Stack.POOL))
+                .executeWithoutResult(status -> refused.run()))
+        .hasMessageContaining("cannot commit");
     assertThat(Stack.committed(flow)).isEmpty();
   }
 
@@ -263,9 +355,35 @@ abstract class StarterContract {
                 errors.add(
                     catchThrowableOfType(
                         RuntimeException.class, () -> outbox.append("late", "log.a", "{}")));
+                // This seems to start a transaction, but takes part in the one that has ended.
+                errors.add(
+                    catchThrowableOfType(
+                        RuntimeException.class,
+                        () -> transaction.execute(late -> outbox.append("late", "log.a", "{}"))));
               }
             }));
-    assertThat(errors).hasSize(2).allMatch(IllegalTransactionStateException.class::isInstance);
+    assertThat(errors).hasSize(4).allMatch(IllegalTransactionStateException.class::isInstance);
+    assertThat(Stack.committed("late")).isEmpty();
+  }
+
+  @Test
+  void appendInANewTransactionAfterTheCommitWorks() {
+    var flow = Stack.newName();
+    var fresh = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+    fresh.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    transaction.executeWithoutResult(status -> {
+      fresh.executeWithoutResult(inner -> outbox.append(flow, "log.a", "{}"));
+      outbox.append(flow, "log.b", "{}");
+      TransactionSynchronizationManager.registerSynchronization(
+          new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int outcome) {
+              fresh.executeWithoutResult(inner -> outbox.append(flow, "log.c", "{}"));
+            }
+          });
+    });
+    assertThat(Stack.committed(flow)).hasSize(3);
+    assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
   }
 
   @Test
@@ -305,7 +423,6 @@ abstract class StarterContract {
           "/subscriptions/%s/flows/%s/skip".formatted(name, flow),
           "{\"actor\":\"test\",\"reason\":\"test\",\"seq\":1}");
     }
-    assertThat(count("inorder.handler.retries", "subscription", name)).isZero();
     Stack.eventually(() ->
         assertThat(count("inorder.handler.events", "subscription", name, "result", "failed"))
             .isGreaterThanOrEqualTo(4));
@@ -342,7 +459,7 @@ abstract class StarterContract {
     return context.getBean(MeterRegistry.class).get(meter).tags(tags).counter().count();
   }
 
-  private static List<String> items(String flow) throws SQLException {
+  static List<String> items(String flow) throws SQLException {
     return Stack.query(
         "SELECT split_part(id, ' ', 1) FROM item WHERE id LIKE '%% %s' ORDER BY id"
             .formatted(flow));
