@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.event.Digest;
+import dev.inorder.kit.database.Schema;
+import dev.inorder.kit.postgres.PostgresDatabase;
 import dev.inorder.producer.program.AppendFixture.Call;
+import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.scratch.HostileSession;
 import dev.inorder.scratch.PostgresServer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,7 +121,7 @@ class AppendSessionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ignoring_case", "\"POSIX\"", "\"und-x-icu\""})
+  @ValueSource(strings = {"ignoring_case", "\"POSIX\""})
   void collationOfAColumnDoesNotChangeTheResult(String collation) throws SQLException {
     fixture.column(HostileSession.COLLATION);
     var from = " FROM (SELECT '%s' COLLATE " + collation + ") AS orders (id)";
@@ -151,6 +155,36 @@ class AppendSessionTest {
 
     assertThat(fixture.bySql(LINE.payload(payload))).contains("IN400", "more than 262144 bytes");
     assertThat(fixture.byHttp(LINE.payload(payload))).matches("(?s)IN4(00|13).*");
+  }
+
+  @Test
+  void upgradeCorrectsAHistoryThatWasHashedInTheClientsEncoding() throws SQLException {
+    var url = PostgresServer.newPlace();
+    var current = ProducerSchema.POSTGRES;
+    var released =
+        new Schema(current.applicationId(), current.owner(), current.scripts().subList(0, 9));
+    PostgresDatabase.open(url, released, InstantSource.system(), _ -> {}).close();
+    var old =
+        fixture.begin(url + "&allowEncodingChanges=true", Connection.TRANSACTION_READ_COMMITTED);
+    column(
+        old,
+        """
+        INSERT INTO flow_type VALUES ('log', '', '{}'); INSERT INTO epoch (number, incarnation, opened_at) VALUES (1, '', 0);
+        UPDATE epoch SET stamp = epoch_stamp(pg_current_xact_id()::xid, tableoid); SET LOCAL client_encoding = WIN1252;
+        SELECT append(id, 'log.line') FROM unnest(ARRAY[chr(252), chr(252), 'foreign']) AS id;
+        INSERT INTO diverged SELECT flow_id, seq, 0 FROM flow; COMMIT\
+        """);
+
+    PostgresDatabase.open(url, current, InstantSource.system(), _ -> {}).close();
+
+    var bodies = column(old, "SELECT body FROM outbox WHERE flow_id = 'ü' ORDER BY seq");
+    var first = Digest.of(bodies.getFirst()).value();
+    var second = Digest.of(first + bodies.getLast()).value();
+    assertThat(column(old, "SELECT history FROM outbox WHERE flow_id = 'ü' ORDER BY seq"))
+        .containsExactly(first, second);
+    assertThat(column(old, "SELECT history FROM flow WHERE flow_id = 'ü'")).containsExactly(second);
+    assertThat(column(old, "SELECT flow_id FROM diverged")).containsExactly("foreign");
+    assertThat(column(old, "SELECT append('ü', 'log.line')")).containsExactly("3");
   }
 
   @Test

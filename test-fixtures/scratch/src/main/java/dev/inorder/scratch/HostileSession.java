@@ -5,9 +5,18 @@ import java.sql.SQLException;
 
 /** What a role without privileges can do to its own PostgreSQL session before it calls Inorder. */
 public final class HostileSession {
-  /** Creates {@code ignoring_case} in the current schema. */
+  /**
+   * Creates {@code ignoring_case} in the current schema. On a server without ICU it is merely
+   * unusual.
+   */
   public static final String COLLATION =
-      "CREATE COLLATION ignoring_case (provider = icu, locale = '@colStrength=secondary', deterministic = false)";
+      """
+      DO $$ BEGIN
+        CREATE COLLATION ignoring_case (provider = icu, locale = '@colStrength=secondary', deterministic = false);
+      EXCEPTION WHEN feature_not_supported THEN
+        CREATE COLLATION ignoring_case FROM "POSIX";
+      END $$\
+      """;
 
   /** A function that fails the statement if it runs as another role than the session's. */
   public static final String SPY =
