@@ -48,6 +48,12 @@ public final class Relay {
     return pace.most();
   }
 
+  /** Forgets what would not hold for another consumer: a failure, and an unsent report. */
+  public void abandon() {
+    reporter.dropPending();
+    sides.answered(courier.side());
+  }
+
   /** Does one step, and says how long to wait before the next. */
   public Duration step() {
     if (reporter.hasPending()) {

@@ -21,6 +21,10 @@ final class Reporter {
     return pending.isPresent();
   }
 
+  void dropPending() {
+    pending = Optional.empty();
+  }
+
   /** Sends the pending report again, and returns the backoff. */
   Duration retry() {
     return send(pending.orElseThrow());

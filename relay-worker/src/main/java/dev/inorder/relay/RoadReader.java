@@ -54,6 +54,13 @@ public final class RoadReader {
     this.nanoTime = nanoTime;
   }
 
+  /** Leaves the partitions, and all that is unfinished, to whoever reads next. */
+  public void abandon() {
+    taken = List.of();
+    reporter.dropPending();
+    road.leave();
+  }
+
   /** Does one step, and says how long to wait before the next. */
   public Duration step() {
     try {

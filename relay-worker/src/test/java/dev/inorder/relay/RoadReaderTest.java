@@ -132,6 +132,17 @@ class RoadReaderTest {
             "hold", "deliver 1", "report 1", "hold", "deliver 1", "report 1", "finish");
   }
 
+  @Test
+  void abandonedEventsAreNeitherReportedNorCommitted() {
+    arrived.addAll(Events.claimed(2));
+    producerFailure = Optional.of(new OtherSideFailed("another consumer"));
+    reader.step();
+    reader.abandon();
+    producerFailure = Optional.empty();
+    reader.step();
+    assertThat(story).containsExactly("take 2", "deliver 2", "leave", "take 0");
+  }
+
   /** They may reach whom this relay does not. */
   @Test
   void whatGetsNoFurtherForHalfAMinuteIsLeftToOtherRelays() {

@@ -11,12 +11,14 @@ import dev.inorder.consumer.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.http.ActRoutes;
 import dev.inorder.consumer.http.ApplyRoutes;
 import dev.inorder.consumer.http.ChangeRoutes;
+import dev.inorder.consumer.http.IdentityRoutes;
 import dev.inorder.consumer.http.InboxRoutes;
 import dev.inorder.consumer.http.InterventionRoutes;
 import dev.inorder.consumer.http.OverviewRoutes;
 import dev.inorder.consumer.http.ProjectionRoutes;
 import dev.inorder.consumer.http.SchemaRoutes;
 import dev.inorder.consumer.http.SubscriptionFlowRoutes;
+import dev.inorder.consumer.store.ConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.store.InboxArchive;
 import dev.inorder.consumer.store.InterventionChanges;
@@ -184,13 +186,18 @@ record Lane(
             subscriptions.refillBegins(queue);
           }
         };
-    return Stream.of(
+    var id =
+        switch (storage) {
+          case Storage.LocalFile(var file) -> ConsumerId.inFile(database, file);
+          case Storage.Server _ -> ConsumerId.onServer(database);
+        };
+    var all =
+        Stream.of(
             routes,
             new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
             new ChangeRoutes(feed, origin, unknownPosition).routes(),
-            flows.routes())
-        .flatMap(List::stream)
-        .toList();
+            flows.routes());
+    return new IdentityRoutes(id).around(all.flatMap(List::stream));
   }
 
   /** Ends what nobody asks for any more. */

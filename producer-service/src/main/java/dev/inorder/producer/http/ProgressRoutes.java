@@ -41,10 +41,10 @@ public final class ProgressRoutes {
     this.changes = changes;
   }
 
-  public List<Route> routes() {
+  public List<Route> routes(PairingRoutes pairing) {
     return List.of(
         Route.get(Role.READ, "/progress", _ -> position()),
-        Route.post(Role.RELAY, "/progress", Set.of("after"), this::keep));
+        pairing.fenced(Route.post(Role.RELAY, "/progress", Set.of("after"), this::keep)));
   }
 
   private Answer position() {

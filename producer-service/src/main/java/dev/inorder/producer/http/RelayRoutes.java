@@ -68,10 +68,10 @@ public final class RelayRoutes {
     this.reports = reports;
   }
 
-  public List<Route> routes() {
+  public List<Route> routes(PairingRoutes pairing) {
     return List.of(
         Route.post(Role.RELAY, "/outbox/claims", this::claim),
-        Route.post(Role.RELAY, "/outbox/receipts", this::report));
+        pairing.fenced(Route.post(Role.RELAY, "/outbox/receipts", this::report)));
   }
 
   private Answer claim(Request request) throws InterruptedException {

@@ -29,6 +29,7 @@ import dev.inorder.producer.http.FlowRoutes;
 import dev.inorder.producer.http.InterventionRoutes;
 import dev.inorder.producer.http.OutboxRoutes;
 import dev.inorder.producer.http.OverviewRoutes;
+import dev.inorder.producer.http.PairingRoutes;
 import dev.inorder.producer.http.ProgressRoutes;
 import dev.inorder.producer.http.RelayRoutes;
 import dev.inorder.producer.http.TimelineRoutes;
@@ -43,6 +44,7 @@ import dev.inorder.producer.store.SqlFlows;
 import dev.inorder.producer.store.SqlOutbox;
 import dev.inorder.producer.store.SqlOutboxInterventions;
 import dev.inorder.producer.store.SqlOverview;
+import dev.inorder.producer.store.SqlPairings;
 import dev.inorder.types.FlowFiles;
 import dev.inorder.types.http.FlowTypeRoutes;
 import dev.inorder.types.store.SqlFlowTypes;
@@ -135,6 +137,7 @@ public final class ProducerService implements AutoCloseable {
     var redelivering = new Redelivering(outbox, watches, clock, afterCommit::released);
     var interventions = new SqlOutboxInterventions(database, clock, afterCommit::released);
     var source = new SourceId(database.identity());
+    var pairing = new PairingRoutes(new SqlPairings(database, clock), source);
     var overview = new SqlOverview(database);
     var gauges = new ProducerGauges(kit.registry(), clock);
     gauges.show(overview);
@@ -150,8 +153,10 @@ public final class ProducerService implements AutoCloseable {
                 new OverviewRoutes(overview, dispatch, recovery, clock).routes(),
                 new TimelineRoutes(timeline).routes(),
                 new RelayRoutes(dispatch, interventions, recovery, source, afterCommit::reported)
-                    .routes(),
-                new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard).routes(),
+                    .routes(pairing),
+                new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard)
+                    .routes(pairing),
+                pairing.routes(),
                 new EpochRoutes(recovery, source).routes(),
                 new OutboxRoutes(outbox, redelivering).routes(),
                 new InterventionRoutes(interventions).routes(),

@@ -26,7 +26,8 @@ public final class ProducerSchema {
               "sqlite/010-flow-types.sql",
               "sqlite/011-typed-delivery.sql",
               "sqlite/012-typed-archive.sql",
-              "sqlite/013-interventions.sql"));
+              "sqlite/013-interventions.sql",
+              "sqlite/014-pairing.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -42,7 +43,8 @@ public final class ProducerSchema {
               "postgres/007-drop-moved-columns.sql",
               "postgres/008-canonical-json.sql",
               "postgres/009-append.sql",
-              "postgres/010-functions.sql"),
+              "postgres/010-functions.sql",
+              "postgres/011-pairing.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",

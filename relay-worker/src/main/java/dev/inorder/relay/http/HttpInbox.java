@@ -25,8 +25,14 @@ import java.util.stream.Stream;
 public final class HttpInbox implements Inbox, AutoCloseable {
   private final Side consumer;
   private final Optional<Supplier<SealingSecret>> secret;
+  private final Fence fence;
 
   public HttpInbox(Contact consumer) {
+    this(consumer, Fence.NONE);
+  }
+
+  public HttpInbox(Contact consumer, Fence fence) {
+    this.fence = fence;
     this.consumer = new Side(consumer);
     this.secret = consumer.secret();
   }
@@ -88,10 +94,11 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   }
 
   /** All events of a claim are from one outbox. */
-  private static String query(ClaimedEvent event) {
+  private String query(ClaimedEvent event) {
     var source = event.origin().source().map(id -> "source=" + id);
     var mark = event.origin().mark().map(last -> "mark=" + last.encoded());
-    return Stream.of(source, mark).flatMap(Optional::stream).collect(joining("&"));
+    var meant = fence.consumer().map(id -> "consumer=" + id);
+    return Stream.of(source, mark, meant).flatMap(Optional::stream).collect(joining("&"));
   }
 
   private static String address(String path, String query) {

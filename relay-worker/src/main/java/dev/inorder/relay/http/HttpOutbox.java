@@ -10,6 +10,7 @@ import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Mark;
+import dev.inorder.event.RelayWord;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
@@ -39,8 +40,14 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
 
   private final Side claims;
   private final Side producer;
+  private final Fence fence;
 
   public HttpOutbox(Contact producer) {
+    this(producer, Fence.NONE);
+  }
+
+  public HttpOutbox(Contact producer, Fence fence) {
+    this.fence = fence;
     this.claims = new Side(producer);
     this.producer = new Side(producer);
   }
@@ -69,7 +76,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
     report.failure().ifPresent(why -> body.put("failure", beginning(why)));
     var receipts = body.putArray("receipts");
     report.receipts().forEach(receipt -> receipts.add(receipt(receipt)));
-    var reply = producer.post("outbox/receipts", body.toString(), LONGEST_REQUEST);
+    var reply = producer.post("outbox/receipts" + query(report), body.toString(), LONGEST_REQUEST);
     if (reply.isTooLarge() && receipts.size() > 1) {
       // Only the last part names the claim, because that ends the lease.
       var all = report.receipts();
@@ -78,6 +85,15 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
       return report(new Report(report.claim(), all.subList(middle, all.size()), report.failure()));
     }
     return kept(reply.requireOk(PRODUCER), receipts.size());
+  }
+
+  /** Events that reached no consumer can be reported whichever one is paired. */
+  private String query(Report report) {
+    boolean isUndelivered =
+        report.receipts().stream()
+            .allMatch(
+                each -> each.result() == RelayWord.RETURNED || each.result() == RelayWord.SENT);
+    return isUndelivered ? "" : fence.consumer().map(id -> "?consumer=" + id).orElse("");
   }
 
   /**

@@ -17,11 +17,17 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
 
   private final Side producer;
   private final Side consumer;
+  private final Fence fence;
 
   /** Changes per page: halved when a proxy refuses a page as too large, and raised slowly. */
   private int pageSize = FULL_PAGE;
 
   public HttpProgressFeed(Contact producer, Contact consumer) {
+    this(producer, consumer, Fence.NONE);
+  }
+
+  public HttpProgressFeed(Contact producer, Contact consumer, Fence fence) {
+    this.fence = fence;
     this.producer = new Side(producer);
     this.consumer = new Side(consumer);
   }
@@ -42,7 +48,7 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
     var limit = pageSize < FULL_PAGE ? "&limit=" + pageSize : "";
     var query = "?after=" + since.text() + "&wait_ms=" + patience.toMillis() + source + limit;
     try {
-      var reply = consumer.get(PATH + query, patience.plus(HttpOutbox.LONGEST_REQUEST));
+      var reply = consumer.get(PATH + query + meant(), patience.plus(HttpOutbox.LONGEST_REQUEST));
       return new Changes(position(reply.requireOk("the consumer"), "next"), reply.text());
     } catch (OtherSideFailed e) {
       if (consumer.isClosed()) {
@@ -55,7 +61,7 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   /** The consumer's answer goes on as it came: nothing of it is written again. */
   @Override
   public Position keep(Position since, Changes changes) {
-    var path = PATH + "?after=" + since.text();
+    var path = PATH + "?after=" + since.text() + meant();
     var reply = producer.post(path, changes.text(), HttpOutbox.LONGEST_REQUEST);
     pageSize = Math.clamp(reply.isTooLarge() ? pageSize / 2 : pageSize + 1, 1, FULL_PAGE);
     var next = position(reply.requireOk("the producer"), "position");
@@ -69,6 +75,10 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
         .body()
         .flatMap(body -> Fields.ofAnswer(body).flag("holds_typed_events"))
         .orElse(false);
+  }
+
+  private String meant() {
+    return fence.consumer().map(id -> "&consumer=" + id).orElse("");
   }
 
   private static boolean isAwaited(Reply reply) {

@@ -68,7 +68,7 @@ public record Reply(
         .orElse("");
   }
 
-  private Optional<String> text(String field) {
+  Optional<String> text(String field) {
     return body.flatMap(
         json -> Fields.ofAnswer(json).spelled(field, "must be a string", Optional::of));
   }

@@ -22,13 +22,19 @@ final class Detour implements AutoCloseable {
    *
    * @param courier to the inbox itself
    */
-  Detour(TopicInbox entry, Courier courier, Outbox outbox, RelayTelemetry telemetry) {
+  Detour(
+      TopicInbox entry,
+      Courier courier,
+      Outbox outbox,
+      RelayTelemetry telemetry,
+      Admission admission) {
     var events = telemetry.listener();
     this.entry = entry;
     this.exit = new TopicRoad(entry.topic(), events);
     var sides = new Sides(RandomGenerator.getDefault(), events);
     var read = new RoadReader(exit, courier, outbox, sides, System::nanoTime);
-    this.reader = telemetry.loop("road", read::step);
+    // A barred relay must not keep partitions from the relays of the paired consumer.
+    this.reader = telemetry.loop("road", admission.guard(read::step, read::abandon));
   }
 
   /** Takes nothing more out. What was taken is delivered and reported to its end. */

@@ -7,8 +7,10 @@ import dev.inorder.relay.Courier;
 import dev.inorder.relay.OtherSideFailed;
 import dev.inorder.relay.RelayEvent.Side;
 import dev.inorder.relay.Report;
+import dev.inorder.relay.http.Fence;
 import dev.inorder.relay.http.HttpInbox;
 import dev.inorder.relay.http.HttpOutbox;
+import dev.inorder.relay.http.HttpPairing;
 import dev.inorder.relay.http.HttpProgressFeed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,9 +27,10 @@ final class OneRound {
   private final HttpProgressFeed feed;
 
   OneRound(RelaySettings settings) {
-    this.outbox = new HttpOutbox(settings.producer());
-    this.feed = new HttpProgressFeed(settings.producer(), settings.consumer());
-    this.courier = new Courier(new HttpInbox(settings.consumer()), System::nanoTime);
+    Fence fence = new HttpPairing(settings.producer(), settings.consumer())::consumerOnceDecided;
+    this.outbox = new HttpOutbox(settings.producer(), fence);
+    this.feed = new HttpProgressFeed(settings.producer(), settings.consumer(), fence);
+    this.courier = new Courier(new HttpInbox(settings.consumer(), fence), System::nanoTime);
   }
 
   /**

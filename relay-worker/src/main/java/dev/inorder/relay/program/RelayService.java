@@ -13,6 +13,7 @@ import dev.inorder.relay.RelayEvent;
 import dev.inorder.relay.console.Console;
 import dev.inorder.relay.http.HttpInbox;
 import dev.inorder.relay.http.HttpOutbox;
+import dev.inorder.relay.http.HttpPairing;
 import dev.inorder.relay.http.HttpProgressFeed;
 import dev.inorder.relay.http.Side;
 import dev.inorder.relay.kafka.TopicInbox;
@@ -30,6 +31,7 @@ public final class RelayService implements AutoCloseable {
   /** What a stop leaves a delivery. With the report it is shorter than anybody waits for a stop. */
   private static final int LAST_DELIVERY_SECONDS = 4;
 
+  private final Admission admission;
   private final HttpOutbox outbox;
   private final HttpInbox inbox;
   private final HttpProgressFeed feed;
@@ -43,12 +45,13 @@ public final class RelayService implements AutoCloseable {
     var telemetry = new RelayTelemetry(kit);
     var writer = settings.road().map(topic -> new TopicInbox(topic, telemetry.listener()));
     var probes = probes(settings, writer);
+    var pairing = new HttpPairing(settings.producer(), settings.consumer());
     var operations =
         new OperationsRoutes(
             kit.registry(),
             () -> {
               var probed = probes.failure();
-              return telemetry.notReady().or(() -> probed);
+              return pairing.refusal().or(telemetry::notReady).or(() -> probed);
             });
     this.console = new Console(settings.producer(), settings.consumer());
     var api = new ApiRoutes(RelayService.class);
@@ -57,19 +60,20 @@ public final class RelayService implements AutoCloseable {
             .flatMap(List::stream)
             .toList();
     this.server = HttpServer.start(settings.entrance(), routes, kit::on);
-    this.outbox = new HttpOutbox(settings.producer());
-    this.inbox = new HttpInbox(settings.consumer());
-    this.feed = new HttpProgressFeed(settings.producer(), settings.consumer());
+    this.admission = new Admission(pairing, telemetry);
+    this.outbox = new HttpOutbox(settings.producer(), pairing);
+    this.inbox = new HttpInbox(settings.consumer(), pairing);
+    this.feed = new HttpProgressFeed(settings.producer(), settings.consumer(), pairing);
     var random = RandomGenerator.getDefault();
     var courier = new Courier(inbox, System::nanoTime);
-    this.detour = writer.map(entry -> new Detour(entry, courier, outbox, telemetry));
+    this.detour = writer.map(entry -> new Detour(entry, courier, outbox, telemetry, admission));
     var first = writer.map(entry -> new Courier(entry, System::nanoTime)).orElse(courier);
     var events = telemetry.listener();
     var relay = new Relay(outbox, first, random, events);
     telemetry.show(relay);
     var carrier = new ProgressCarrier(feed, random, events);
-    this.deliveries = telemetry.loop("relay", relay::step);
-    this.progress = telemetry.loop("progress", carrier::step);
+    this.deliveries = telemetry.loop("relay", admission.guard(relay::step, relay::abandon));
+    this.progress = telemetry.loop("progress", admission.guard(carrier::step, () -> {}));
   }
 
   /**
@@ -97,6 +101,7 @@ public final class RelayService implements AutoCloseable {
     outbox.close();
     feed.close();
     detour.ifPresent(Detour::stop);
+    admission.close();
     CompletableFuture.delayedExecutor(
             LAST_DELIVERY_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
         .execute(() -> {

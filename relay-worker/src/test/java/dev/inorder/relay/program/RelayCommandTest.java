@@ -179,6 +179,44 @@ class RelayCommandTest {
         .contains("request to the consumer failed", "typed events are held");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"paired", "refused"})
+  void oneRoundWaitsForThePairingAndDeliversOnlyToThePairedConsumer(String decision) {
+    var results = new ArrayList<>(List.of("waiting", decision));
+    ScriptedServer.Script pairing =
+        asked -> {
+          if (!asked.path().equals("/outbox/pairing")) {
+            return outbox.answer(new Asked(asked.path().replace("?consumer=B", ""), asked.body()));
+          }
+          var result = asked.body().contains("\"consumer\"") ? results.removeFirst() : "";
+          var detail = result.equals("refused") ? ",\"detail\":\"it has A\"" : "";
+          return Answer.json(
+              200,
+              "{\"source\":\"1ba75bdb-67d0-40af-965d-4caadd4c52d1\",\"result\":\"%s\"%s}"
+                  .formatted(result, detail));
+        };
+    List<String> deliveries = new ArrayList<>();
+    ScriptedServer.Script consumer =
+        asked -> {
+          if (asked.path().startsWith("/progress/consumer")) {
+            return Answer.json(200, "{\"consumer\":\"B\"}");
+          }
+          deliveries.add(asked.path());
+          return answer(RoundWord.ACCEPTED);
+        };
+    try (var producer = new ScriptedServer(pairing)) {
+      run(producer, consumer, "--once");
+      if (decision.equals("paired")) {
+        assertThat(deliveries).containsExactly("/inbox/batch?consumer=B");
+        assertThat(producer.asked.getLast().path()).isEqualTo("/outbox/receipts?consumer=B");
+      } else {
+        assertThat(deliveries).isEmpty();
+        assertThat(err.toString(UTF_8)).contains("it has A");
+        assertThat(outbox.reports).singleElement().asString().contains("returned");
+      }
+    }
+  }
+
   @Test
   void noTwoWordsHaveOneExitCode() {
     assertThat(RoundWord.values()).extracting(RoundWord::exitCode).doesNotHaveDuplicates();

@@ -1,0 +1,10 @@
+-- The consumer that this producer delivers to, and the others that relays have offered.
+CREATE TABLE consumer_pairing (
+  consumer   text COLLATE "C" NOT NULL PRIMARY KEY,
+  address    text   NOT NULL,
+  status     text   NOT NULL CONSTRAINT consumer_pairing_status_is_known CHECK (status IN ('paired', 'waiting', 'refused')),
+  -- How long it has been offered since the paired consumer was last heard of, counted up to seen_at.
+  silence_ms bigint NOT NULL,
+  seen_at    bigint NOT NULL
+);
+CREATE UNIQUE INDEX consumer_pairing_is_once ON consumer_pairing (status) WHERE status = 'paired';

@@ -1,0 +1,229 @@
+package dev.inorder.system.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.scratch.Engine;
+import dev.inorder.scratch.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A producer delivers to one consumer, which another one can replace but not join. */
+@ParameterizedClass
+@MethodSource("dev.inorder.scratch.Engine#all")
+class TwoConsumersTest extends InProcessStack {
+  private static final Pattern OFFERS =
+      Pattern.compile("http_requests_seconds_count\\{[^}]*\"/outbox/pairing\"[^}]*} (\\d+)");
+
+  @Test
+  void secondConsumerIsRefusedAndStaysSoWhileTheFirstIsDown() throws IOException {
+    startRelay();
+    commitAndAwait("A", consumer);
+    var second = consumerOn(newDatabase());
+    var sameProducer =
+        engine == Engine.POSTGRES ? keep(Served.producer(folder, 1000, settings)) : producer;
+    var refused = keep(Served.relay(sameProducer.port(), second.port()));
+    commitAndAwait("B", consumer);
+    awaitRefusal(refused, consumer, second);
+
+    shutDown(consumer);
+    commit("C");
+    // Two relays offer once a second each, so this outlasts the timeout for a new consumer.
+    long before = offers(sameProducer);
+    await().atMost(Duration.ofSeconds(60)).until(() -> offers(sameProducer) > before + 14);
+    consumer = restarted(consumer, firstDatabase());
+
+    awaitText(consumer, "/projection/C", "\"last_seq\":1");
+    assertThat(flows(second, "/inbox")).isEmpty();
+    assertNothingLost();
+    assertCheckPasses();
+  }
+
+  @Test
+  void newConsumerReplacesALostOneWhichIsRefusedWhenItComesBack() throws IOException {
+    var firstRelay = startRelay();
+    commitAndAwait("A", consumer);
+    shutDown(consumer);
+    var second = consumerOn(newDatabase());
+    keep(Served.relay(producer.port(), second.port()));
+    awaitText(second, "/projection/A", "\"last_seq\":1");
+
+    consumer = restarted(consumer, firstDatabase());
+    commitAndAwait("B", second);
+
+    awaitRefusal(firstRelay, second, consumer);
+    assertThat(flows(consumer, "/inbox")).containsOnly("A");
+  }
+
+  @Test
+  void emptiedConsumerIsRefilledByBothOfItsRelays() {
+    var relays = List.of(startRelay(), startRelay());
+    commitAndAwait("A", consumer);
+    shutDown(consumer);
+    consumer = restarted(consumer, newDatabase());
+    commitAndAwait("B", consumer);
+    awaitText(consumer, "/projection/A", "\"last_seq\":1");
+    // A relay whose delivery failed is ready again after two empty claims at the latest.
+    await().atMost(Duration.ofSeconds(90)).until(() -> relays.stream().allMatch(this::isReady));
+  }
+
+  @Test
+  void relayWhoseConsumerComesBackOnAWrongDatabaseDeliversNothing() throws IOException {
+    assumeThat(engine).isEqualTo(Engine.POSTGRES);
+    var replica = consumerOn(firstDatabase());
+    startRelay();
+    var relay = keep(Served.relay(producer.port(), replica.port()));
+    commitAndAwait("A", replica);
+    assertThat(id(replica)).isEqualTo(id(consumer));
+    awaitText(replica, "/metrics", "route=\"/progress/consumer\"");
+    awaitText(relay, "/health/ready", "200 ");
+
+    shutDown(replica);
+    var wrong = restarted(replica, newDatabase());
+    commitAndAwait("B", consumer);
+
+    awaitText(relay, "/health/ready", "503 ", id(wrong) + " at ");
+    assertThat(flows(wrong, "/inbox")).isEmpty();
+    assertNothingLost();
+  }
+
+  @Test
+  void copyOfTheConsumersFilesIsRefused() throws IOException {
+    assumeThat(engine).isEqualTo(Engine.SQLITE);
+    startRelay();
+    commitAndAwait("A", consumer);
+    var id = id(consumer);
+    shutDown(consumer);
+    var copies = Files.createDirectory(folder.resolve("copy"));
+    for (var name : List.of("CONSUMER_DB", "CONSUMER_DB.lock")) {
+      Files.copy(folder.resolve(name), copies.resolve(name));
+    }
+    consumer = restarted(consumer, firstDatabase());
+    assertThat(id(consumer)).isEqualTo(id);
+
+    assertCopyIsRefused(consumerOn(copies.resolve("CONSUMER_DB").toString()));
+  }
+
+  @Test
+  void baseBackupOfTheConsumersServerIsRefusedAndARestartIsNot() throws IOException {
+    assumeThat(engine).isEqualTo(Engine.POSTGRES);
+    var server = PostgresServer.with();
+    keep(new Served(0, List.of(), server::close));
+    consumer = consumerOn(server.url());
+    startRelay();
+    commitAndAwait("A", consumer);
+    var copy = server.synchronousStandby();
+    keep(new Served(0, List.of(), copy::close));
+    server.query("ALTER SYSTEM RESET synchronous_standby_names");
+    copy.promote();
+    server.crash();
+    server.start();
+    commitAndAwait("B", consumer);
+
+    assertCopyIsRefused(consumerOn(copy.url()));
+  }
+
+  @Test
+  @Tag("proof")
+  void refusedConsumerTakesOverOnceTheFirstHasNoRelay() throws IOException {
+    var first = startRelay();
+    commitAndAwait("A", consumer);
+    var second = consumerOn(newDatabase());
+    var relay = keep(Served.relay(producer.port(), second.port()));
+    awaitRefusal(relay, consumer, second);
+
+    shutDown(first);
+
+    await().atMost(Duration.ofSeconds(90)).until(() -> flows(second, "/projection").contains("A"));
+    awaitText(relay, "/health/ready", "200 ");
+  }
+
+  private boolean isReady(Served relay) {
+    return get(relay, "/health/ready").startsWith("200");
+  }
+
+  private void assertCopyIsRefused(Served copy) throws IOException {
+    awaitRefusal(keep(Served.relay(producer.port(), copy.port())), consumer, copy);
+    commitAndAwait("Z", consumer);
+    assertThat(flows(copy, "/inbox")).containsOnly("A");
+    assertNothingLost();
+  }
+
+  private void awaitRefusal(Served relay, Served paired, Served other) throws IOException {
+    awaitText(
+        relay,
+        "/health/ready",
+        "503 ",
+        "delivers to consumer %s at http://127.0.0.1:%d".formatted(id(paired), paired.port()),
+        "consumer %s at http://127.0.0.1:%d".formatted(id(other), other.port()),
+        "RELAY_CONSUMER_URL");
+    awaitText(relay, "/metrics", "inorder_relay_failing{side=\"producer\"} 1");
+  }
+
+  private void assertNothingLost() {
+    assertThat(get(producer, "/metrics")).contains("inorder_events_lost_total 0.0");
+  }
+
+  private void commit(String flow) {
+    assertThat(
+            advance(flow, flow + 1, "reserved", ",\"expected_seq\":0,\"payload\":{\"amount\":3}"))
+        .startsWith("201");
+  }
+
+  private void commitAndAwait(String flow, Served at) {
+    commit(flow);
+    awaitText(at, "/projection/" + flow, "\"last_seq\":1");
+    awaitText(producer, "/flows/" + flow, "\"accepted\":1", "\"applied\":1");
+  }
+
+  private long offers(Served at) {
+    return OFFERS
+        .matcher(get(at, "/metrics"))
+        .results()
+        .mapToLong(count -> Long.parseLong(count.group(1)))
+        .sum();
+  }
+
+  private String id(Served service) throws IOException {
+    return new ObjectMapper()
+        .readTree(get(service, "/progress/consumer").substring(4))
+        .required("consumer")
+        .asText();
+  }
+
+  private String firstDatabase() {
+    return settings.getOrDefault("CONSUMER_DB", "");
+  }
+
+  private String newDatabase() {
+    return engine == Engine.POSTGRES
+        ? PostgresServer.newPlace()
+        : folder.resolve(UUID.randomUUID() + ".db").toString();
+  }
+
+  private Served consumerOn(String database) {
+    return consumerOn(database, 0);
+  }
+
+  private Served restarted(Served stopped, String database) {
+    return consumerOn(database, stopped.port());
+  }
+
+  private Served consumerOn(String database, int port) {
+    var own = new HashMap<>(settings);
+    own.putAll(Map.of("CONSUMER_DB", database, "CONSUMER_PORT", Integer.toString(port)));
+    return keep(Served.consumer(folder, 1000, own));
+  }
+}
