@@ -28,17 +28,17 @@ public final class ChangeFeed implements AutoCloseable {
     return read(after, limit, patience, () -> true);
   }
 
-  /** The same, but the wait also ends within a second once this is not the reader's feed. */
-  public ChangePage read(String after, int limit, Duration patience, BooleanSupplier isOwn)
+  /** The same, but the wait also ends within a second once {@code mayWait} is false. */
+  public ChangePage read(String after, int limit, Duration patience, BooleanSupplier mayWait)
       throws InterruptedException {
     long end = System.nanoTime() + patience.toNanos();
     while (true) {
       long seen = changed.last();
       var page = changes.read(after, limit);
-      if (!page.isNothing() || closed || !left(end).isPositive() || !isOwn.getAsBoolean()) {
+      if (!page.isNothing() || closed || !left(end).isPositive() || !mayWait.getAsBoolean()) {
         return page;
       }
-      while (changed.last() == seen && left(end).isPositive() && isOwn.getAsBoolean()) {
+      while (changed.last() == seen && left(end).isPositive() && mayWait.getAsBoolean()) {
         changed.awaitAfter(seen, Collections.min(List.of(left(end), RECHECK)));
       }
     }

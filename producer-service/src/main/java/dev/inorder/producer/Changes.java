@@ -27,6 +27,7 @@ import java.util.Set;
  * @param latest the latest mark that it has of this outbox, if it has one
  * @param acceptsTypedEvents whether it announces the capability {@code typed_events}
  * @param interventions the events that operators voided or evicted there
+ * @param unhandled all flows that a subscription is not handling, if that list has changed
  */
 public record Changes(
     Map<FlowId, Applied> applied,
@@ -36,7 +37,8 @@ public record Changes(
     boolean fromStart,
     Optional<Mark> latest,
     boolean acceptsTypedEvents,
-    List<Intervened> interventions) {
+    List<Intervened> interventions,
+    Optional<Map<FlowId, Unhandled>> unhandled) {
   /** What an operator can do to an event at the consumer. */
   public enum Action implements Word {
     VOID,
@@ -59,7 +61,15 @@ public record Changes(
   /** Nothing changed at this position. */
   public static Changes none(String position) {
     return new Changes(
-        Map.of(), Map.of(), true, position, false, Optional.empty(), false, List.of());
+        Map.of(),
+        Map.of(),
+        true,
+        position,
+        false,
+        Optional.empty(),
+        false,
+        List.of(),
+        Optional.empty());
   }
 
   /** Up to which seq each flow is applied. */

@@ -13,13 +13,14 @@ import java.util.Optional;
 
 /**
  * Whose move it is in a flow, in sentences for people. Everything is said of one step: the one
- * behind the last applied.
+ * behind the last applied, or else one that is applied and not being handled.
  *
  * @param seq the step that is waited for
  * @param since since when it stands like this, where that is known
  * @param movedBy what would make it go on
  * @param then what happens then
  * @param remedy the operator action that fits, if one does
+ * @param unhandled an applied event that a subscription is not handling
  */
 public record Explanation(
     Holder holder,
@@ -28,7 +29,8 @@ public record Explanation(
     String why,
     String movedBy,
     String then,
-    Optional<Remedy> remedy) {
+    Optional<Remedy> remedy,
+    Optional<Unhandled> unhandled) {
 
   private static final String OTHER_EVENT =
       " It has a different event with this event_id or seq, which may already be applied.";
@@ -36,7 +38,7 @@ public record Explanation(
 
   private Explanation(
       Holder holder, long seq, Optional<Instant> since, String why, String movedBy, String then) {
-    this(holder, seq, since, why, movedBy, then, Optional.empty());
+    this(holder, seq, since, why, movedBy, then, Optional.empty(), Optional.empty());
   }
 
   private static Explanation stalled(long seq, Optional<Instant> since, String why, Remedy remedy) {
@@ -51,7 +53,14 @@ public record Explanation(
               "The event is redelivered. If it is rejected again, the flow stays quarantined.";
         };
     return new Explanation(
-        Holder.OPERATOR, seq, since, why, remedy.advice(), then, Optional.of(remedy));
+        Holder.OPERATOR,
+        seq,
+        since,
+        why,
+        remedy.advice(),
+        then,
+        Optional.of(remedy),
+        Optional.empty());
   }
 
   /**
@@ -60,6 +69,38 @@ public record Explanation(
    * @param restored that the producer was restored and has not gone on yet, if so
    */
   public static Explanation of(
+      Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
+    var upToApplied = upToApplied(situation, delivery, restored);
+    return situation.unhandled().map(upToApplied::with).orElse(upToApplied);
+  }
+
+  /** If a later event is waiting too, its explanation comes first. */
+  private Explanation with(Unhandled event) {
+    return switch (holder) {
+      case CALLER, NOBODY ->
+          new Explanation(
+              Holder.CONSUMER,
+              event.seq(),
+              Optional.of(event.since()),
+              event.why(),
+              event.advice(),
+              "The subscription continues with this flow's events, in order.",
+              Optional.empty(),
+              Optional.of(event));
+      case RELAY, CONSUMER, OPERATOR ->
+          new Explanation(
+              holder,
+              seq,
+              since,
+              why + " " + event.why(),
+              movedBy,
+              then,
+              remedy,
+              Optional.of(event));
+    };
+  }
+
+  private static Explanation upToApplied(
       Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
     var report = situation.report();
     long seq = report.applied() + 1;

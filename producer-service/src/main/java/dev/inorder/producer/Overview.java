@@ -35,8 +35,8 @@ public interface Overview {
     ALL,
 
     /**
-     * Those that do not go on by themselves: quarantined, blocked or in a gap, longest first; then
-     * those of which the consumer has applied more than is committed.
+     * Those that do not go on by themselves: quarantined, blocked, in a gap or unhandled, longest
+     * first; then those of which the consumer has applied more than is committed.
      */
     ATTENTION,
 
@@ -47,7 +47,9 @@ public interface Overview {
     TO_APPLY,
     GAP,
     BLOCKED,
-    QUARANTINED
+    QUARANTINED,
+    /** Those with an applied event that a subscription is not handling. */
+    UNHANDLED
   }
 
   /**
@@ -72,7 +74,8 @@ public interface Overview {
       Map<ReceiveWord, Long> quarantined,
       long gapFlows,
       long blockedFlows,
-      long divergedFlows) {
+      long divergedFlows,
+      long unhandledFlows) {
 
     public long quarantinedFlows() {
       return quarantined.values().stream().mapToLong(Long::longValue).sum();

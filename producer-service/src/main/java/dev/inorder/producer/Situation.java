@@ -11,9 +11,14 @@ import java.util.Optional;
  *
  * @param next that step, where it is committed
  * @param violation how that step violates the producer's own definition, if it is blocked
+ * @param unhandled an applied event that a subscription is not handling
  */
 public record Situation(
-    FlowReport report, FlowShape shape, Optional<NextStep> next, Optional<String> violation) {
+    FlowReport report,
+    FlowShape shape,
+    Optional<NextStep> next,
+    Optional<String> violation,
+    Optional<Unhandled> unhandled) {
 
   /** A committed step that is not applied, and when it came how far. */
   public record NextStep(

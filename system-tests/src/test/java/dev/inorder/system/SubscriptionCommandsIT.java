@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
+import dev.inorder.launcher.Step;
 import dev.inorder.launcher.Surroundings;
 import dev.inorder.scratch.FreePort;
 import java.io.IOException;
@@ -153,6 +154,24 @@ class SubscriptionCommandsIT extends StackTest {
     assertThat(exitCode(listen)).isEqualTo(128 + 15);
     assertThat(subscriptions()).isEmpty();
     assertThat(output()).hasLineCount(2);
+  }
+
+  @Test
+  void listenPrintsTheNamedProducersSourceOrElseLabelsAll() throws Exception {
+    stack.startAll();
+    run("advance", "A", "reserved", "--amount=3", "--wait=applied").ok();
+    var other = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
+    assertThat(consumer().put("/sources/" + other, "{}").status()).isEqualTo(200);
+    consumer().post("/inbox?source=" + other, Step.of("Other", 5).getFirst().event());
+
+    var all = shell("exec ./inorder listen --from beginning");
+    await().until(() -> output().contains(other + "  Other  1") && output().contains("  A  1"));
+    all.destroy();
+    exitCode(all);
+
+    shell("exec ./inorder listen --from beginning --producer " + producer().url());
+    await().until(() -> output().contains("\nA  1") && subscriptions().at("/0/lag").asInt(1) == 0);
+    assertThat(output()).doesNotContain("Other");
   }
 
   @Test

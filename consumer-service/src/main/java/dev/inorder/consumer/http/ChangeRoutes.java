@@ -1,7 +1,9 @@
 package dev.inorder.consumer.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.ChangeFeed;
 import dev.inorder.consumer.Origin;
+import dev.inorder.consumer.UnhandledFeed;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
@@ -20,6 +22,7 @@ public final class ChangeRoutes {
   private static final int LONGEST_WAIT_MS = 30_000;
 
   private final ChangeFeed feed;
+  private final UnhandledFeed unhandled;
   private final Origin origin;
   private final Consumer<String> unknownPosition;
 
@@ -29,9 +32,11 @@ public final class ChangeRoutes {
    * @param unknownPosition gets a relay's position before the relay learns that it is unknown here,
    *     which makes the producer resend what is missing
    */
-  public ChangeRoutes(ChangeFeed feed, Origin origin, Consumer<String> unknownPosition) {
+  public ChangeRoutes(
+      ChangeFeed feed, UnhandledFeed unhandled, Origin origin, Consumer<String> unknownPosition) {
     this.unknownPosition = unknownPosition;
     this.feed = feed;
+    this.unhandled = unhandled;
     this.origin = origin;
   }
 
@@ -46,12 +51,25 @@ public final class ChangeRoutes {
     var source =
         Optional.ofNullable(request.query().get(SourceRoutes.SOURCE)).map(SourceRoutes::source);
     BooleanSupplier isOwn = () -> source.stream().allMatch(origin::admits);
-    var page = feed.read(after, limit, Duration.ofMillis(wait), isOwn);
+    BooleanSupplier mayWait =
+        () -> isOwn.getAsBoolean() && unhandled.changedSince(after, limit).isEmpty();
+    var page = feed.read(UnhandledFeed.steps(after), limit, Duration.ofMillis(wait), mayWait);
     if (page.isFromStart() && request.hasRole(Role.RELAY) && isOwn.getAsBoolean()) {
       unknownPosition.accept(after);
     }
     var body = ConsumerJson.changes(page);
+    // A producer forgets its list when the feed starts over.
+    addUnhandled(body, page.isFromStart() ? "" : after, limit);
     origin.source().ifPresent(own -> body.put("source", own.value()));
     return Answer.json(200, body);
+  }
+
+  private void addUnhandled(ObjectNode body, String after, int limit) {
+    var changed = unhandled.changedSince(after, limit);
+    changed.ifPresent(listed ->
+        body.putArray("unhandled")
+            .addAll(listed.flows().stream().map(ConsumerJson::unhandled).toList()));
+    var digest = changed.map(UnhandledFeed.Listed::digest).orElse(UnhandledFeed.digest(after));
+    body.put("next", body.path("next").asText() + digest);
   }
 }

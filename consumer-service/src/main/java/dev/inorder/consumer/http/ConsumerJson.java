@@ -12,6 +12,7 @@ import dev.inorder.consumer.FlowProgress;
 import dev.inorder.consumer.InboxEntry;
 import dev.inorder.consumer.Stall;
 import dev.inorder.consumer.StepOutcome;
+import dev.inorder.consumer.Unhandled;
 import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
@@ -122,6 +123,18 @@ final class ConsumerJson {
 
     body.put("next", page.next()).put("from_start", page.isFromStart());
     body.putArray("capabilities").add("typed_events");
+    return body;
+  }
+
+  static ObjectNode unhandled(Unhandled flow) {
+    var body =
+        object()
+            .put("flow_id", flow.flow().value())
+            .put("seq", flow.seq())
+            .put("subscription", flow.subscription())
+            .put("cause", flow.cause().word())
+            .put("since", Timestamp.of(flow.since()));
+    flow.reason().ifPresent(reason -> body.put("reason", reason));
     return body;
   }
 

@@ -8,6 +8,7 @@ import dev.inorder.consumer.Origin;
 import dev.inorder.consumer.Overview;
 import dev.inorder.consumer.ReceiveOutcome;
 import dev.inorder.consumer.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.UnhandledFeed;
 import dev.inorder.consumer.http.ActRoutes;
 import dev.inorder.consumer.http.ApplyRoutes;
 import dev.inorder.consumer.http.ChangeRoutes;
@@ -32,6 +33,7 @@ import dev.inorder.consumer.store.SqlOverview;
 import dev.inorder.consumer.store.SqlProjections;
 import dev.inorder.consumer.store.SqlSchemas;
 import dev.inorder.consumer.store.SqlSourceQueue;
+import dev.inorder.consumer.store.SqlUnhandled;
 import dev.inorder.consumer.subscription.Runners;
 import dev.inorder.consumer.subscription.SourceQueue;
 import dev.inorder.consumer.subscription.Subscriptions;
@@ -62,6 +64,7 @@ record Lane(
     SourceQueue queue,
     Overview overview,
     ChangeFeed feed,
+    SqlUnhandled unhandledFlows,
     Optional<ApplyLoop> loop,
     Optional<Archiving> archiving,
     Optional<OtherProcesses> others,
@@ -170,6 +173,7 @@ record Lane(
         new SqlSourceQueue(database, origin, clock),
         overview,
         feed,
+        new SqlUnhandled(database, clock),
         loop,
         archiving,
         others,
@@ -180,6 +184,7 @@ record Lane(
   List<Route> routes(Subscriptions subscriptions) {
     var flows = new SubscriptionFlowRoutes(subscriptions, queue);
     var changes = new SqlChanges(database);
+    var unhandled = new UnhandledFeed(() -> unhandledFlows.list(subscriptions.list()));
     Consumer<String> unknownPosition =
         position -> {
           if (changes.lacks(position)) {
@@ -195,7 +200,7 @@ record Lane(
         Stream.of(
             routes,
             new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
-            new ChangeRoutes(feed, origin, unknownPosition).routes(),
+            new ChangeRoutes(feed, unhandled, origin, unknownPosition).routes(),
             flows.routes());
     return new IdentityRoutes(id).around(all.flatMap(List::stream));
   }

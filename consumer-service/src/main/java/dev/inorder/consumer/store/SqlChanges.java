@@ -63,7 +63,8 @@ public final class SqlChanges implements Changes {
    */
   public boolean lacks(String position) {
     var parts = TEXT.matcher(position);
-    return parts.matches()
+    // The cursors of interventions and unhandled flows may follow.
+    return parts.lookingAt()
         && !database
             .read(view -> EffectTable.markOf(view, Long.parseLong(parts.group(2))))
             .equals(parts.group(3));

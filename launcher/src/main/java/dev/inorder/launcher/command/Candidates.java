@@ -60,7 +60,7 @@ abstract class Candidates implements Iterable<String> {
 
   static final class Shown extends Candidates {
     Shown() {
-      super("attention", "to_send", "to_apply", "gap", "blocked", "quarantined");
+      super("attention", "to_send", "to_apply", "gap", "blocked", "quarantined", "unhandled");
     }
   }
 

@@ -37,7 +37,8 @@ final class FlowCommand implements Callable<Integer> {
       paramLabel = "FILTER",
       completionCandidates = Candidates.Shown.class,
       description =
-          "Only flows in this category: attention, to_send, to_apply, gap, blocked or quarantined.")
+          "Only flows in this category: attention, to_send, to_apply, gap, blocked, quarantined"
+              + " or unhandled.")
   private Optional<String> show = Optional.empty();
 
   @Option(

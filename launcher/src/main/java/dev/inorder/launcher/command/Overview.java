@@ -9,11 +9,18 @@ import java.util.Set;
 /** The producer at a glance, as people read it: what there is, and the flows that need a look. */
 record Overview(JsonNode answer) {
   private static final Set<String> STANDING_STILL = Set.of("gap", "blocked");
+  private static final int UNHANDLED_COUNTED_UP_TO = 500;
 
   List<String> lines(Terminal terminal) {
     List<String> lines = new ArrayList<>();
     lines.add(events());
     lines.add(flows());
+    long unhandled = answer.at("/flows/unhandled").asLong();
+    if (unhandled > 0) {
+      lines.add(
+          "flows that a subscription is not handling: %d%s"
+              .formatted(unhandled, unhandled >= UNHANDLED_COUNTED_UP_TO ? "+" : ""));
+    }
     var relay = answer.path("relay");
     if (relay.has("silent_since")) {
       lines.add(
@@ -89,6 +96,7 @@ record Overview(JsonNode answer) {
 
   private static boolean needsALook(JsonNode flow) {
     return flow.path("delivery").path("state").asText().equals("quarantined")
+        || flow.path("explain").has("unhandled")
         || STANDING_STILL.contains(flow.path("processing").path("progress").asText());
   }
 

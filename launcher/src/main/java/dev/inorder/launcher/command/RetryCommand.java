@@ -74,6 +74,12 @@ final class RetryCommand implements Callable<Integer> {
       return apply(ledgers.path("committed").asLong());
     }
     var explanation = explain();
+    if (explanation.has("unhandled")) {
+      var line =
+          Hint.of("Flow %s is stalled in a subscription; see ./inorder subscriptions show %s");
+      var subscription = explanation.at("/unhandled/subscription").asText();
+      return tell(explanation, line.formatted(flow, subscription), ExitCode.REFUSED);
+    }
     return explanation.path("holder").asText().equals(Holder.OPERATOR.word())
         ? tell(explanation, "Flow " + flow + " has no event that can be retried.", ExitCode.REFUSED)
         : tell(explanation, "Flow " + flow + " has no pending events.", ExitCode.DONE);

@@ -14,6 +14,7 @@ import dev.inorder.event.Word;
 import dev.inorder.producer.Changes;
 import dev.inorder.producer.Changes.Applied;
 import dev.inorder.producer.Stall;
+import dev.inorder.producer.Unhandled;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.function.Consumer;
  */
 final class ChangesReader {
   private static final int MOST = 500;
+  private static final int LONGEST_TEXT = 1_000;
   private static final String POSITION = "[A-Za-z0-9._:-]{0,200}";
   private static final String POSITION_RULE =
       "must be a position: at most 200 characters of A-Z a-z 0-9 . _ : -";
@@ -63,12 +65,18 @@ final class ChangesReader {
         fields.has("interventions")
             ? fields.elements("interventions", 0, MOST)
             : Optional.of(List.<Json>of());
+    var unhandled =
+        fields.has("unhandled")
+            ? fields.elements("unhandled", 0, MOST)
+            : Optional.<List<Json>>empty();
     note(fields, "");
     Bodies.requireNone(faults);
     Map<FlowId, Applied> appliedFlows = new HashMap<>();
     Map<FlowId, Stall> stalledFlows = new HashMap<>();
     each(applied.orElseThrow(), "/applied/", each -> applied(each, appliedFlows));
     each(stalls.orElseThrow(), "/stalls/", each -> stall(each, stalledFlows));
+    Map<FlowId, Unhandled> unhandledFlows = new HashMap<>();
+    each(unhandled.orElse(List.of()), "/unhandled/", each -> unhandled(each, unhandledFlows));
     List<Changes.Intervened> intervened = new ArrayList<>();
     each(
         interventions.orElseThrow(),
@@ -84,7 +92,8 @@ final class ChangesReader {
         fromStart.orElseThrow(),
         latest,
         acceptsTypedEvents,
-        intervened);
+        intervened,
+        unhandled.map(_ -> unhandledFlows));
   }
 
   /** Empty for an action that only a newer consumer knows. */
@@ -159,6 +168,34 @@ final class ChangesReader {
     if (fields.faults().isEmpty()) {
       stall.ifPresent(known -> into.put(flow.orElseThrow(), known));
     }
+  }
+
+  private static void unhandled(Fields fields, Map<FlowId, Unhandled> into) {
+    var flow = fields.flowId("flow_id");
+    var seq = fields.seq("seq");
+    var subscription = text(fields, "subscription");
+    var cause = text(fields, "cause").map(Unhandled.Cause::of);
+    var since = since(fields);
+    var reason = fields.has("reason") ? text(fields, "reason") : Optional.<String>empty();
+    if (fields.faults().isEmpty()) {
+      into.put(
+          flow.orElseThrow(),
+          new Unhandled(
+              seq.orElseThrow(),
+              subscription.orElseThrow(),
+              cause.orElseThrow(),
+              since.orElseThrow(),
+              reason));
+    }
+  }
+
+  /** It may repeat what a handler said, and PostgreSQL stores no NUL. */
+  private static Optional<String> text(Fields fields, String name) {
+    return fields.spelled(
+        name,
+        "must be a text of at most " + LONGEST_TEXT + " characters",
+        text ->
+            Optional.of(text.replace('\0', '\uFFFD')).filter(_ -> text.length() <= LONGEST_TEXT));
   }
 
   private static Optional<Stall> gap(Fields fields) {

@@ -16,6 +16,7 @@ import dev.inorder.producer.Ledgers;
 import dev.inorder.producer.Outbox.Redelivery;
 import dev.inorder.producer.OutboxEntry;
 import dev.inorder.producer.Stall;
+import dev.inorder.producer.Unhandled;
 import dev.inorder.types.http.EventBodies;
 
 /** The producer's answers as JSON (protocol.md, Producer). */
@@ -82,10 +83,22 @@ final class ProducerJson {
           body.put("action", remedy.action().word());
           remedy.event().ifPresent(event -> body.put("event_id", event.value()));
         });
+    explanation.unhandled().ifPresent(event -> body.set("unhandled", unhandled(event)));
     explanation.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
     return body.put("why", explanation.why())
         .put("moved_by", explanation.movedBy())
         .put("then", explanation.then());
+  }
+
+  private static ObjectNode unhandled(Unhandled event) {
+    var body =
+        object()
+            .put("seq", event.seq())
+            .put("subscription", event.subscription())
+            .put("cause", event.cause().word())
+            .put("since", Timestamp.of(event.since()));
+    event.reason().ifPresent(reason -> body.put("reason", reason));
+    return body;
   }
 
   private static ObjectNode ledgers(Ledgers ledgers) {

@@ -27,7 +27,8 @@ public final class ProducerSchema {
               "sqlite/011-typed-delivery.sql",
               "sqlite/012-typed-archive.sql",
               "sqlite/013-interventions.sql",
-              "sqlite/014-pairing.sql"));
+              "sqlite/014-pairing.sql",
+              "sqlite/015-unhandled.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -44,7 +45,8 @@ public final class ProducerSchema {
               "postgres/008-canonical-json.sql",
               "postgres/009-append.sql",
               "postgres/010-functions.sql",
-              "postgres/011-pairing.sql"),
+              "postgres/011-pairing.sql",
+              "postgres/012-unhandled.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",

@@ -52,6 +52,7 @@ public final class SqlAppliedLedger implements AppliedLedger {
       AheadTable.forget(tx);
       VoidedTable.doubtAll(tx);
       StallTable.endAll(tx);
+      UnhandledTable.replace(tx, Map.of());
       DivergedTable.forget(tx);
       ConsumerPositionTable.beginAnew(tx);
     }
@@ -68,6 +69,7 @@ public final class SqlAppliedLedger implements AppliedLedger {
           apply(tx, Map.of(flow, stall.seq() - 1), now);
           StallTable.keep(tx, flow, resendIfLost(refill, flow, stall));
         });
+    changes.unhandled().ifPresent(flows -> UnhandledTable.replace(tx, flows));
     changes.interventions().forEach(each -> follow(tx, each, refill));
     ConsumerPositionTable.refillAfter(tx).ifPresent(refill::continueAfter);
     return new Kept(

@@ -139,7 +139,8 @@ public final class SqlFlows implements Flows {
         next.map(Situation.NextStep::of),
         next.filter(_ -> report.progress() == Progress.BLOCKED)
             .flatMap(OutboxEntry::intact)
-            .flatMap(event -> type.flatMap(rules -> Violations.of(event, rules))));
+            .flatMap(event -> type.flatMap(rules -> Violations.of(event, rules))),
+        UnhandledTable.find(view, report.flow().id()));
   }
 
   private static FlowReport report(Snapshot view, Flow flow) {

@@ -35,7 +35,8 @@ public final class SqlOverview implements Overview {
         (SELECT committed_at FROM unsent ORDER BY position LIMIT 1),
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NULL LIMIT ?1) AS gap),
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NOT NULL LIMIT ?1) AS blocked),
-        (SELECT count(*) FROM (SELECT 1 FROM diverged LIMIT ?1) AS diverging)\
+        (SELECT count(*) FROM (SELECT 1 FROM diverged LIMIT ?1) AS diverging),
+        (SELECT count(*) FROM unhandled)\
       """;
 
   /** Of several refused events of a flow the first counts, which is the one that is shown. */
@@ -85,6 +86,14 @@ public final class SqlOverview implements Overview {
       WHERE flow_id >= ?1 AND flow_id < ?2
         AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = blocked.flow_id))
       LIMIT ?3\
+      """;
+
+  /** The consumer reports a bounded number of them. */
+  private static final String UNHANDLED =
+      """
+      SELECT flow_id, since FROM unhandled WHERE flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = unhandled.flow_id))
+      ORDER BY since, flow_id LIMIT ?3\
       """;
 
   private static final String AHEAD =
@@ -193,7 +202,8 @@ ORDER BY flow_id LIMIT ?3\
         quarantined,
         row.integer(5),
         row.integer(6),
-        row.integer(7));
+        row.integer(7),
+        row.integer(8));
   }
 
   private static Refusals refusals(Row row) {
@@ -209,7 +219,7 @@ ORDER BY flow_id LIMIT ?3\
     return switch (selection.show()) {
       case ALL ->
           Stream.concat(
-              stuck(view, selection, QUARANTINED, BLOCKED, GAPS),
+              stuck(view, selection, QUARANTINED, BLOCKED, GAPS, UNHANDLED),
               inTurn(
                   view,
                   selection,
@@ -219,11 +229,12 @@ ORDER BY flow_id LIMIT ?3\
                   selection.type().isPresent() ? OF_TYPE : BY_ID));
       case ATTENTION ->
           Stream.concat(
-              stuck(view, selection, QUARANTINED, BLOCKED, GAPS),
+              stuck(view, selection, QUARANTINED, BLOCKED, GAPS, UNHANDLED),
               inTurn(view, selection, AHEAD, DIVERGED));
       case QUARANTINED -> stuck(view, selection, QUARANTINED);
       case BLOCKED -> stuck(view, selection, BLOCKED);
       case GAP -> stuck(view, selection, GAPS);
+      case UNHANDLED -> stuck(view, selection, UNHANDLED);
       case TO_SEND -> inTurn(view, selection, LONGEST_TO_SEND, TO_SEND_BY_ID);
       case TO_APPLY ->
           Stream.concat(

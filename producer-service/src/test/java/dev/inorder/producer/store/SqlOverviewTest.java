@@ -57,7 +57,7 @@ class SqlOverviewTest {
     assertThat(look(Show.ALL, "", 10))
         .isEqualTo(
             new Seen(
-                new Totals(0, Optional.empty(), 0, Optional.empty(), Map.of(), 0, 0, 0),
+                new Totals(0, Optional.empty(), 0, Optional.empty(), Map.of(), 0, 0, 0, 0),
                 List.of(),
                 false));
   }
@@ -92,6 +92,7 @@ class SqlOverviewTest {
                 Map.of(ReceiveWord.ID_CONFLICT, 1L),
                 1,
                 1,
+                0,
                 0));
   }
 
@@ -184,7 +185,8 @@ class SqlOverviewTest {
   private static Changes changes(Map<FlowId, Long> applied, Map<FlowId, Stall> stalls) {
     Map<FlowId, Applied> far = new HashMap<>();
     applied.forEach((flow, seq) -> far.put(flow, new Applied(seq, History.UNKNOWN)));
-    return new Changes(far, stalls, false, "1", false, Optional.empty(), true, List.of());
+    return new Changes(
+        far, stalls, false, "1", false, Optional.empty(), true, List.of(), Optional.empty());
   }
 
   private void commit(String flow, int steps) {

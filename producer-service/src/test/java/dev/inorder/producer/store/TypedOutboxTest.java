@@ -169,7 +169,8 @@ class TypedOutboxTest {
                 false,
                 Optional.empty(),
                 true,
-                List.of()));
+                List.of(),
+                Optional.empty()));
     assertThat(kept.diverged()).containsExactly(FLOW);
   }
 
@@ -177,7 +178,16 @@ class TypedOutboxTest {
   private List<Integer> refill() {
     var kept =
         report(
-            new Changes(Map.of(), Map.of(), false, "new", true, Optional.empty(), true, List.of()));
+            new Changes(
+                Map.of(),
+                Map.of(),
+                false,
+                "new",
+                true,
+                Optional.empty(),
+                true,
+                List.of(),
+                Optional.empty()));
     List<Integer> resent = new ArrayList<>(List.of(kept.lostEvents()));
     while (kept.position().isRefilling()) {
       kept = report(Changes.none("new"));
@@ -192,7 +202,17 @@ class TypedOutboxTest {
     accept(events);
     var progress =
         Map.of(events.getFirst().flowId(), new Changes.Applied(applied, History.UNKNOWN));
-    report(new Changes(progress, Map.of(), false, "old", false, Optional.empty(), true, List.of()));
+    report(
+        new Changes(
+            progress,
+            Map.of(),
+            false,
+            "old",
+            false,
+            Optional.empty(),
+            true,
+            List.of(),
+            Optional.empty()));
   }
 
   private void accept(List<Event> events) {

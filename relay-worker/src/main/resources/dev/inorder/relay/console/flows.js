@@ -18,6 +18,7 @@ const SHOWS = {
   gap: 'Flows with a gap',
   blocked: 'Blocked flows',
   quarantined: 'Quarantined flows',
+  unhandled: 'Flows that a subscription is not handling',
 };
 const FIRST_STEP = {
   method: 'POST',
@@ -78,12 +79,15 @@ export function look(flow) {
   if (delivery.state === 'quarantined') return 'quarantined';
   if (['blocked', 'gap'].includes(processing.progress)) return processing.progress;
   if (explain.holder === 'operator') return 'ahead';
+  if (explain.unhandled) return 'unhandled';
   if (nextAfter(ledgers.accepted, flow) <= ledgers.committed) return 'to send';
   return ledgers.applied < ledgers.accepted ? 'to apply' : 'at rest';
 }
 
 /** The step that it waits for, and the first ledger that this is not in. */
-export function where({ explain, ledgers, processing }) {
+export function where(flow) {
+  const { explain, ledgers, processing } = flow;
+  if (look(flow) === 'unhandled') return `event ${explain.unhandled.seq} is not handled`;
   const seq = processing.waiting_for ?? explain.seq;
   const ledger = Object.keys(ledgers).find(name => seq > ledgers[name]);
   return ledger ? `event ${seq} is not ${ledger}` : `event ${seq}`;

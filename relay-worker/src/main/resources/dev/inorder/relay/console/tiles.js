@@ -5,6 +5,7 @@ import { ageOf, count, now } from './words.js';
 
 const UNKNOWN = '–';
 const LONG_UNSENT_MS = 60_000;
+const UNHANDLED_COUNTED_UP_TO = 500;
 
 /**
  * Shows what the two sides last said of themselves; either may never have answered.
@@ -50,6 +51,11 @@ export function showTiles(producer, consumer) {
     { name: 'blocked', ...stuck('blocked') },
     { name: 'quarantined', ...stuck('quarantined') },
   ];
+  const unhandled = producer?.flows.unhandled;
+  if (unhandled > 0) {
+    const value = count(unhandled, UNHANDLED_COUNTED_UP_TO);
+    tiles.push({ name: 'unhandled', show: 'unhandled', value, level: 'blocked' });
+  }
   const current = read().show;
   const shown = tiles.map(tile => ({ ...tile, isCurrent: tile.show === current }));
   list(byId('tiles'), shown, ({ name }) => name, draw);

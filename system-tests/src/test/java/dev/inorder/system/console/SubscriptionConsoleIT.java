@@ -90,6 +90,8 @@ class SubscriptionConsoleIT extends BrowserTest {
     awaitText(subscription("stock"), "1 failing flow", "event 1 failed 1 time", MARKUP);
     eventually(() -> browser.find(subscription("stock") + " a").click());
     awaitText("#failing", "eu/S 1", "status 500: " + MARKUP);
+    awaitText("#rows", "event 1 is not handled", "stock is failing (status 500: " + MARKUP);
+    awaitText("#tiles", "unhandled");
     assertThat(browser.has("main img")).isFalse();
     assertThatAllCanUseIt();
     assertThatItFitsAPhone();
