@@ -16,9 +16,11 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -159,12 +161,15 @@ class ProgramsIT extends StackTest {
   @Test
   void aThousandConnectionsThatAreUsedAgainFitIntoASmallHeap() throws IOException {
     try (var consumer = startConsumer("-Xmx64m")) {
-      askOnAThousandConnections(consumer, get("/health/live").repeat(2), "(?s)live.*?live");
+      var twice = "(?s)HTTP/1.1 200.*?\"live\".*?HTTP/1.1 200.*?\"live\"";
+      askOnAThousandConnections(consumer, get("/health/live").repeat(2), twice);
+      assertThat(List.copyOf(log)).noneMatch(line -> line.contains("OutOfMemoryError"));
     }
   }
 
   @Test
   void aThousandLongListsAtOnceFitIntoASmallHeap() throws IOException {
+    var list = "/inbox?limit=500";
     var events =
         IntStream.range(0, 200)
             .mapToObj(flow -> Step.of("A" + flow, AMOUNT))
@@ -172,8 +177,14 @@ class ProgramsIT extends StackTest {
             .map(Step::event)
             .collect(joining(",", "{\"events\":[", "]}"));
     try (var consumer = startConsumer("-Xmx64m")) {
-      assertThat(new Client(consumer.url()).post("/inbox/batch", events).status()).isEqualTo(200);
-      askOnAThousandConnections(consumer, get("/inbox?limit=500"), "HTTP/1.1 (200|503)");
+      var client = new Client(consumer.url());
+      assertThat(client.post("/inbox/batch", events).status()).isEqualTo(200);
+      assertThat(askOnAThousandConnections(consumer, get(list), "HTTP/1.1 \\d{3}"))
+          .as("the excess may be shed, but not everything")
+          .contains("HTTP/1.1 200")
+          .isSubsetOf("HTTP/1.1 200", "HTTP/1.1 503");
+      await().until(() -> client.get(list).body().path("items").size() == 500);
+      assertThat(List.copyOf(log)).noneMatch(line -> line.contains("OutOfMemoryError"));
     }
   }
 
@@ -181,7 +192,8 @@ class ProgramsIT extends StackTest {
     return "GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n";
   }
 
-  private static void askOnAThousandConnections(
+  /** Returns the distinct matches of {@code answer}, which every connection must have. */
+  private static Set<String> askOnAThousandConnections(
       RunningService service, String requests, String answer) throws IOException {
     List<Socket> connections = new ArrayList<>();
     try {
@@ -191,10 +203,13 @@ class ProgramsIT extends StackTest {
         connection.setSoTimeout(20_000);
         connection.getOutputStream().write(requests.getBytes(US_ASCII));
       }
+      Set<String> matches = new HashSet<>();
       for (var connection : connections) {
-        var answers = new Scanner(connection.getInputStream(), US_ASCII);
-        assertThat(answers.findWithinHorizon(answer, 0)).isNotNull();
+        var match = new Scanner(connection.getInputStream(), US_ASCII).findWithinHorizon(answer, 0);
+        assertThat(match).isNotNull();
+        matches.add(match);
       }
+      return matches;
     } finally {
       for (var connection : connections) {
         connection.close();

@@ -1,8 +1,13 @@
 package dev.inorder.system;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -19,16 +24,23 @@ class StructureTest {
   private static final String KIT = "dev.inorder.kit..";
   private static final String CLIENT = "dev.inorder.client..";
   private static final String RELAY = "dev.inorder.relay..";
+  private static final String SCRATCH = "dev.inorder.scratch..";
   private static final String SYSTEM_TESTS = "dev.inorder.system..";
 
   @ArchTest
-  static final ArchRule theContractKnowsNoneOfTheOthers =
-      noClasses()
+  static final ArchRule theContractNeedsOnlyAJsonParser =
+      classes()
           .that()
           .resideInAPackage(CONTRACT)
           .should()
-          .dependOnClassesThat(
-              resideInAPackage("dev.inorder..").and(not(resideInAPackage(CONTRACT))));
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(
+                      CONTRACT,
+                      "java..",
+                      "javax.crypto..",
+                      "com.fasterxml.jackson.core..",
+                      "org.jspecify..")
+                  .and(not(resideInAnyPackage("java.sql..", "java.net.."))));
 
   @ArchTest
   static final ArchRule theKitKnowsNothingOfFlows =
@@ -71,21 +83,18 @@ class StructureTest {
 
   /** What is unsafe on purpose is out of the reach of what is shipped. */
   @ArchTest
-  static final ArchRule nothingKnowsTheSystemTests =
+  static final ArchRule nothingShippedKnowsTestCode =
       noClasses()
-          .that(not(resideInAPackage(SYSTEM_TESTS)))
+          .that(not(resideInAnyPackage(SYSTEM_TESTS, SCRATCH)))
           .should()
           .dependOnClassesThat()
-          .resideInAPackage(SYSTEM_TESTS);
-
-  @ArchTest
-  static final ArchRule theContractKnowsNeitherSqlNorHttp =
-      noClasses()
-          .that()
-          .resideInAPackage(CONTRACT)
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("java.sql..", "java.net..", "jakarta..", "io.javalin..", "okhttp3..");
+          .resideInAnyPackage(
+              SYSTEM_TESTS,
+              SCRATCH,
+              "org.jboss.byteman..",
+              "org.awaitility..",
+              "org.junit..",
+              "org.assertj..");
 
   @ArchTest
   static final ArchRule theHttpSideOfAServiceDoesNotKnowItsStore =
@@ -138,7 +147,7 @@ class StructureTest {
                       "dev.inorder.kit.database..",
                       "dev.inorder.kit.sqlite..",
                       "dev.inorder.kit.postgres..",
-                      "dev.inorder.scratch..",
+                      SCRATCH,
                       CLIENT,
                       SYSTEM_TESTS)))
           .should()
@@ -156,13 +165,22 @@ class StructureTest {
           .resideInAnyPackage("dev.inorder.kit.sqlite..", "dev.inorder.kit.postgres..");
 
   @ArchTest
-  static final ArchRule anEngineDoesNotKnowTheOther =
+  static final ArchRule postgresDoesNotKnowSqlite =
       noClasses()
           .that()
           .resideInAPackage("dev.inorder.kit.postgres..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("dev.inorder.kit.sqlite..", "org.sqlite..");
+
+  @ArchTest
+  static final ArchRule sqliteDoesNotKnowPostgres =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.inorder.kit.sqlite..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("dev.inorder.kit.postgres..", "org.postgresql..");
 
   @ArchTest
   static final ArchRule onlyTheHttpPackageOfTheKitKnowsTheServer =
@@ -209,15 +227,7 @@ class StructureTest {
       noClasses()
           .that(not(resideInAnyPackage("dev.inorder.kit.postgres..", CLIENT)))
           .should()
-          .callMethod(Connection.class, "setAutoCommit", boolean.class)
-          .orShould()
-          .callMethod(Connection.class, "commit")
-          .orShould()
-          .callMethod(Connection.class, "rollback")
-          .orShould()
-          .callMethod(Connection.class, "rollback", java.sql.Savepoint.class)
-          .orShould()
-          .callMethod(Connection.class, "setSavepoint")
-          .orShould()
-          .callMethod(Connection.class, "setSavepoint", String.class);
+          .accessTargetWhere(
+              target(owner(assignableTo(Connection.class)))
+                  .and(target(nameMatching("setAutoCommit|commit|rollback|setSavepoint"))));
 }

@@ -38,13 +38,14 @@ class AnyBytesTest {
   @TempDir Path folder;
 
   private interface Attempt {
-    void make(long seed) throws IOException;
+    /** Returns whether the input was accepted. */
+    boolean make(long seed) throws IOException;
   }
 
   @Test
   void anEventIsReadAsAnyOtherReaderReadsItOrNotAtAll() throws IOException {
     attempt(0, 50_000, AnyBytesTest::read);
-    read(6932973092226L); // a typed kind with an exponent
+    assertThat(read(6932973092226L)).as("a typed kind with an exponent").isTrue();
   }
 
   @Test
@@ -72,12 +73,16 @@ class AnyBytesTest {
       attempt.make(chosen);
       return;
     }
+    int accepted = 0;
     for (long seed = first; seed < first + attempts; seed++) {
-      attempt.make(seed);
+      accepted += attempt.make(seed) ? 1 : 0;
     }
+    assertThat(accepted)
+        .as("accepted inputs of %d from seed %d", attempts, first)
+        .isBetween(attempts / 200, attempts / 2);
   }
 
-  private static void read(long seed) throws IOException {
+  private static boolean read(long seed) throws IOException {
     var text = new Mutation(new Random(seed)).anywhere(Program.CONSUMER.body("B"));
     var bytes = text.getBytes(ISO_8859_1);
     if (EventReader.read(bytes) instanceof EventReader.Reading.Read(var event)) {
@@ -88,7 +93,9 @@ class AnyBytesTest {
           .as("seed %d: %s", seed, text)
           .isTrue();
       assertThat(isCanonical(event.body())).as("seed %d: %s", seed, text).isTrue();
+      return true;
     }
+    return false;
   }
 
   /** A mutation can make the kind typed, and then 1e3 is stored as 1000. */
@@ -114,7 +121,7 @@ class AnyBytesTest {
     }
   }
 
-  private static void send(long seed, Program program, Served served, EveryRow rows)
+  private static boolean send(long seed, Program program, Served served, EveryRow rows)
       throws IOException {
     var random = new Random(seed);
     var mutation = new Mutation(random);
@@ -126,10 +133,12 @@ class AnyBytesTest {
 
     var what = "seed %d: %s\n%s".formatted(seed, request, answer.bytes());
     assertThat(answer.statuses()).as(what).allMatch(status -> status.matches("[24]..|501"));
-    if (!rows.version().equals(before)) {
-      assertThat(answer.statuses()).as(what).anyMatch(status -> status.matches("20[12]"));
+    boolean isAccepted = answer.statuses().stream().anyMatch(status -> status.matches("20[12]"));
+    assertThat(!rows.version().equals(before)).as("stored, for " + what).isEqualTo(isAccepted);
+    if (isAccepted) {
       assertThat(isCanonical(rows.row(program.lastBody()))).as(what).isTrue();
     }
+    return isAccepted;
   }
 
   private static boolean isCanonical(String body) {
