@@ -1,8 +1,10 @@
 package dev.inorder.producer.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.scratch.Engine;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -15,28 +17,34 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Neither a flow that is stuck nor a long one keeps others waiting. The flows here are longer than
  * any that can be committed today, so their steps are written past the producer.
  */
 @Timeout(60)
+@ParameterizedClass
+@MethodSource("dev.inorder.scratch.Engine#all")
 class FairnessTest {
   private static final String CLAIM = "{\"max\":500,\"wait_ms\":0}";
   private static final String STEP =
       """
       INSERT INTO outbox (event_id, flow_id, seq, body)
-      WITH RECURSIVE step (seq) AS (SELECT 1 UNION ALL SELECT seq + 1 FROM step WHERE seq < ?2)
-      SELECT ?1 || '-' || seq, ?1, seq,
-        '{"event_id":"' || ?1 || '-' || seq || '","flow_id":"' || ?1
+      WITH RECURSIVE step (flow, seq) AS (SELECT ?, 1 UNION ALL SELECT flow, seq + 1 FROM step WHERE seq < ?)
+      SELECT flow || '-' || seq, flow, seq,
+        '{"event_id":"' || flow || '-' || seq || '","flow_id":"' || flow
         || '","kind":"step","payload":{},"schema":1,"seq":' || seq || '}'
       FROM step
       """;
 
+  private final Engine engine;
   private final RunningProducer producer;
 
-  FairnessTest(@TempDir Path folder) {
-    this.producer = RunningProducer.in(folder);
+  FairnessTest(Engine engine, @TempDir Path folder) {
+    this.engine = engine;
+    this.producer = RunningProducer.on(engine, folder);
   }
 
   @AfterEach
@@ -55,7 +63,9 @@ class FairnessTest {
     }
     write(flows);
     // 2,000 events are ahead, and half of each claim goes forward.
-    carry(8, event -> event.startsWith("healthy") ? "accepted" : stuck(event));
+    // On PostgreSQL backoffs end by the server's clock, so retries may take every other claim.
+    int claims = engine == Engine.SQLITE ? 8 : 16;
+    carry(claims, event -> event.startsWith("healthy") ? "accepted" : stuck(event));
     assertThat(
             producer.column("SELECT DISTINCT accepted FROM outbox WHERE flow_id LIKE 'healthy%'"))
         .containsExactly("1");
@@ -74,7 +84,8 @@ class FairnessTest {
     assertThat(
             producer.column("SELECT count(*) FROM outbox WHERE accepted = 0 AND flow_id <> 'hot'"))
         .containsExactly("0");
-    assertThat(producer.column("SELECT count(*) FROM outbox WHERE accepted AND flow_id = 'hot'"))
+    assertThat(
+            producer.column("SELECT count(*) FROM outbox WHERE accepted = 1 AND flow_id = 'hot'"))
         .containsExactly("1300");
   }
 
@@ -83,9 +94,13 @@ class FairnessTest {
     producer.commit("A", 1);
     var late = producer.claim();
     producer.clock.pass(Duration.ofSeconds(10));
-    var present = producer.claim();
+    // On PostgreSQL, leases follow the server's clock.
+    var present =
+        await()
+            .atMost(Duration.ofSeconds(50))
+            .until(() -> producer.post("/outbox/claims", CLAIM).json(), c -> !ids(c).isEmpty());
     producer.report(late, "A-1 accepted").is(200, reported("stale_lease"));
-    producer.report(present, "A-1 duplicate").is(200, reported("kept"));
+    producer.report(present.path("claim").asText(), "A-1 duplicate").is(200, reported("kept"));
     assertThat(producer.get("/metrics").body()).contains("inorder_stale_leases_total 1.0");
   }
 
@@ -136,7 +151,7 @@ class FairnessTest {
   /** Writes flows, each given as its id and its number of steps, while the producer is stopped. */
   private void write(List<String> flows) {
     producer.stop().join();
-    try (var connection = DriverManager.getConnection("jdbc:sqlite:" + producer.database());
+    try (var connection = DriverManager.getConnection(producer.url());
         var statement = connection.prepareStatement(STEP)) {
       connection.setAutoCommit(false);
       for (var flow : flows) {

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.program.Settings;
 import dev.inorder.producer.HandClock;
+import dev.inorder.scratch.Engine;
+import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,6 +38,11 @@ final class RunningProducer implements AutoCloseable {
       SELECT name FROM sqlite_schema
       WHERE type = 'table' AND name NOT IN ('identity', 'epoch', 'consumer_position')\
       """;
+  private static final String POSTGRES_TABLES =
+      """
+      SELECT tablename FROM pg_tables WHERE schemaname = current_schema()
+      AND tablename NOT IN ('identity', 'epoch', 'consumer_position', 'dispatch_state')\
+      """;
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(20);
 
   final HandClock clock = new HandClock();
@@ -60,6 +67,13 @@ final class RunningProducer implements AutoCloseable {
     return new RunningProducer(folder, variables);
   }
 
+  static RunningProducer on(Engine engine, Path folder) {
+    return switch (engine) {
+      case SQLITE -> in(folder);
+      case POSTGRES -> in(folder, Map.of("PRODUCER_DB", PostgresServer.newPlace()));
+    };
+  }
+
   /** Starts a service as its program would. */
   static ProducerService start(Path database, HandClock clock) {
     return start(database, clock, Map.of());
@@ -82,6 +96,11 @@ final class RunningProducer implements AutoCloseable {
 
   Path database() {
     return database;
+  }
+
+  /** The JDBC URL of its database. */
+  String url() {
+    return variables.getOrDefault("PRODUCER_DB", "jdbc:sqlite:" + database);
   }
 
   int port() {
@@ -192,7 +211,7 @@ final class RunningProducer implements AutoCloseable {
   /** How many rows each table has that has any, read without the service. */
   Map<String, Long> rows() {
     Map<String, Long> rows = new TreeMap<>();
-    for (var table : column(TABLES)) {
+    for (var table : column(url().startsWith("jdbc:sqlite:") ? TABLES : POSTGRES_TABLES)) {
       rows.put(table, Long.valueOf(column("SELECT count(*) FROM " + table).getFirst()));
     }
     rows.values().removeIf(count -> count == 0);
@@ -201,7 +220,7 @@ final class RunningProducer implements AutoCloseable {
 
   /** The first column of a query, read without the service. */
   List<String> column(String sql) {
-    try (var connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+    try (var connection = DriverManager.getConnection(url());
         var statement = connection.createStatement();
         var result = statement.executeQuery(sql)) {
       List<String> column = new ArrayList<>();

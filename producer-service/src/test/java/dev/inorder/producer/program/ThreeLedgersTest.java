@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.producer.program.RunningProducer.Answer;
+import dev.inorder.scratch.Engine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,19 +15,23 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the consumer has applied, as relays bring it to the producer. */
+@ParameterizedClass
+@MethodSource("dev.inorder.scratch.Engine#all")
 class ThreeLedgersTest {
   private static final String SINCE = "2030-01-01T00:00:00.000Z";
 
   private final RunningProducer producer;
   private String position = "";
 
-  ThreeLedgersTest(@TempDir Path folder) {
-    this.producer = RunningProducer.in(folder);
+  ThreeLedgersTest(Engine engine, @TempDir Path folder) {
+    this.producer = RunningProducer.on(engine, folder);
   }
 
   @AfterEach

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.producer.program.RunningProducer.Answer;
+import dev.inorder.scratch.Engine;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -16,18 +17,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever wants to know may wait until a step has come as far as that. */
 @Timeout(30)
+@ParameterizedClass
+@MethodSource("dev.inorder.scratch.Engine#all")
 class WaitingTest {
   private static final int MANY = 2_000;
 
   private final RunningProducer producer;
 
-  WaitingTest(@TempDir Path folder) {
-    this.producer = RunningProducer.in(folder);
+  WaitingTest(Engine engine, @TempDir Path folder) {
+    this.producer = RunningProducer.on(engine, folder);
   }
 
   @AfterEach
@@ -60,7 +65,7 @@ class WaitingTest {
 
   @Test
   void whatIsCommittedIsSaidToBeAlsoWhereNobodyCanLookFurther() throws SQLException {
-    try (var connection = DriverManager.getConnection("jdbc:sqlite:" + producer.database());
+    try (var connection = DriverManager.getConnection(producer.url());
         var statement = connection.createStatement()) {
       statement.execute("DROP TABLE diverged");
     }
