@@ -3,13 +3,13 @@ package dev.inorder.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.check.Answered;
-import dev.inorder.check.Backup;
+import dev.inorder.kit.program.Storage;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.inorder.scratch.Engine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,12 +21,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Databases that are put back from a backup, or are gone, while clients go on. They wait until each
  * step is accepted, and what they were told so is there in the end, whichever database was lost.
  */
 @Tag("proof")
+@ParameterizedClass
+@MethodSource("dev.inorder.scratch.Engine#all")
 class RestoreIT extends StackTest {
   private static final int CLIENTS = 4;
   private static final int BEFORE = 60;
@@ -36,32 +40,45 @@ class RestoreIT extends StackTest {
   private final Set<String> refusals = ConcurrentHashMap.newKeySet();
   private final List<Future<?>> clients = new ArrayList<>();
   private volatile boolean isOver;
-  private Backup backup = new Backup(Path.of(""));
+  private final Engine engine;
+  private Backups backups;
+
+  RestoreIT(Engine engine) {
+    this.engine = engine;
+  }
+
+  @Override
+  public Storage storage(Service service) {
+    return Storage.of(backups.database(service));
+  }
 
   @BeforeEach
   void backUpUnderLoad() {
-    stack.startAll();
+    backups = Backups.of(engine, folder);
+    start(Service.PRODUCER);
+    start(Service.CONSUMER);
+    stack.start(Service.RELAY);
     SampleFlow.registerTypes(producer(), consumer());
     var threads = Executors.newVirtualThreadPerTaskExecutor();
     IntStream.range(0, CLIENTS).forEach(_ -> clients.add(threads.submit(this::advanceFlows)));
     threads.shutdown();
     awaitToldAfter(0);
-    backup = new Backup(folder.resolve("backup"));
-    var report = backup.make(stack.database(Service.PRODUCER), stack.database(Service.CONSUMER));
-    assertThat(report.faults()).isEmpty();
+    backups.take();
     awaitToldAfter(told.size());
   }
 
   @AfterEach
   void endLoad() {
     isOver = true;
+    stack.close();
+    backups.close();
   }
 
   @Test
   void aProducerThatIsRestoredTakesBackWhatTheConsumerHasAndGivesNoNumberTwice() throws Exception {
     stack.kill(Service.PRODUCER);
-    backup.restoreProducer(stack.database(Service.PRODUCER));
-    stack.start(Service.PRODUCER);
+    backups.restore(Service.PRODUCER);
+    start(Service.PRODUCER);
     await().until(() -> refusals.contains("restored"));
     assertThat(resume())
         .containsPattern("Recommitted [1-9][0-9]* events from the consumer's inbox")
@@ -72,22 +89,24 @@ class RestoreIT extends StackTest {
   @Test
   void aConsumerThatIsRestoredIsSentWhatItNoLongerHas() throws Exception {
     stack.kill(Service.CONSUMER);
-    backup.restoreConsumer(stack.database(Service.CONSUMER));
-    stack.start(Service.CONSUMER);
+    backups.restore(Service.CONSUMER);
+    start(Service.CONSUMER);
     finish();
   }
 
   @Test
   void aConsumerThatIsEmptyIsSentEverything() throws Exception {
     stack.kill(Service.CONSUMER);
-    for (var suffix : List.of("", "-wal", "-shm", ".lock")) {
-      Files.delete(Path.of(stack.database(Service.CONSUMER) + suffix));
-    }
-    stack.start(Service.CONSUMER);
+    backups.lose(Service.CONSUMER);
+    start(Service.CONSUMER);
     // The definitions were lost with the database.
     await().until(() -> consumerTables().count("inbox WHERE reason = 'unknown_kind'") > 0);
     SampleFlow.registerTypes(consumer());
     finish();
+  }
+
+  private void start(Service service) {
+    stack.start(service, Map.of(service.prefix() + "DB", backups.database(service)));
   }
 
   /** Lets the load go on for a while, and ends it; then everything must be in order. */

@@ -3,6 +3,7 @@ package dev.inorder.system.experiment;
 import dev.inorder.check.Answered;
 import dev.inorder.check.Fault;
 import dev.inorder.check.LedgerCheck;
+import dev.inorder.kit.program.Storage;
 import dev.inorder.kit.program.Storage.LocalFile;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
@@ -22,8 +23,16 @@ public interface Programs {
     return stack().client(Service.CONSUMER);
   }
 
+  /** Where a service keeps its tables. */
+  default Storage storage(Service service) {
+    return new LocalFile(stack().database(service));
+  }
+
   default Tables tables(Service service) {
-    return new Tables(stack().database(service));
+    return switch (storage(service)) {
+      case LocalFile(var file) -> new Tables(file);
+      case Storage.Server(var url) -> new Tables(url);
+    };
   }
 
   default Tables producerTables() {
@@ -41,10 +50,6 @@ public interface Programs {
 
   /** What is not in order in them, or not as clients of the producer were told. */
   default List<Fault> faults(List<Answered> told) {
-    return LedgerCheck.of(
-            new LocalFile(stack().database(Service.PRODUCER)),
-            new LocalFile(stack().database(Service.CONSUMER)),
-            told)
-        .faults();
+    return LedgerCheck.of(storage(Service.PRODUCER), storage(Service.CONSUMER), told).faults();
   }
 }

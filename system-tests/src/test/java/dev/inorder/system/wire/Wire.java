@@ -2,6 +2,7 @@ package dev.inorder.system.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.kit.program.Storage;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.RunningService;
 import dev.inorder.launcher.Service;
@@ -28,6 +29,7 @@ final class Wire implements Programs, AutoCloseable {
   static final String SINGLE = "/inbox";
 
   private final Surroundings surroundings;
+  private final Map<String, String> databases;
   private final Stack stack;
   private final FaultProxy producerSide = new FaultProxy(() -> producer().url());
   private final FaultProxy consumerSide = new FaultProxy(() -> consumer().url());
@@ -35,14 +37,20 @@ final class Wire implements Programs, AutoCloseable {
 
   /** Prepares the programs, with data in a folder; nothing runs yet. */
   Wire(Path folder) {
+    this(folder, Map.of());
+  }
+
+  /** The same, with the databases that these settings name. */
+  Wire(Path folder, Map<String, String> databases) {
+    this.databases = databases;
     this.surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
     this.stack = new Stack(surroundings, (_, _) -> {});
   }
 
   /** Starts the programs and waits until the relay carries. */
   void start() {
-    stack.start(Service.PRODUCER);
-    stack.start(Service.CONSUMER);
+    stack.start(Service.PRODUCER, databases);
+    stack.start(Service.CONSUMER, databases);
     stack.start(Service.RELAY, relaySettings());
     awaitReady();
   }
@@ -62,6 +70,12 @@ final class Wire implements Programs, AutoCloseable {
   @Override
   public Stack stack() {
     return stack;
+  }
+
+  @Override
+  public Storage storage(Service service) {
+    return Storage.of(
+        databases.getOrDefault(service.prefix() + "DB", stack.database(service).toString()));
   }
 
   FaultProxy producerSide() {

@@ -3,6 +3,7 @@ package dev.inorder.system.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,8 +22,13 @@ abstract class WireTest {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    wire = new Wire(folder);
+    wire = new Wire(folder, databases());
     wire.start();
+  }
+
+  /** The services' database settings; without any, they use SQLite. */
+  Map<String, String> databases() {
+    return Map.of();
   }
 
   @BeforeEach
