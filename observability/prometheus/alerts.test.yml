@@ -461,3 +461,19 @@ tests:
         eval_time: 30m
         exp_samples:
           - {labels: '{alertname="InorderSubscriptionPaused"}', value: 1}
+
+  - name: a second source fails between successes, and a subscription's gauges cannot be read
+    interval: 15s
+    input_series:
+      - {series: 'inorder_sources_unusable{instance="a"}', values: '1 0 1 1 0 1 1 0 1 1'}
+      - {series: 'inorder_inbox_backlog{job="consumer-service"}', values: '0x9'}
+      - {series: 'inorder_subscription_lag{job="consumer-service",subscription="mail"}', values: 'NaN+0x9'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1m45s
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="InorderSourceUnusable"}', value: 1}
+          - {labels: '{alertname="InorderGaugesUnreadable"}', value: 1}

@@ -174,6 +174,26 @@ groups:
 
   - name: inorder-storage
     rules:
+      - alert: InorderSourceUnusable
+        expr: max(max_over_time(inorder_sources_unusable[1m])) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Sources whose database fails: {{ $value }}. Read the cause in GET /sources."
+          runbook: docs/operations.md#inordersourceunusable
+      - alert: InorderGaugesUnreadable
+        # Only NaN differs from itself. No other rule fires on it.
+        expr: >-
+          count by (job) (
+            inorder_outbox_backlog != inorder_outbox_backlog
+            or inorder_inbox_backlog != inorder_inbox_backlog
+            or inorder_subscription_lag != inorder_subscription_lag
+          )
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} cannot read its database, so its other alerts cannot fire. Check its log."
+          runbook: docs/operations.md#inordergaugesunreadable
       - alert: InorderBacklogFull
         expr: inorder_outbox_backlog >= inorder_outbox_backlog_limit
         for: 2m
