@@ -31,7 +31,7 @@ final class InboxCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var list = new Query("/inbox").with("flow_id", flow).with("state", state);
-    var query = listing.select(list).with("source", source.orProducers(servers));
+    var query = listing.select(list).with("source", source.toList(servers, output));
     return listing.show(
         servers.consumer(), query, output, found -> EventTable.of(found, "state", ""));
   }

@@ -1,12 +1,10 @@
 package dev.inorder.launcher.command;
 
-import dev.inorder.check.Sources;
 import dev.inorder.kit.program.Setting;
 import dev.inorder.kit.program.Storage;
 import dev.inorder.launcher.Service;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +51,6 @@ final class MigrateCommand implements Callable<Integer> {
           ExitCode.WRONG_USE, "--to must be a URL such as jdbc:postgresql://... or postgres://...");
     }
     var jar = service().jar(InorderCommand.home());
-    requireLockFiles();
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var program =
         new ProcessBuilder(
@@ -62,19 +59,6 @@ final class MigrateCommand implements Callable<Integer> {
       return program.inheritIO().start().waitFor();
     } catch (IOException e) {
       throw new CommandFailed(ExitCode.BROKEN, "failed to run " + jar + ": " + e.getMessage());
-    }
-  }
-
-  /** The service finds additional sources by their lock files, which a copied folder may lack. */
-  private void requireLockFiles() {
-    for (var source : Sources.beside(from)) {
-      var file = Sources.file(from, source);
-      if (!Files.exists(Path.of(file + ".lock"))) {
-        throw new CommandFailed(
-            ExitCode.WRONG_USE,
-            "%s would be left out, because it has no lock file; create the empty file %<s.lock"
-                .formatted(file));
-      }
     }
   }
 

@@ -45,7 +45,7 @@ final class ProjectionCommand implements Callable<Integer> {
   public Integer call() {
     var list =
         new Query("/projection").with("progress", progress).with("state", state).with("type", type);
-    var query = listing.select(list).with("source", source.orProducers(servers));
+    var query = listing.select(list).with("source", source.toList(servers, output));
     return listing.show(servers.consumer(), query, output, ProjectionCommand::table);
   }
 

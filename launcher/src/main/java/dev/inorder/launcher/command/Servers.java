@@ -94,6 +94,10 @@ final class Servers {
     return producer.map(_ -> producer().url());
   }
 
+  boolean namesProducer() {
+    return isNamed(Service.PRODUCER, producer);
+  }
+
   /** False if only the producer is named: the default consumer need not be its own. */
   boolean knowsConsumer() {
     return isNamed(Service.CONSUMER, consumer) || !isNamed(Service.PRODUCER, producer);

@@ -17,6 +17,23 @@ final class SourceOption {
     return source.map(SourceOption::parse).map(SourceId::value).or(servers::source);
   }
 
+  /** The same for a listing, which shows the default source if nobody has named a producer. */
+  Optional<String> toList(Servers servers, Output output) {
+    try {
+      return orProducers(servers);
+    } catch (CommandFailed e) {
+      if (e.exitCode() != ExitCode.UNAVAILABLE || servers.namesProducer()) {
+        throw e;
+      }
+      // This fails too if it was the consumer that did not respond.
+      int sources = servers.sources().size();
+      output.warn(
+          "this is only the first of the consumer's %d sources; choose one with --source ID or --producer URL"
+              .formatted(sources));
+      return Optional.empty();
+    }
+  }
+
   static SourceId parse(String text) {
     return SourceId.parse(text)
         .orElseThrow(() -> new CommandFailed(ExitCode.WRONG_USE, "--source " + SourceId.RULE));

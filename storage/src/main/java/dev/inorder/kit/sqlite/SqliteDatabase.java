@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -125,16 +127,22 @@ public final class SqliteDatabase implements Database {
   /** By their lock files: a database that is missing must not be taken for none. */
   @Override
   public List<String> others() {
-    var beginning = file.getFileName() + ".";
+    // A missing file leaves its lock file, and a copied folder may have none.
+    var name =
+        Pattern.compile(
+            Pattern.quote(file.getFileName() + ".")
+                + "([0-9a-f-]{36})(?:"
+                + Pattern.quote(LOCK)
+                + ")?");
     return DatabaseUnusable.ifFails(
         file.getParent() + " cannot be read",
         () -> {
           try (var files = Files.list(file.resolveSibling("."))) {
             return files
-                .map(other -> other.getFileName().toString())
-                .filter(other -> other.startsWith(beginning) && other.endsWith(LOCK))
-                .filter(other -> other.length() > beginning.length() + LOCK.length())
-                .map(other -> other.substring(beginning.length(), other.length() - LOCK.length()))
+                .map(other -> name.matcher(other.getFileName().toString()))
+                .filter(Matcher::matches)
+                .map(found -> found.group(1))
+                .distinct()
                 .toList();
           }
         });

@@ -4,7 +4,6 @@ import static dev.inorder.consumer.Samples.altered;
 import static dev.inorder.consumer.Samples.step;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
@@ -19,26 +18,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The first database gets its source while another source uses it. */
 @Isolated("looks for its own long poll among all threads")
-@ParameterizedClass
-@MethodSource("dev.inorder.scratch.Engine#all")
-class UnnamedSourceTest {
-  private static final String X = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
-  private static final String Y = "2ba75bdb-67d0-40af-965d-4caadd4c52d1";
-  private static final Reply UNKNOWN = Reply.problem(403, "unknown_source");
+abstract class UnnamedSourceContract {
+  static final String X = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
+  static final String Y = "2ba75bdb-67d0-40af-965d-4caadd4c52d1";
+  static final Reply UNKNOWN = Reply.problem(403, "unknown_source");
 
-  @Parameter Engine engine = Engine.SQLITE;
+  Engine engine = Engine.SQLITE;
   @TempDir Path folder;
   private final List<RunningConsumer> running = new ArrayList<>();
   private RunningConsumer consumer;
@@ -117,28 +110,6 @@ class UnnamedSourceTest {
     assertThat(page.body().has("mark")).isFalse();
   }
 
-  @Test
-  void restoreUnderARunningConsumerDoesNotLeaveTheEarlierSourceInPlace() {
-    assumeThat(engine).isEqualTo(Engine.POSTGRES);
-    try (var server = PostgresServer.with();
-        var early =
-            RunningConsumer.with(Map.of("CONSUMER_DB", server.url()), InstantSource.system())) {
-      server.client("pg_dump", "--file=unnamed.sql");
-      deliver(early, X, "A");
-      assertThat(early.get("/progress?source=" + X).status()).isEqualTo(200);
-      server.replace();
-      server.client("psql", "--single-transaction", "--file=unnamed.sql");
-      await().atMost(Duration.ofSeconds(30)).until(() -> early.get("/inbox").status() == 200);
-      try (var late =
-          RunningConsumer.with(Map.of("CONSUMER_DB", server.url()), InstantSource.system())) {
-        deliver(late, Y, "B");
-      }
-
-      assertThat(Stream.of("/progress", "/inbox/B1", "/projection"))
-          .allSatisfy(path -> assertThat(early.get(path + "?source=" + X)).isEqualTo(UNKNOWN));
-    }
-  }
-
   private RunningConsumer start(String database) {
     running.add(RunningConsumer.with(Map.of("CONSUMER_DB", database), InstantSource.system()));
     return running.getLast();
@@ -159,7 +130,7 @@ class UnnamedSourceTest {
     return poll;
   }
 
-  private static void deliver(RunningConsumer to, String source, String flow) {
+  static void deliver(RunningConsumer to, String source, String flow) {
     var path = "/inbox?source=%s&mark=1.1.%s1".formatted(source, flow);
     assertThat(to.post(path, step(flow, 1).body()).status()).isEqualTo(202);
   }

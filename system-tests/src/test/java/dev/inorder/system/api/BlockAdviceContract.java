@@ -1,42 +1,13 @@
 package dev.inorder.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.inorder.scratch.Engine;
 import java.io.IOException;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A blocked flow names its cause, and registering is advised only if the definitions differ. */
-@ParameterizedClass
-@MethodSource("dev.inorder.scratch.Engine#all")
-class BlockAdviceTest extends CommandStack {
-  private static final String VIOLATION =
-      "/payload/n violates the schema: must have a minimum value of 0";
-
-  @Test
-  void invalidAppendNamesTheMemberAndIsToBeVoided() throws IOException, SQLException {
-    assumeThat(engine).isEqualTo(Engine.POSTGRES);
-    try (var connection = DriverManager.getConnection(jdbcUrl("PRODUCER_DB"));
-        var statement = connection.createStatement()) {
-      statement.execute("SELECT append('D', 'door.opened', '{\"n\":-1}', 'bad')");
-    }
-    startRelay();
-    awaitJson(producer, "/flows/D/explain", "unknown_kind", "types register");
-
-    assertThat(register(consumer, DOOR)).startsWith("201");
-    awaitJson(producer, "/flows/D/explain", "invalid_payload", VIOLATION, "void bad");
-    for (var command : List.of("explain D", "flow D", "flow", "projection", "projection D")) {
-      assertThat(run(producer, command).ok())
-          .contains(VIOLATION)
-          .doesNotContainIgnoringCase("register");
-    }
-  }
+abstract class BlockAdviceContract extends CommandStack {
+  static final String VIOLATION = "/payload/n violates the schema: must have a minimum value of 0";
 
   @Test
   void stricterConsumerNamesItsOwnViolation() throws IOException {

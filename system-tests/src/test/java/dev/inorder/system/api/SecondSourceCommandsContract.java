@@ -1,25 +1,16 @@
 package dev.inorder.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.inorder.scratch.Engine;
-import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two producers whose flows and events have the same ids: no command mixes them up. */
-@ParameterizedClass
-@MethodSource("dev.inorder.scratch.Engine#all")
-class SecondSourceCommandsTest extends CommandStack {
-  private Served second;
+abstract class SecondSourceCommandsContract extends CommandStack {
+  Served second;
 
   @BeforeEach
   void deliverFromTheFirst() throws IOException {
@@ -88,65 +79,7 @@ class SecondSourceCommandsTest extends CommandStack {
     assertThat(run("check" + databases(secondSettings)).ok()).contains("3 in the inbox");
   }
 
-  @Test
-  void backupAndRestoreCoverEverySource() throws IOException {
-    assumeThat(engine).isEqualTo(Engine.SQLITE);
-    deliverFromTheSecond();
-    var source = sourceOf(second);
-    var backup = folder.resolve("backup");
-    assertThat(run("backup " + backup + databases(secondSettings)).ok())
-        .contains("consumer.db." + source, "3 in the inbox");
-
-    var elsewhere = folder.resolve("elsewhere/consumer.db");
-    run("restore consumer %s --consumer-db=%s".formatted(backup, elsewhere)).ok();
-    settings.put("CONSUMER_DB", elsewhere.toString());
-    var restored = keep(Served.consumer(folder, 1000, settings));
-
-    assertThat(get(restored, "/projection/A")).contains("\"held\":3");
-    assertThat(get(restored, "/projection/A?source=" + source)).contains("\"held\":5");
-  }
-
-  @Test
-  void restoreOfSeveralSourcesChangesAllOrNothing() throws IOException {
-    assumeThat(engine).isEqualTo(Engine.SQLITE);
-    var early = folder.resolve("early");
-    var late = folder.resolve("late");
-    var databases = databases(settings);
-    run("backup " + early + databases).ok();
-    deliverFromTheSecond();
-    run("backup " + late + databases).ok();
-    var first = sourceOf(producer);
-    var copy = late.resolve("consumer.db." + sourceOf(second));
-    shutDown(consumer);
-    var file = Path.of(settings.get("CONSUMER_DB"));
-    var before = Files.readAllBytes(file);
-
-    Files.writeString(copy, "damaged");
-    assertThat(run("restore consumer " + late + databases).exit(2)).contains("has changed");
-    Files.delete(copy);
-    assertThat(run("restore consumer " + late + databases).exit(2)).contains(copy + " is missing");
-    assertThat(file).hasBinaryContent(before);
-
-    assertThat(run("restore consumer %s --source=%s%s".formatted(late, first, databases)).ok())
-        .startsWith("Restored " + file + " from");
-    Files.move(file, folder.resolve("lost"));
-    assertThat(run("restore consumer " + early + databases).ok())
-        .contains(sourceOf(second) + " is not in the backup and stays");
-  }
-
-  @Test
-  void migrateRefusesToLeaveASourceOut() throws IOException {
-    assumeThat(engine == Engine.SQLITE && PostgresServer.isInstalled()).isTrue();
-    deliverFromTheSecond();
-    var backup = folder.resolve("backup");
-    run("backup " + backup + databases(settings)).ok();
-
-    var migrate =
-        "migrate --from=%s/consumer.db --to=%s".formatted(backup, PostgresServer.newPlace());
-    assertThat(run(migrate).exit(2)).contains(sourceOf(second) + " would be left out");
-  }
-
-  private void deliverFromTheSecond() throws IOException {
+  void deliverFromTheSecond() throws IOException {
     connect(second);
     run(second, "advance A reserved --amount=5 --event-id=A1 --wait=applied").ok();
     for (var flow : List.of("D", "OnlySecond")) {
@@ -155,7 +88,7 @@ class SecondSourceCommandsTest extends CommandStack {
     }
   }
 
-  private String databases(Map<String, String> of) {
+  String databases(Map<String, String> of) {
     return " --producer-db=%s --consumer-db=%s"
         .formatted(of.get("PRODUCER_DB"), of.get("CONSUMER_DB"));
   }

@@ -1,11 +1,9 @@
 package dev.inorder.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.inorder.scratch.Engine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,20 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The producer lists a flow for as long as a subscription is not handling it. */
-@ParameterizedClass
-@MethodSource("dev.inorder.scratch.Engine#all")
-class UnhandledFlowsTest extends CommandStack {
+abstract class UnhandledFlowsContract extends CommandStack {
   private final HttpServer receiver =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   private volatile boolean isFixed;
 
   /** The receiver rejects the amount 13 until it is fixed. */
-  UnhandledFlowsTest() throws IOException {
+  UnhandledFlowsContract() throws IOException {
     receiver.createContext(
         "/",
         exchange -> {
@@ -152,28 +146,7 @@ class UnhandledFlowsTest extends CommandStack {
     assertThat(run(producer, "flow --limit=1").ok()).contains("is not handling: 500+");
   }
 
-  @Test
-  void sqlWorkersAreFollowedThroughOtherReplicas() throws IOException, SQLException {
-    assumeThat(engine).isEqualTo(Engine.POSTGRES);
-    var otherProducer = keep(Served.producer(folder, 1000, settings));
-    var otherConsumer = keep(Served.consumer(folder, 1000, settings));
-    keep(Served.relay(otherProducer.port(), otherConsumer.port()));
-    send(consumer, "PUT /subscriptions/stock", "{}", "Content-Type", JSON);
-    reserve(producer, "A", 3);
-
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> isAnyRow("SELECT 1 WHERE fail('stock', 'A', 1, 'out of stock')"));
-    awaitJson(producer, "/overview?show=attention", "stock is failing (out of stock)");
-    await().atMost(Duration.ofSeconds(30)).until(() -> isAnyRow("SELECT * FROM take('stock', 1)"));
-    awaitAttention(producer);
-
-    reserve(producer, "B", 3);
-    update(jdbcUrl("CONSUMER_DB"), "UPDATE effect SET at = at - 600000 WHERE flow_id = 'B'");
-    awaitJson(producer, "/overview?show=attention", "'flow_id':'B'", "stock is behind");
-  }
-
-  private boolean isAnyRow(String sql) throws SQLException {
+  boolean isAnyRow(String sql) throws SQLException {
     try (var connection = DriverManager.getConnection(jdbcUrl("CONSUMER_DB"));
         var statement = connection.createStatement();
         var rows = statement.executeQuery(sql)) {
@@ -199,12 +172,12 @@ class UnhandledFlowsTest extends CommandStack {
         .startsWith("201");
   }
 
-  private void reserve(Served at, String flow, int amount) {
+  void reserve(Served at, String flow, int amount) {
     run(at, "advance %s reserved --amount=%d".formatted(flow, amount)).ok();
     awaitText(at, "/flows/" + flow, "\"applied\":1");
   }
 
-  private void awaitAttention(Served at, String... flows) {
+  void awaitAttention(Served at, String... flows) {
     await()
         .atMost(Duration.ofSeconds(60))
         .untilAsserted(

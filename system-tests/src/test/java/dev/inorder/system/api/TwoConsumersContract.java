@@ -1,14 +1,12 @@
 package dev.inorder.system.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.scratch.Engine;
 import dev.inorder.scratch.PostgresServer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,13 +15,9 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A producer delivers to one consumer, which another one can replace but not join. */
-@ParameterizedClass
-@MethodSource("dev.inorder.scratch.Engine#all")
-class TwoConsumersTest extends InProcessStack {
+abstract class TwoConsumersContract extends InProcessStack {
   private static final Pattern OFFERS =
       Pattern.compile("http_requests_seconds_count\\{[^}]*\"/outbox/pairing\"[^}]*} (\\d+)");
 
@@ -80,62 +74,6 @@ class TwoConsumersTest extends InProcessStack {
   }
 
   @Test
-  void relayWhoseConsumerComesBackOnAWrongDatabaseDeliversNothing() throws IOException {
-    assumeThat(engine).isEqualTo(Engine.POSTGRES);
-    var replica = consumerOn(firstDatabase());
-    startRelay();
-    var relay = keep(Served.relay(producer.port(), replica.port()));
-    commitAndAwait("A", replica);
-    assertThat(id(replica)).isEqualTo(id(consumer));
-    awaitText(replica, "/metrics", "route=\"/progress/consumer\"");
-    awaitText(relay, "/health/ready", "200 ");
-
-    shutDown(replica);
-    var wrong = restarted(replica, newDatabase());
-    commitAndAwait("B", consumer);
-
-    awaitText(relay, "/health/ready", "503 ", id(wrong) + " at ");
-    assertThat(flows(wrong, "/inbox")).isEmpty();
-    assertNothingLost();
-  }
-
-  @Test
-  void copyOfTheConsumersFilesIsRefused() throws IOException {
-    assumeThat(engine).isEqualTo(Engine.SQLITE);
-    startRelay();
-    commitAndAwait("A", consumer);
-    var id = id(consumer);
-    shutDown(consumer);
-    var copies = Files.createDirectory(folder.resolve("copy"));
-    for (var name : List.of("CONSUMER_DB", "CONSUMER_DB.lock")) {
-      Files.copy(folder.resolve(name), copies.resolve(name));
-    }
-    consumer = restarted(consumer, firstDatabase());
-    assertThat(id(consumer)).isEqualTo(id);
-
-    assertCopyIsRefused(consumerOn(copies.resolve("CONSUMER_DB").toString()));
-  }
-
-  @Test
-  void baseBackupOfTheConsumersServerIsRefusedAndARestartIsNot() throws IOException {
-    assumeThat(engine).isEqualTo(Engine.POSTGRES);
-    var server = PostgresServer.with();
-    keep(new Served(0, List.of(), server::close));
-    consumer = consumerOn(server.url());
-    startRelay();
-    commitAndAwait("A", consumer);
-    var copy = server.synchronousStandby();
-    keep(new Served(0, List.of(), copy::close));
-    server.query("ALTER SYSTEM RESET synchronous_standby_names");
-    copy.promote();
-    server.crash();
-    server.start();
-    commitAndAwait("B", consumer);
-
-    assertCopyIsRefused(consumerOn(copy.url()));
-  }
-
-  @Test
   @Tag("proof")
   void refusedConsumerTakesOverOnceTheFirstHasNoRelay() throws IOException {
     var first = startRelay();
@@ -154,7 +92,7 @@ class TwoConsumersTest extends InProcessStack {
     return get(relay, "/health/ready").startsWith("200");
   }
 
-  private void assertCopyIsRefused(Served copy) throws IOException {
+  void assertCopyIsRefused(Served copy) throws IOException {
     awaitRefusal(keep(Served.relay(producer.port(), copy.port())), consumer, copy);
     commitAndAwait("Z", consumer);
     assertThat(flows(copy, "/inbox")).containsOnly("A");
@@ -172,7 +110,7 @@ class TwoConsumersTest extends InProcessStack {
     awaitText(relay, "/metrics", "inorder_relay_failing{side=\"producer\"} 1");
   }
 
-  private void assertNothingLost() {
+  void assertNothingLost() {
     assertThat(get(producer, "/metrics")).contains("inorder_events_lost_total 0.0");
   }
 
@@ -182,7 +120,7 @@ class TwoConsumersTest extends InProcessStack {
         .startsWith("201");
   }
 
-  private void commitAndAwait(String flow, Served at) {
+  void commitAndAwait(String flow, Served at) {
     commit(flow);
     awaitText(at, "/projection/" + flow, "\"last_seq\":1");
     awaitText(producer, "/flows/" + flow, "\"accepted\":1", "\"applied\":1");
@@ -196,32 +134,32 @@ class TwoConsumersTest extends InProcessStack {
         .sum();
   }
 
-  private String id(Served service) throws IOException {
+  String id(Served service) throws IOException {
     return new ObjectMapper()
         .readTree(get(service, "/progress/consumer").substring(4))
         .required("consumer")
         .asText();
   }
 
-  private String firstDatabase() {
+  String firstDatabase() {
     return settings.getOrDefault("CONSUMER_DB", "");
   }
 
-  private String newDatabase() {
+  String newDatabase() {
     return engine == Engine.POSTGRES
         ? PostgresServer.newPlace()
         : folder.resolve(UUID.randomUUID() + ".db").toString();
   }
 
-  private Served consumerOn(String database) {
+  Served consumerOn(String database) {
     return consumerOn(database, 0);
   }
 
-  private Served restarted(Served stopped, String database) {
+  Served restarted(Served stopped, String database) {
     return consumerOn(database, stopped.port());
   }
 
-  private Served consumerOn(String database, int port) {
+  Served consumerOn(String database, int port) {
     var own = new HashMap<>(settings);
     own.putAll(Map.of("CONSUMER_DB", database, "CONSUMER_PORT", Integer.toString(port)));
     return keep(Served.consumer(folder, 1000, own));

@@ -1,0 +1,37 @@
+package dev.inorder.system.api;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.inorder.scratch.Engine;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+@EnabledIf("dev.inorder.scratch.PostgresServer#isInstalled")
+class PostgresUnhandledFlowsTest extends UnhandledFlowsContract {
+  PostgresUnhandledFlowsTest() throws IOException {
+    engine = Engine.POSTGRES;
+  }
+
+  @Test
+  void sqlWorkersAreFollowedThroughOtherReplicas() throws IOException, SQLException {
+    var otherProducer = keep(Served.producer(folder, 1000, settings));
+    var otherConsumer = keep(Served.consumer(folder, 1000, settings));
+    keep(Served.relay(otherProducer.port(), otherConsumer.port()));
+    send(consumer, "PUT /subscriptions/stock", "{}", "Content-Type", JSON);
+    reserve(producer, "A", 3);
+
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> isAnyRow("SELECT 1 WHERE fail('stock', 'A', 1, 'out of stock')"));
+    awaitJson(producer, "/overview?show=attention", "stock is failing (out of stock)");
+    await().atMost(Duration.ofSeconds(30)).until(() -> isAnyRow("SELECT * FROM take('stock', 1)"));
+    awaitAttention(producer);
+
+    reserve(producer, "B", 3);
+    update(jdbcUrl("CONSUMER_DB"), "UPDATE effect SET at = at - 600000 WHERE flow_id = 'B'");
+    awaitJson(producer, "/overview?show=attention", "'flow_id':'B'", "stock is behind");
+  }
+}

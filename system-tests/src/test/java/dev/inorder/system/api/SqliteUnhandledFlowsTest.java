@@ -1,0 +1,10 @@
+package dev.inorder.system.api;
+
+import dev.inorder.scratch.Engine;
+import java.io.IOException;
+
+class SqliteUnhandledFlowsTest extends UnhandledFlowsContract {
+  SqliteUnhandledFlowsTest() throws IOException {
+    engine = Engine.SQLITE;
+  }
+}
