@@ -16,8 +16,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Follows transactions from their start, and has the last word before they commit. It throws no
  * {@code TransactionException}, because Spring skips the rollback after one, and then commits by
  * restoring autocommit.
+ *
+ * @param dataSource Inorder's, if the guarded manager's transactions run on it
  */
-record CommitGuard(DataSource dataSource) implements TransactionExecutionListener {
+record CommitGuard(@Nullable DataSource dataSource) implements TransactionExecutionListener {
   /** Fails a transaction that an append could not join. */
   record Veto(RuntimeException refusal) implements TransactionSynchronization {
     @Override
@@ -30,6 +32,7 @@ record CommitGuard(DataSource dataSource) implements TransactionExecutionListene
   @Override
   public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
     if (failure == null
+        && dataSource != null
         && isOutermost(transaction)
         && TransactionSynchronizationManager.getResource(dataSource)
             instanceof ConnectionHolder holder) {

@@ -3,26 +3,31 @@ package dev.inorder.spring;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
 /**
  * Finds the {@link InorderHandler} methods of all beans. A factory may return a subclass of the
- * type that it declares, so its bean is created to find out, even if it is lazy.
+ * type that it declares, so its bean is created to find out, even if it is lazy. Beans that ask to
+ * be created on demand are left alone in an application that has no other handler.
  */
 final class HandlerScanner {
   private final ConfigurableListableBeanFactory root;
@@ -31,6 +36,7 @@ final class HandlerScanner {
   private final HandlerTransactions transactions;
   private final Map<String, Subscription> subscriptions = new TreeMap<>();
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<List<Object>> added = new HashSet<>();
   private final List<IllegalStateException> unsearched = new ArrayList<>();
 
   HandlerScanner(ConfigurableListableBeanFactory beans, SpringTransactions transactions) {
@@ -50,13 +56,23 @@ final class HandlerScanner {
 
   /** Finds all handlers, also in parent contexts that have no workers of their own, or throws. */
   Map<String, Subscription> scanAll() {
+    List<Runnable> onDemand = new ArrayList<>();
     BeanFactory next = root;
     while (next instanceof ConfigurableListableBeanFactory beans
         && (beans.equals(root) || beans.getBeanNamesForType(HandlerWorkers.class).length == 0)) {
-      for (var name : beans.getBeanNamesForType(Object.class)) {
-        scan(beans, BeanFactoryUtils.transformedBeanName(name));
+      for (var found : beans.getBeanNamesForType(Object.class)) {
+        var name = BeanFactoryUtils.transformedBeanName(found);
+        if (isOnDemand(beans, target(beans, name))) {
+          scanDeclared(beans, name);
+          onDemand.add(() -> scan(beans, name));
+        } else {
+          scan(beans, name);
+        }
       }
       next = beans.getParentBeanFactory();
+    }
+    if (!subscriptions.isEmpty()) {
+      onDemand.forEach(Runnable::run);
     }
     for (var failure : unsearched) {
       // Without a wildcard, the events of a missed handler fail or wait, and are not lost.
@@ -84,7 +100,7 @@ final class HandlerScanner {
     Object bean;
     try {
       bean = beans.getBean(target);
-    } catch (BeansException e) {
+    } catch (BeansException | IllegalStateException e) {
       // Other beans may need arguments or a request. HandlerClasses sees them once they exist.
       if (!beans.containsBeanDefinition(target)
           || beans.getMergedBeanDefinition(target).isSingleton()) {
@@ -97,6 +113,17 @@ final class HandlerScanner {
       return;
     }
     add(beans, name, HandlerClasses.of(bean));
+  }
+
+  /** Whether a bean does not exist yet, and has a scope or {@code @Lazy} of its own. */
+  private static boolean isOnDemand(ConfigurableListableBeanFactory beans, String name) {
+    if (beans.containsSingleton(name) || !beans.containsBeanDefinition(name)) {
+      return false;
+    }
+    return !beans.getMergedBeanDefinition(name).isSingleton()
+        || (beans.getBeanDefinition(name) instanceof AnnotatedBeanDefinition definition
+            && Stream.of(definition.getMetadata(), definition.getFactoryMethodMetadata())
+                .anyMatch(on -> on != null && on.isAnnotated(Lazy.class.getName())));
   }
 
   /** The bean behind a scoped proxy, or else the bean itself. */
@@ -134,7 +161,8 @@ final class HandlerScanner {
 
   private void add(ConfigurableListableBeanFactory beans, String name, Class<?> type) {
     var methods = classes.methods(type);
-    if (methods.isEmpty()) {
+    // A prototype is a new object each time that it is asked for.
+    if (methods.isEmpty() || !added.add(List.of(beans, name))) {
       return;
     }
     var bean = beans.getBean(name);

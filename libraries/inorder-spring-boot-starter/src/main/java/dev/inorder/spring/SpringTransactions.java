@@ -47,10 +47,10 @@ final class SpringTransactions implements Transactions {
   private final DataSource dataSource;
 
   SpringTransactions(PlatformTransactionManager manager) {
-    var found =
-        manager instanceof DataSourceTransactionManager jdbc
-            ? jdbc.getDataSource()
-            : HAS_JPA ? Jpa.dataSource(manager) : null;
+    if (HAS_JPA && Jpa.hidesConnection(manager)) {
+      throw new IllegalStateException(HIDDEN_CONNECTION);
+    }
+    var found = dataSourceOf(manager);
     if (found == null) {
       throw new IllegalStateException(
           "Inorder needs a JDBC or JPA transaction manager with a DataSource, but the primary one is "
@@ -61,9 +61,15 @@ final class SpringTransactions implements Transactions {
     guard((ConfigurableTransactionManager) manager);
   }
 
+  private static @Nullable DataSource dataSourceOf(TransactionManager manager) {
+    return manager instanceof DataSourceTransactionManager jdbc
+        ? jdbc.getDataSource()
+        : HAS_JPA ? Jpa.dataSource(manager) : null;
+  }
+
   /** Other managers need this too, because they may share the primary one's transactions. */
   void guard(ConfigurableTransactionManager any) {
-    var guard = new CommitGuard(dataSource);
+    var guard = new CommitGuard(dataSource.equals(dataSourceOf(any)) ? dataSource : null);
     if (!any.getTransactionExecutionListeners().contains(guard)) {
       any.addListener(guard);
     }
@@ -193,14 +199,13 @@ final class SpringTransactions implements Transactions {
 
   /** A class of its own, so that it is loaded only where JPA is present. */
   private static final class Jpa {
-    static @Nullable DataSource dataSource(PlatformTransactionManager manager) {
-      if (!(manager instanceof JpaTransactionManager jpa)) {
-        return null;
-      }
-      if (jpa.getJpaDialect().getClass() == DefaultJpaDialect.class) {
-        throw new IllegalStateException(HIDDEN_CONNECTION);
-      }
-      return jpa.getDataSource();
+    static @Nullable DataSource dataSource(TransactionManager manager) {
+      return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
+    }
+
+    static boolean hidesConnection(TransactionManager manager) {
+      return manager instanceof JpaTransactionManager jpa
+          && jpa.getJpaDialect().getClass() == DefaultJpaDialect.class;
     }
 
     static void clear(PlatformTransactionManager manager) {

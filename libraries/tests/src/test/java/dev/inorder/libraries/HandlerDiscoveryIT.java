@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.spring.InorderAutoConfiguration;
 import dev.inorder.spring.InorderHandler;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +17,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -146,6 +149,40 @@ class HandlerDiscoveryIT {
     @Scope("prototype")
     Stock stock(Integer unused) {
       return new Hidden();
+    }
+  }
+
+  static class OnDemand {
+    final List<String> created = new ArrayList<>();
+
+    @Bean
+    @Lazy
+    Base client() {
+      created.add("client");
+      return new Base();
+    }
+
+    @Bean
+    @Scope("prototype")
+    Base builder() {
+      created.add("builder");
+      return new Base();
+    }
+
+    @Bean
+    @Scope(value = "request", proxyMode = ScopedProxyMode.TARGET_CLASS)
+    Base user() {
+      return new Base();
+    }
+  }
+
+  @Test
+  void beansOnDemandAreCreatedOnlyBesideAHandlerAndNeedNoWebScope() {
+    try (var context = start(OnDemand.class, Base.class)) {
+      assertThat(context.getBean(OnDemand.class).created).isEmpty();
+    }
+    try (var context = start(OnDemand.class, CatchAll.class)) {
+      assertThat(context.getBean(OnDemand.class).created).contains("client", "builder");
     }
   }
 

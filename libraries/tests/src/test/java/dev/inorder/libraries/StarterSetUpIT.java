@@ -173,6 +173,38 @@ class StarterSetUpIT {
   }
 
   @Test
+  void appendAfterTheCommitIsRefusedInsideAndAfterAnotherManagersTransaction() throws SQLException {
+    var primary = new JdbcTransactionManager(Stack.POOL);
+    var other = new JdbcTransactionManager(new DelegatingDataSource(Stack.POOL));
+    context.registerBean("other", JdbcTransactionManager.class, () -> other);
+    context.registerBean(
+        "main", JdbcTransactionManager.class, () -> primary, bean -> bean.setPrimary(true));
+    start(context, primary, event -> {});
+    Runnable refused =
+        () ->
+            assertThatThrownBy(() -> outbox().append(name, "log.a", "{}"))
+                .isInstanceOf(IllegalTransactionStateException.class);
+    var afterCommit =
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            new TransactionTemplate(other)
+                .executeWithoutResult(status -> {
+                  refused.run();
+                  status.setRollbackOnly();
+                });
+            refused.run();
+          }
+        };
+
+    new TransactionTemplate(primary)
+        .executeWithoutResult(
+            status -> TransactionSynchronizationManager.registerSynchronization(afterCommit));
+
+    assertThat(Stack.committed(name)).isEmpty();
+  }
+
+  @Test
   void secondManagerOfTheSameDataSourceIsJoined() throws SQLException {
     start(context, new JdbcTransactionManager(Stack.POOL), event -> {});
     var twin = new TransactionTemplate(new DataSourceTransactionManager(Stack.POOL));
