@@ -20,7 +20,8 @@ public final class Sources {
       SELECT quote_ident(current_schema()) FROM pg_class AS other
       JOIN pg_namespace ON pg_namespace.oid = other.relnamespace
       WHERE nspname = current_schema() || '_' || replace(?, '-', '_') AND relname = 'identity'
-      AND relowner = (SELECT relowner FROM pg_class WHERE oid = to_regclass('identity'))\
+      AND (relowner = to_regrole(quote_ident(current_user))
+        OR pg_has_role(relowner, (SELECT relowner FROM pg_class WHERE oid = to_regclass('identity')), 'MEMBER'))\
       """;
 
   private Sources() {}

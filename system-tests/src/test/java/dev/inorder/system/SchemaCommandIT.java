@@ -205,6 +205,20 @@ class SchemaCommandIT extends StackTest {
   }
 
   @Test
+  void scriptCallsNoFunctionThatAnotherRoleHasPutOnTheSearchPath() throws IOException {
+    var owner = newDatabase();
+    psql(owner, "GRANT CREATE ON SCHEMA public TO app");
+    psql(
+        as("app", owner),
+        "CREATE FUNCTION quote_ident(name) RETURNS text LANGUAGE plpgsql AS $$ BEGIN RAISE 'ran'; END $$");
+
+    psql(owner, script("consumer", "--grant=service"));
+
+    assertThat(psql(owner, "SELECT version FROM inbox.identity"))
+        .isEqualTo("" + schemaOf("consumer").version());
+  }
+
+  @Test
   void sourceOfAnotherOwnerIsRefusedBecauseTakeWouldIgnoreIt() throws IOException {
     var owner = newDatabase();
     psql(owner, script("consumer"));

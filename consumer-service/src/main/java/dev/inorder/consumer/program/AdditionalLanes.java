@@ -3,6 +3,7 @@ package dev.inorder.consumer.program;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.program.Loop;
 import dev.inorder.kit.program.Storage;
+import dev.inorder.types.Registration;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -29,6 +31,8 @@ final class AdditionalLanes implements AutoCloseable {
   /** The sources that the settings name, which get a database if they have none. */
   private final Set<SourceId> configured = new HashSet<>();
 
+  private final AtomicInteger openings = new AtomicInteger();
+  private final Consumer<Throwable> errors;
   private final Loop loop;
 
   AdditionalLanes(
@@ -39,6 +43,7 @@ final class AdditionalLanes implements AutoCloseable {
     this.first = first;
     this.opening = opening;
     this.faults = faults;
+    this.errors = errors;
     this.loop = Loop.start("sources", this::retry, errors);
   }
 
@@ -61,6 +66,13 @@ final class AdditionalLanes implements AutoCloseable {
     incomplete.forEach(source -> faults.attempt(source.value(), () -> open(source)));
   }
 
+  /** The same for background work, which must not wait for a source that is slow to open. */
+  void discoverUnlessBusy() {
+    if (openings.get() == 0) {
+      discover();
+    }
+  }
+
   synchronized void configure(SourceId source) {
     configured.add(source);
     discover();
@@ -68,6 +80,15 @@ final class AdditionalLanes implements AutoCloseable {
 
   /** Creates the source's database if it has none. */
   synchronized Lane open(SourceId source) {
+    openings.incrementAndGet();
+    try {
+      return complete(source);
+    } finally {
+      openings.decrementAndGet();
+    }
+  }
+
+  private Lane complete(SourceId source) {
     var lane =
         Optional.ofNullable(lanes.get(source.value()))
             .orElseGet(() -> opening.apply(first.storage().beside(source.value())));
@@ -75,7 +96,13 @@ final class AdditionalLanes implements AutoCloseable {
     lanes.put(source.value(), lane);
     var _ = lane.origin().settle(source);
     // Also completes a registration that a crash interrupted.
-    first.types().list().forEach(lane.types()::register);
+    first.types().list().stream()
+        .map(lane.types()::register)
+        .filter(Registration::isRefused)
+        .forEach(refusal ->
+            errors.accept(
+                new IllegalStateException(
+                    "source %s keeps an older flow type: %s".formatted(source, refusal.detail()))));
     incomplete.remove(source);
     return lane;
   }
@@ -85,11 +112,23 @@ final class AdditionalLanes implements AutoCloseable {
     discover();
     var usable = new ConcurrentSkipListMap<>(lanes);
     for (var source : faults.current().keySet()) {
-      if (usable.remove(source) != null) {
+      var lane = usable.get(source);
+      if (lane != null && !responds(lane)) {
+        usable.remove(source);
         incomplete.add(new SourceId(source));
       }
     }
     return change.apply(usable.values());
+  }
+
+  private static boolean responds(Lane lane) {
+    try {
+      var _ = lane.types().list();
+      return true;
+    } catch (RuntimeException _) {
+      // It is already reported as unusable.
+      return false;
+    }
   }
 
   @Override

@@ -52,7 +52,7 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
             first,
             place -> Lane.open(place, shared),
             faults,
-            cause -> log.warn("failed to list the sources; will retry", cause));
+            cause -> log.warn("failed to bring the additional sources up to date", cause));
   }
 
   /** Opens the first database, and those beside it that other sources have or the settings name. */
@@ -139,7 +139,7 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
   @Override
   public List<SourceQueue> discoverQueues() {
     if (first.database().isShared()) {
-      others.discover();
+      others.discoverUnlessBusy();
     }
     return queues();
   }

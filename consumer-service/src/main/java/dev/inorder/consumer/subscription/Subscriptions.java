@@ -141,7 +141,6 @@ public final class Subscriptions {
   private void check(Definition wanted, Map<String, Definition> known) {
     var name = wanted.name();
     var stored = known.get(name);
-    var fixed = "; delete the subscription first, or use another name";
     if (wanted.webhook().isEmpty() && !policy.hasSqlWorkers) {
       throw new InvalidSubscription(
           name,
@@ -155,9 +154,15 @@ public final class Subscriptions {
       }
     } else if (stored.from() != wanted.from()) {
       throw new InvalidSubscription(
-          name, "/from", "is %s and cannot be changed%s".formatted(stored.from().word(), fixed));
+          name,
+          "/from",
+          "is %s and cannot be changed; repeat that value to keep the progress, or delete the subscription first"
+              .formatted(stored.from().word()));
     } else if (stored.webhook().isPresent() != wanted.webhook().isPresent()) {
-      throw new InvalidSubscription(name, "/webhook", "cannot be added or removed" + fixed);
+      throw new InvalidSubscription(
+          name,
+          "/webhook",
+          "cannot be added or removed; delete the subscription first, or use another name");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.inorder.consumer.http;
 import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -104,6 +105,36 @@ class TakeSourcesTest extends TakeFixture {
         assertThat(consumer.post("/inbox" + SECOND, event("C", 1, "later.noted", "{}")).status())
             .isEqualTo(202));
     awaitTaken(List.of("B1", "C1"));
+  }
+
+  @Test
+  void consumerStartsAndQueuesWhileASourcesTableIsLocked() throws SQLException {
+    addBothSources();
+    consumer.stop();
+    try (var holder = DriverManager.getConnection(settings.get("CONSUMER_DB"));
+        var statement = holder.createStatement()) {
+      statement.execute("BEGIN; LOCK " + secondSchema() + ".effect");
+
+      start(InstantSource.system());
+
+      assertOnlySecondSourceIsUnusable();
+      awaitTaken(List.of("A1"));
+    }
+  }
+
+  @Test
+  void sourceThatAMemberOfTheOwnerHasCreatedIsFound() {
+    addBothSources();
+    consumer
+        .tables()
+        .change(
+            "CREATE ROLE %1$s_deploy IN ROLE CURRENT_USER; ALTER TABLE %2$s.identity OWNER TO %1$s_deploy"
+                .formatted(schema, secondSchema()));
+
+    restart();
+
+    assertThat(consumer.get("/sources").items("sources", "source"))
+        .containsExactly(SOURCE, OTHER_SOURCE);
   }
 
   @Test

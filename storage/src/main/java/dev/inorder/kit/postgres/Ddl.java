@@ -95,9 +95,11 @@ record Ddl(Schema schema) {
       FROM pg_namespace AS own, pg_namespace AS first, pg_class AS known
       WHERE own.nspname = %s AND first.nspname = substring(own.nspname FROM '^(.*)%s$')
       AND known.relnamespace = first.oid AND known.relname = 'identity'
-      AND own.nspowner <> first.nspowner AND NOT pg_has_role(own.nspowner, known.relowner, 'MEMBER')
+      AND own.nspowner NOT IN (first.nspowner, to_regrole(quote_ident(current_user)))
+      AND NOT pg_has_role(own.nspowner, known.relowner, 'MEMBER')
       AND NOT EXISTS (
-        SELECT FROM pg_class WHERE relnamespace = own.oid AND relname = 'identity' AND relowner = known.relowner)\
+        SELECT FROM pg_class WHERE relnamespace = own.oid AND relname = 'identity'
+        AND pg_has_role(relowner, known.relowner, 'MEMBER'))\
       """;
 
   /**

@@ -35,6 +35,8 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
         grantee text;
         target text;
       BEGIN
+      -- Other roles may be able to create functions in the schemas of the caller's path.
+      PERFORM pg_catalog.set_config('search_path', 'pg_catalog, pg_temp', true);
       %5$s
       PERFORM set_config('search_path', callers_path, true);
       END $inorder$;
@@ -58,7 +60,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
   /** PostgreSQL skips a schema on the search path that the user may not use. */
   private static final String ENTER_SCHEMA =
       """
-      PERFORM set_config('search_path', concat_ws(', ', quote_ident(place), nullif(callers_path, '')), true);
+      PERFORM set_config('search_path', quote_ident(place) || ', pg_temp', true);
       IF current_schema() IS DISTINCT FROM place THEN
         RAISE 'the schema % is missing, or % may not use it', place, current_user;
       END IF;
@@ -89,7 +91,10 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
           "SELECT nullif(current_setting('transaction_isolation'), 'read committed')",
           "the isolation level is %s, but an upgrade needs read committed");
 
-  /** Another role could create a schema with such a name, so the owner must match too. */
+  /**
+   * Another role could create a schema with such a name, so the owner must have the first one's
+   * rights.
+   */
   private static final String EACH_SOURCE =
       """
       -- The schema, and that of each additional source.
@@ -97,7 +102,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
         SELECT nspname::text FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
         WHERE relname = 'identity' AND starts_with(nspname, first_schema)
         AND substr(nspname, length(first_schema) + 1) ~ '^%s$'
-        AND relowner = (SELECT relowner FROM pg_class WHERE oid = to_regclass(format('%%I.identity', first_schema)))
+        AND pg_has_role(relowner, (SELECT relowner FROM pg_class WHERE oid = to_regclass(format('%%I.identity', first_schema))), 'MEMBER')
         ORDER BY 1
       ) LOOP\
       """;

@@ -25,6 +25,9 @@ final class Setup {
       WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout', 'enable_seqscan')\
       """;
 
+  /** Only a migration waits without limit, because others wait behind the lock that this holds. */
+  private static final String LIMIT_LOCK_WAITS = "SET LOCAL lock_timeout = '5s'";
+
   private static final String MAY_USE_SCHEMA =
       "SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = ?";
 
@@ -74,6 +77,7 @@ final class Setup {
       Requirements.requireWritableServer(tx);
       tx.list(LIFT_LIMITS, _ -> true);
       tx.runScript(ddl.lock());
+      tx.run(LIMIT_LOCK_WAITS);
       url.searchPath().stream()
           .flatMap(path -> SchemaChoice.names(path).stream().limit(1))
           .forEach(first -> Ddl.foreignSource("?").require(tx, first));
@@ -174,6 +178,7 @@ final class Setup {
       events.accept(new DatabaseEvent.Migrating(name, found.version(), schema.version()));
     }
     for (int version = found.version() + 1; version <= schema.version(); version++) {
+      tx.list(LIFT_LIMITS, _ -> true);
       runWithRetries(tx, ddl.migration(version));
     }
   }

@@ -51,7 +51,7 @@ BEGIN
   -- start, so a wrong bound cannot last.
   WITH lowest AS (
     SELECT coalesce(
-      (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1),
+      (SELECT position FROM subscription_head WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1),
       (SELECT position + 1 FROM subscription_feed WHERE subscription = own)) AS position
   ), added AS (
     INSERT INTO subscription_bound SELECT own, coalesce(bound.version, 0) + 1, position, hold FROM lowest
