@@ -23,10 +23,17 @@ crash: ## kill the services at random; ROUNDS=200, and SEED=n repeats a run
 	  -Dfailsafe.timeout=$$((300 + 15 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
-handlers: ## kill consumers, SQL workers and webhook receivers; ROUNDS=200 on each engine, SEED=n
+handlers: ## kill a consumer and webhook receivers on SQLite; ROUNDS=200, SEED=n
 	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test=SubscriptionCrashIT \
 	  -Dfailsafe.timeout=$$((600 + 30 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
+
+random: ROUNDS = 60
+random: ## mix kills, restores and operator actions on PostgreSQL; ROUNDS=60, SEED=n
+	time mvn -q verify -Pproof -pl system-tests -am -Dtest=None -Dit.test='RandomSystemIT#every*' \
+	  -Dfailsafe.timeout=$$((600 + 60 * $(ROUNDS))) \
+	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
+	@grep -h '^random: ' system-tests/target/failsafe-reports/*.RandomSystemIT-output.txt
 
 orders: libraries ## kill every process of the example shop; ORDERS=10000, KILLS=100, SEED=n
 	mvn -q -f examples package -DskipTests
@@ -102,4 +109,4 @@ lint: ## lint JavaScript, shell and Python files, and type-check Python
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash handlers orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples images again licences format
+.PHONY: help check proof crash handlers random orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples images again licences format

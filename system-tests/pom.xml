@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>inorder-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>scratch-kafka</artifactId>
       <scope>test</scope>
     </dependency>

@@ -9,13 +9,11 @@ import dev.inorder.kit.program.Storage;
 import dev.inorder.launcher.Client;
 import dev.inorder.launcher.Service;
 import dev.inorder.scratch.FreePort;
-import dev.inorder.scratch.PostgresServer;
-import dev.inorder.system.experiment.Tables;
 import dev.inorder.system.handlers.Handler;
 import dev.inorder.system.handlers.Judge;
 import dev.inorder.system.handlers.Receiver;
 import dev.inorder.system.handlers.ReceiverLog;
-import dev.inorder.system.handlers.SqlWorker;
+import dev.inorder.system.handlers.Slot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,37 +28,23 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills consumers, SQL workers and webhook receivers under load. A round waits until its victim has
+ * Kills a consumer on SQLite and webhook receivers under load. A round waits until its victim has
  * work, kills it and starts a new one; {@code -Dinorder.rounds=} sets their number.
  */
 @Tag("proof")
 class SubscriptionCrashIT {
-  private static final String POSTGRES = "dev.inorder.scratch.PostgresServer#isInstalled";
   private static final int CLIENTS = 2;
-  private static final int WORKERS = 3;
 
   /** Leaves gaps within flows, so that {@code previous_seq} is not just {@code seq - 1}. */
   private static final List<String> SOME_KINDS =
       List.of("reserved", "released", "order.placed", "order.paid", "audit.noted");
-
-  private static final String APPLICATION =
-      """
-      CREATE ROLE worker LOGIN;
-      GRANT USAGE ON SCHEMA consumer TO worker;
-      GRANT EXECUTE ON FUNCTION consumer.take, consumer.fail TO worker;
-      CREATE SCHEMA app AUTHORIZATION worker;
-      CREATE TABLE app.handled (position bigint GENERATED ALWAYS AS IDENTITY, flow_id text, seq bigint, body text);
-      GRANT INSERT ON app.handled TO worker\
-      """;
 
   private final Random random = seeded();
   private final AtomicInteger flows = new AtomicInteger();
@@ -68,62 +52,24 @@ class SubscriptionCrashIT {
   private final List<Future<?>> clients = new ArrayList<>();
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final List<String> subscriptions = new ArrayList<>();
-  private final List<Slot> workers = new ArrayList<>();
   private final List<Slot> receivers = new ArrayList<>();
   private final Path folder;
-  private Storage producerDb;
-  private Storage consumerDb;
+  private final Storage producerDb;
+  private final Storage consumerDb;
+  private final Crowd crowd;
   private volatile boolean isOver;
-
-  @SuppressWarnings("NullAway.Init")
-  private Crowd crowd;
 
   private enum Victim {
     CONSUMER,
-    RECEIVER,
-    WORKER,
-    WORKER_IN_TRANSACTION
-  }
-
-  /** A handler that is replaced after each kill. */
-  private final class Slot {
-    private final Supplier<Handler> starter;
-    private Handler handler;
-
-    Slot(Supplier<Handler> starter) {
-      this.starter = starter;
-      this.handler = starter.get();
-      resources.push(() -> handler.close());
-    }
-
-    /** Returns a few random milliseconds after the handler has begun new work. */
-    void awaitWork() {
-      long before = handler.activity();
-      await().until(() -> handler.activity() > before);
-      LockSupport.parkNanos(random.nextLong(Duration.ofMillis(20).toNanos()));
-    }
-
-    void killAtWork() {
-      awaitWork();
-      replace();
-    }
-
-    void killInTransaction() throws IOException {
-      handler.hold();
-      await().until(handler::isHolding);
-      replace();
-    }
-
-    private void replace() {
-      handler.close();
-      handler = starter.get();
-    }
+    RECEIVER
   }
 
   SubscriptionCrashIT(@TempDir Path folder) {
     this.folder = folder;
     this.producerDb = new Storage.LocalFile(folder.resolve("producer.db"));
     this.consumerDb = new Storage.LocalFile(folder.resolve("consumer.db"));
+    this.crowd = new Crowd(folder, producerDb, consumerDb);
+    resources.push(crowd);
   }
 
   @AfterEach
@@ -136,58 +82,16 @@ class SubscriptionCrashIT {
   }
 
   @Test
-  @EnabledIf(POSTGRES)
-  void onPostgresWorkersHandleEachEventOnceAndReceiversAtLeastOnceInOrder() throws Exception {
-    var server = startOnPostgres();
-    crowd.start(Service.CONSUMER);
-    startWorkers(server, SqlWorker.Mode.ONE_TRANSACTION, WORKERS);
-    startReceivers();
-    killUnderLoad(Integer.getInteger("inorder.rounds", 8), Victim.values());
-    assertThat(judgeTable(server)).isEmpty();
-    assertThat(judgeReceivers()).isEmpty();
-  }
-
-  @Test
   void onSqliteReceiversGetEachEventAtLeastOnceInOrder() throws Exception {
     startServices();
     startReceivers();
-    killUnderLoad(Integer.getInteger("inorder.rounds", 6), Victim.CONSUMER, Victim.RECEIVER);
+    killUnderLoad(Integer.getInteger("inorder.rounds", 6));
     assertThat(judgeReceivers()).isEmpty();
   }
 
-  /** One worker that never rolls back, so that only the kill can cause a fault. */
-  @Test
-  @EnabledIf(POSTGRES)
-  void workerThatCommitsTheCursorSeparatelyLosesEvents() throws Exception {
-    var server = startOnPostgres();
-    startWorkers(server, SqlWorker.Mode.CURSOR_FIRST, 1);
-    killUnderLoad(1, Victim.WORKER_IN_TRANSACTION);
-    assertThat(judgeTable(server)).anyMatch(fault -> fault.startsWith("lost: "));
-  }
-
-  private PostgresServer startOnPostgres() {
-    var server = PostgresServer.with("fsync=off");
-    resources.push(server);
-    producerDb = new Storage.Server(server.place());
-    consumerDb = new Storage.Server(server.url() + "&currentSchema=consumer");
-    startServices();
-    return server;
-  }
-
   private void startServices() {
-    crowd = new Crowd(folder, producerDb, consumerDb);
-    resources.push(crowd);
     List.of(Service.PRODUCER, Service.CONSUMER, Service.RELAY).forEach(crowd::start);
     SampleFlow.registerTypes(client(Service.PRODUCER), client(Service.CONSUMER));
-  }
-
-  private void startWorkers(PostgresServer server, SqlWorker.Mode mode, int number) {
-    server.query(APPLICATION);
-    subscribe("stock", "");
-    var url = server.url().replaceFirst("user=.*", "user=worker&currentSchema=consumer");
-    for (int i = 0; i < number; i++) {
-      workers.add(new Slot(() -> new Handler(SqlWorker.class, url, mode, random.nextLong())));
-    }
   }
 
   private void startReceivers() {
@@ -197,7 +101,9 @@ class SubscriptionCrashIT {
 
   private void startReceiver(String name, String members) {
     int port = FreePort.find();
-    receivers.add(new Slot(() -> new Handler(Receiver.class, port, log(name), random.nextLong())));
+    var slot = new Slot(random, seed -> new Handler(Receiver.class, port, log(name), seed));
+    resources.push(slot);
+    receivers.add(slot);
     subscribe(name, members + Receiver.webhook(port));
   }
 
@@ -208,10 +114,10 @@ class SubscriptionCrashIT {
   }
 
   /** Victims are drawn without replacement, so that a short run has each kind. */
-  private void killUnderLoad(int rounds, Victim... victims) throws Exception {
+  private void killUnderLoad(int rounds) throws Exception {
     startLoad();
     long start = System.nanoTime();
-    var order = new ArrayList<>(List.of(victims));
+    var order = new ArrayList<>(List.of(Victim.values()));
     for (int round = 0; round < rounds; round++) {
       if (round % order.size() == 0) {
         Collections.shuffle(order, random);
@@ -225,10 +131,10 @@ class SubscriptionCrashIT {
     drain();
     System.out.printf(
         "%d kills of %s in %d s, %d events%n",
-        rounds, List.of(victims), killing.toSeconds(), events(_ -> true).size());
+        rounds, List.of(Victim.values()), killing.toSeconds(), events(_ -> true).size());
   }
 
-  private void kill(Victim victim) throws IOException {
+  private void kill(Victim victim) {
     switch (victim) {
       case CONSUMER -> {
         anyOf(receivers).awaitWork();
@@ -236,8 +142,6 @@ class SubscriptionCrashIT {
         crowd.start(Service.CONSUMER);
       }
       case RECEIVER -> anyOf(receivers).killAtWork();
-      case WORKER -> anyOf(workers).killAtWork();
-      case WORKER_IN_TRANSACTION -> anyOf(workers).killInTransaction();
     }
   }
 
@@ -270,15 +174,7 @@ class SubscriptionCrashIT {
           () -> client(Service.CONSUMER).get("/subscriptions/" + name).body(),
           status -> status.path("lag").asLong(-1) == 0);
     }
-    workers.forEach(slot -> slot.handler.requireAlive());
     assertThat(check().faults()).isEmpty();
-  }
-
-  private List<String> judgeTable(PostgresServer server) {
-    var rows =
-        new Tables(server.url())
-            .rows("SELECT flow_id, seq, body FROM app.handled ORDER BY position");
-    return new Judge(events(_ -> true)).ofTable(rows);
   }
 
   private List<String> judgeReceivers() throws IOException {
@@ -314,7 +210,7 @@ class SubscriptionCrashIT {
 
   /** Outlasts the longest backoff of a flow, which is three minutes. */
   private static ConditionFactory await() {
-    return StackTest.await().atMost(Duration.ofMinutes(4)).pollInterval(Duration.ofMillis(1));
+    return StackTest.await().atMost(Duration.ofMinutes(4));
   }
 
   private static Random seeded() {

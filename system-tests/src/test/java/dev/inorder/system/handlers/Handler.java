@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A {@link SqlWorker} or a {@link Receiver} in a JVM of its own. The process prints a line when it
- * begins to handle events, and ends when its standard input closes.
+ * A worker or a {@link Receiver} in a JVM of its own. The process prints a line when it begins to
+ * handle events, and ends when its standard input closes.
  */
 public final class Handler implements AutoCloseable {
   static final String BUSY = "busy";
@@ -18,6 +18,7 @@ public final class Handler implements AutoCloseable {
   private final Process process;
   private final AtomicLong activity = new AtomicLong();
   private volatile boolean isHolding;
+  private volatile String lastException = "";
 
   public Handler(Class<?> main, Object... arguments) {
     List<String> command = new ArrayList<>();
@@ -52,7 +53,9 @@ public final class Handler implements AutoCloseable {
 
   public void requireAlive() {
     if (!process.isAlive()) {
-      throw new AssertionError("a handler exited by itself, with code " + process.exitValue());
+      throw new AssertionError(
+          "a handler exited by itself, with code %d: %s"
+              .formatted(process.exitValue(), lastException));
     }
   }
 
@@ -67,7 +70,12 @@ public final class Handler implements AutoCloseable {
     switch (line) {
       case BUSY -> activity.incrementAndGet();
       case HOLDING -> isHolding = true;
-      default -> System.out.println("handler | " + line);
+      default -> {
+        System.out.println("handler | " + line);
+        if (line.startsWith("Exception in thread")) {
+          lastException = line;
+        }
+      }
     }
   }
 }

@@ -84,7 +84,9 @@ public final class Judge {
   }
 
   private static String body(Event event) {
-    return String.join(" ", event.eventId().value(), event.kind().value(), event.data().text());
+    return "%s %s %d %s"
+        .formatted(
+            event.eventId().value(), event.kind().value(), event.schema(), event.data().text());
   }
 
   private static String key(String flow, long seq) {

@@ -25,7 +25,7 @@ class JudgeTest {
         Stream.of(seqs.split(" "))
             .map(seq -> FLOW.event(Integer.parseInt(seq)))
             .map(event ->
-                "A %d A%<d %s {\"amount\":3}".formatted(event.seq(), event.kind().value()));
+                "A %d A%<d %s 1 {\"amount\":3}".formatted(event.seq(), event.kind().value()));
     assertThat(kinds(judge.ofTable(rows.toList()))).isEqualTo(fault);
   }
 

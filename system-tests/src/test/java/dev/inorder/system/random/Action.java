@@ -1,0 +1,161 @@
+package dev.inorder.system.random;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.launcher.Service;
+import dev.inorder.system.random.Database.Rewrite;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * What happens while the applications run. To add an action, add a constant. It makes its choices
+ * with the world's random numbers, and leaves everything running.
+ */
+enum Action {
+  ADD_SOURCE(Action::addSource),
+  KILL_PRODUCER(world -> restart(world.anyOf(world.added).site(), Service.PRODUCER)),
+  KILL_RELAY(world -> restart(world.anyOf(world.added).site(), Service.RELAY)),
+  KILL_CONSUMER(Action::killConsumer),
+  KILL_WORKER(world -> world.anyOf(world.workers).killAtWork()),
+  KILL_WORKER_IN_TRANSACTION(world -> world.anyOf(world.workers).killInTransaction()),
+  KILL_RECEIVER(world -> world.anyOf(world.receivers).killAtWork()),
+  CRASH_POSTGRES(Action::crashPostgres),
+  WIDEN_SUBSCRIPTION(Action::widenSubscription),
+  PAUSE_SUBSCRIPTION(Action::pauseSubscription),
+  CHANGE_TYPE(Action::changeType),
+  RESTORE_PRODUCER(world -> restoreProducer(world, _ -> {})),
+  RESTORE_PRODUCER_WITHOUT_SEQUENCES(world -> restoreProducer(world, Database::resetSequences)),
+  RESTORE_CONSUMER(world -> restoreConsumer(world, _ -> {})),
+  RESTORE_CONSUMER_WITHOUT_SEQUENCES(world -> restoreConsumer(world, Database::resetSequences)),
+  VACUUM_FULL(world -> rewrite(world, Rewrite.VACUUM_FULL)),
+  CLUSTER(world -> rewrite(world, Rewrite.CLUSTER)),
+  REPACK(world -> rewrite(world, Rewrite.REPACK)),
+  CREATE_FOREIGN_SCHEMA(Action::createForeignSchema);
+
+  @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+  private final Step<World> step;
+
+  @FunctionalInterface
+  private interface Step<T> {
+    void run(T subject) throws Exception;
+  }
+
+  Action(Step<World> step) {
+    this.step = step;
+  }
+
+  void run(World world) throws Exception {
+    step.run(world);
+  }
+
+  /** Later rounds repeat the request, which must change nothing. */
+  private static void addSource(World world) {
+    for (var source : world.sources) {
+      world.put(world.anyConsumer(), "/sources/" + source.id(), "{}");
+      if (!world.added.contains(source)) {
+        world.added.add(source);
+      }
+    }
+  }
+
+  private static void restart(Site site, Service service) {
+    site.kill(service);
+    site.start(service);
+    site.client(service);
+  }
+
+  private static void killConsumer(World world) {
+    var site = world.anyOf(world.sites);
+    site.kill(Service.CONSUMER);
+    world.balance(List.of(world.otherThan(site)));
+    site.start(Service.CONSUMER);
+    world.balance(world.sites);
+  }
+
+  private static void crashPostgres(World world) {
+    world.server.crash();
+    world.server.start();
+    // A service that starts or is given a command needs its database.
+    Invariant.SERVICES_ARE_READY.await(world);
+  }
+
+  /** Events of the new kind are held until one replica is told of it, and then reach the other. */
+  private static void widenSubscription(World world) {
+    var told = world.anyOf(world.sites);
+    // The other replica may reread the definition in time by chance, so once is not enough.
+    for (int i = 0; i < 3; i++) {
+      Invariant.awaitDelivery(world);
+      world.balance(List.of());
+      var filter = world.catalog.nextFilter();
+      world.catalog.useNextKind();
+      world.awaitTraffic();
+      world.put(told.client(Service.CONSUMER), "/subscriptions/" + World.FILTERED, filter);
+      world.balance(List.of(world.otherThan(told)));
+    }
+    Invariant.awaitDelivery(world);
+    world.balance(world.sites);
+  }
+
+  private static void pauseSubscription(World world) {
+    var path = "/subscriptions/" + world.anyOf(List.of(World.ALL, World.FILTERED, World.WEBHOOK));
+    world.post(world.anyConsumer(), path + "/pause", World.SIGNATURE);
+    world.awaitTraffic();
+    world.post(world.anyConsumer(), path + "/resume", World.SIGNATURE);
+  }
+
+  /** The consumer gets the new version late, so flows block until then. */
+  private static void changeType(World world) {
+    var path = "/flow-types/" + Catalog.TYPE;
+    var type = world.catalog.nextType();
+    world.sources.forEach(source -> world.put(source.producer(), path, type));
+    world.catalog.useNextVersion();
+    world.awaitTraffic();
+    world.put(world.anyConsumer(), path, type);
+  }
+
+  /**
+   * The outbox goes back to an older dump, and {@code resume} recovers the rest from the consumer.
+   * The application's rows are dumped later, which stands for recreating them as the manual says.
+   */
+  private static void restoreProducer(World world, Step<Database> damage) throws Exception {
+    var source = world.anyOf(world.added);
+    var copy = source.database().emptyCopy();
+    source.database().dumpInto(copy, "--schema=outbox");
+    damage.run(copy);
+    source.application().stop();
+    Invariant.awaitApplied(world, source);
+    source.database().dumpInto(copy, "--schema=app");
+    source.database().replaceWith(copy);
+    world
+        .await("the producer notices the restore")
+        .until(() -> source.producer().get("/epoch").body().has("restored"));
+    Invariant.SERVICES_ARE_READY.await(world);
+    var producer = "--producer=" + source.producer().url();
+    var consumer = "--consumer=" + world.anyConsumer().url();
+    assertThat(World.errorsOf("resume", producer, consumer)).as("inorder resume").isEmpty();
+    source.application().start();
+  }
+
+  /** The inbox and the workers' table go back to an older dump together. */
+  private static void restoreConsumer(World world, Step<Database> damage) throws Exception {
+    var copy = world.consumerDb.emptyCopy();
+    world.consumerDb.dumpInto(copy, "--schema=inbox*|app");
+    damage.run(copy);
+    world.consumerDb.replaceWith(copy);
+    world.consumerWasRestored();
+    Invariant.SERVICES_ARE_READY.await(world);
+  }
+
+  private static void rewrite(World world, Rewrite rewrite) throws SQLException {
+    world.anyOf(world.sources).database().rewrite(rewrite);
+    world.consumerDb.rewrite(rewrite);
+  }
+
+  /** Another role creates a schema whose name looks like that of a source. */
+  private static void createForeignSchema(World world) throws SQLException {
+    var id = new UUID(world.random.nextLong(), world.random.nextLong());
+    world.consumerDb.run("GRANT CREATE ON DATABASE stock TO other");
+    world.consumerDb.runAs("other", "CREATE SCHEMA inbox_" + id.toString().replace('-', '_'));
+  }
+}

@@ -1,0 +1,224 @@
+package dev.inorder.system.random;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.inorder.event.Event;
+import dev.inorder.event.EventReader;
+import dev.inorder.system.handlers.Jdbc;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Books entries on accounts, and appends an event for each in the same transaction. Its table
+ * {@code entry} is the oracle. All sources use the same flow IDs and event IDs.
+ */
+final class Application implements AutoCloseable {
+  private static final int THREADS = 2;
+  private static final int TRANSACTIONS_PER_SESSION = 10;
+  private static final Duration PACE = Duration.ofMillis(100);
+
+  /** The load comes in bursts with a trickle between them, so a slow machine gets no more of it. */
+  private static final int BURST = 60;
+
+  private static final int TRICKLE_ONE_IN = 20;
+
+  private static final String SETUP =
+      """
+      GRANT USAGE ON SCHEMA outbox TO app;
+      GRANT EXECUTE ON FUNCTION outbox.append TO app;
+      CREATE SCHEMA app AUTHORIZATION app;
+      SET ROLE app;
+      CREATE TABLE app.account (id text PRIMARY KEY, entries bigint NOT NULL);
+      CREATE TABLE app.entry (account text, number bigint, event_id text, kind text, version integer, payload text)\
+      """;
+
+  /** Text is sent as bytes, because the driver sends UTF-8 whatever the client encoding is. */
+  private static final String BOOK =
+      """
+      WITH account AS (
+        INSERT INTO app.account VALUES (convert_from(?, 'UTF8'), 1)
+        ON CONFLICT (id) DO UPDATE SET entries = account.entries + 1 RETURNING id, entries
+      ), entry AS (
+        INSERT INTO app.entry SELECT id, entries, nullif(?, ''), ?, ?, convert_from(?, 'UTF8') FROM account RETURNING *
+      ) SELECT outbox.append(account, kind, payload::PAYLOAD_TYPE, event_id, CASE WHEN ? THEN number - 1 END, version) FROM entry\
+      """;
+
+  /** Only an ID that {@code append} generated comes from Inorder's tables. */
+  private static final String ENTRIES =
+      """
+      SELECT format('{"event_id":%s,"flow_id":%s,"seq":%s,"kind":"%s","schema":%s,"payload":%s}',
+        to_json(coalesce(event_id, (SELECT event_id FROM outbox.outbox WHERE flow_id = account AND seq = number), 'missing')),
+        to_json(account), number, kind, version, payload)
+      FROM app.entry ORDER BY account, number\
+      """;
+
+  private static final List<String> SETTINGS =
+      List.of(
+          "client_encoding = WIN1252",
+          "client_encoding = LATIN1",
+          "client_encoding = SJIS",
+          "standard_conforming_strings = off",
+          "bytea_output = escape",
+          "search_path = ''",
+          "extra_float_digits = -15",
+          "array_nulls = off",
+          "transform_null_equals = on",
+          "quote_all_identifiers = on",
+          "TimeZone = 'Pacific/Chatham'",
+          "default_transaction_isolation = 'repeatable read'",
+          "default_transaction_isolation = serializable");
+
+  /** A {@code %d} takes a number that no other entry has. */
+  private static final List<String> PAYLOADS =
+      List.of(
+          "{\"entry\":%d,\"total\":12.50}",
+          "{ \"name\": \"Müller\", \"entry\": %d }",
+          "{\"entry\":%d,\"名前\":\"😀 \\u00e9\",\"text\":\"a \\\"b\\\" \\\\ 'c'\\n\"}",
+          "{\"entry\":%d,\"z\":[1e2,null,{\"b\":0.10,\"a\":12345678901234567890123}]}",
+          "{\"payload\":{\"a\":1},\"schema\":2,\"seq\":7}",
+          "{}");
+
+  private static final List<String> ACCOUNTS = List.of("account:", "Größe/", "口座'\"");
+  private static final List<String> PAYLOAD_TYPES = List.of("text", "json", "jsonb");
+
+  private final Database database;
+  private final Catalog catalog;
+  private final List<Thread> threads = new ArrayList<>();
+  private final List<String> refusals = new CopyOnWriteArrayList<>();
+  private final AtomicInteger entries = new AtomicInteger();
+
+  /** A transaction holds one permit, and a stopped application has none. */
+  private final Semaphore permits = new Semaphore(0, true);
+
+  private volatile int burstEnd = BURST;
+  private volatile boolean isClosed;
+
+  /** Creates the tables. The application is stopped at first. */
+  Application(Database database, Catalog catalog, Random random) throws SQLException {
+    this.database = database;
+    this.catalog = catalog;
+    database.run(SETUP);
+    for (int i = 0; i < THREADS; i++) {
+      var own = new Random(random.nextLong());
+      threads.add(Thread.ofPlatform().daemon().start(() -> runSessions(own)));
+    }
+  }
+
+  void start() {
+    permits.release(THREADS);
+  }
+
+  /** Returns when no transaction is open. */
+  void stop() {
+    permits.acquireUninterruptibly(THREADS);
+  }
+
+  /** Starts a burst of entries, and returns the condition that it is under way. */
+  Callable<Boolean> burst() {
+    int start = entries.get();
+    burstEnd = start + BURST;
+    return () -> entries.get() >= start + BURST / 3;
+  }
+
+  /** The errors that were not transient. Every append is valid, so there should be none. */
+  List<String> refusals() {
+    return List.copyOf(refusals);
+  }
+
+  /** The events that the committed entries stand for, those of each flow in order. */
+  List<Event> events() throws SQLException {
+    return database.run(ENTRIES).stream().map(EventReader::readStored).toList();
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    threads.forEach(Thread::interrupt);
+  }
+
+  private void runSessions(Random random) {
+    while (!isClosed) {
+      var settings = List.of(anyOf(SETTINGS, random), anyOf(SETTINGS, random));
+      try {
+        runSession(settings, random);
+      } catch (SQLException e) {
+        if (!Jdbc.isTransient(e)) {
+          var message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+          refusals.add("%s with %s: %s".formatted(e.getSQLState(), settings, message));
+        }
+        LockSupport.parkNanos(PACE.toNanos());
+      } catch (InterruptedException _) {
+        return;
+      }
+    }
+  }
+
+  private void runSession(List<String> settings, Random random)
+      throws SQLException, InterruptedException {
+    try (var connection =
+        DriverManager.getConnection(database.url("app") + "&allowEncodingChanges=true")) {
+      for (var setting : settings) {
+        Jdbc.run(connection, "SET " + setting);
+      }
+      connection.setAutoCommit(false);
+      for (int i = 0; i < TRANSACTIONS_PER_SESSION; i++) {
+        permits.acquire();
+        try {
+          transact(connection, random);
+        } finally {
+          permits.release();
+        }
+        do {
+          Thread.sleep(PACE);
+        } while (entries.get() >= burstEnd && random.nextInt(TRICKLE_ONE_IN) != 0);
+      }
+    }
+  }
+
+  /** Stays open for a moment, so that transactions commit in another order than they appended. */
+  private void transact(Connection connection, Random random)
+      throws SQLException, InterruptedException {
+    var account = anyOf(ACCOUNTS, random) + (entries.get() / 100 + random.nextInt(3));
+    for (int left = 1 + random.nextInt(3); left > 0; left--) {
+      var savepoint = connection.setSavepoint();
+      book(connection, account, random);
+      if (random.nextInt(10) == 0) {
+        connection.rollback(savepoint);
+      }
+    }
+    Thread.sleep(random.nextInt(30));
+    if (random.nextInt(6) == 0) {
+      connection.rollback();
+    } else {
+      connection.commit();
+    }
+  }
+
+  private void book(Connection connection, String account, Random random) throws SQLException {
+    int entry = entries.incrementAndGet();
+    var kind = catalog.anyKind(random);
+    Jdbc.run(
+        connection,
+        BOOK.replace("PAYLOAD_TYPE", anyOf(PAYLOAD_TYPES, random)),
+        account.getBytes(UTF_8),
+        random.nextBoolean() ? "entry-" + entry : "",
+        kind,
+        catalog.anyVersion(kind, random),
+        anyOf(PAYLOADS, random).formatted(entry).getBytes(UTF_8),
+        random.nextInt(4) == 0);
+  }
+
+  private static String anyOf(List<String> values, Random random) {
+    return values.get(random.nextInt(values.size()));
+  }
+}

@@ -1,0 +1,63 @@
+package dev.inorder.system.random;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/**
+ * The kinds and schema versions that the application uses. Both grow during a run: the operator
+ * defines the next one, and only then does the application use it.
+ */
+final class Catalog {
+  static final String TYPE = "ledger";
+
+  /** The one kind that has schema versions, and that the filtered subscription never wants. */
+  static final String NOTED = TYPE + ".noted";
+
+  /** The filter has a limit, so it drops a kind long after the application has stopped using it. */
+  private static final int KINDS_IN_FILTER = 50;
+
+  private final AtomicInteger kinds = new AtomicInteger();
+  private final AtomicInteger versions = new AtomicInteger();
+
+  /** The flow type, with one more version than is in use. */
+  String nextType() {
+    return IntStream.rangeClosed(1, versions.get() + 1)
+        .mapToObj("\"%d\":{\"type\":\"object\"}"::formatted)
+        .collect(joining(",", "{\"type\":\"" + TYPE + "\",\"events\":{\"noted\":{", "}}}"));
+  }
+
+  void useNextVersion() {
+    versions.incrementAndGet();
+  }
+
+  /** The filtered subscription, with one more kind than is in use. */
+  String nextFilter() {
+    int next = kinds.get() + 1;
+    return IntStream.rangeClosed(Math.max(1, next - KINDS_IN_FILTER), next)
+        .mapToObj(number -> '"' + kind(number) + '"')
+        .collect(joining(",", "{\"kinds\":[", "]}"));
+  }
+
+  void useNextKind() {
+    kinds.incrementAndGet();
+  }
+
+  String anyKind(Random random) {
+    return random.nextInt(3) == 0 ? NOTED : kind(recent(kinds, random));
+  }
+
+  int anyVersion(String kind, Random random) {
+    return kind.equals(NOTED) ? recent(versions, random) : 1;
+  }
+
+  private static int recent(AtomicInteger newest, Random random) {
+    return Math.max(1, newest.get() - random.nextInt(3) / 2);
+  }
+
+  private static String kind(int number) {
+    return TYPE + ".posted_" + number;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.inorder.system.random;
+
+import dev.inorder.launcher.Client;
+import dev.inorder.launcher.Service;
+import dev.inorder.launcher.Stack;
+import dev.inorder.launcher.Surroundings;
+import java.util.Map;
+
+/** A producer with its relay, and one of the consumer's replicas. */
+final class Site implements AutoCloseable {
+  private final Database database;
+  private final Stack stack;
+  private final Map<String, String> settings;
+
+  /** Prepares the processes. The relay delivers to the balancer, and so to any replica. */
+  Site(Surroundings surroundings, Database database, Database consumerDb, String balancer) {
+    this.database = database;
+    this.stack =
+        new Stack(
+            surroundings,
+            (service, line) ->
+                System.out.printf("%s %s | %s%n", database.name(), service.word(), line));
+    this.settings =
+        Map.of(
+            "PRODUCER_DB",
+            database.serviceUrl(),
+            "PRODUCER_LEASE_MS",
+            "4000",
+            "CONSUMER_DB",
+            consumerDb.serviceUrl(),
+            "RELAY_CONSUMER_URL",
+            balancer);
+  }
+
+  /** The producer's. */
+  Database database() {
+    return database;
+  }
+
+  /** Does not wait for the service; {@link #client} does. */
+  void start(Service service) {
+    stack.start(service, settings);
+  }
+
+  void kill(Service service) {
+    stack.kill(service);
+  }
+
+  Client client(Service service) {
+    return stack.client(service);
+  }
+
+  @Override
+  public void close() {
+    stack.close();
+  }
+
+  @Override
+  public String toString() {
+    return database.name();
+  }
+}
