@@ -22,6 +22,11 @@ public record Pairing(List<Candidate> candidates) {
   /** How long it must have no relay at all before a refused one replaces it. */
   static final Duration RIVAL_TIMEOUT = Duration.ofSeconds(30);
 
+  /**
+   * How long it can then take its place back. A deployment is shorter, a decommissioning longer.
+   */
+  static final Duration RETURN_PERIOD = Duration.ofDays(1);
+
   /** Of the time between two offers. The rest may have been this producer's own downtime. */
   private static final Duration LONGEST_COUNTED = Duration.ofSeconds(2);
 
@@ -31,7 +36,9 @@ public record Pairing(List<Candidate> candidates) {
     /** It replaces the paired consumer unless that one responds. */
     WAITING,
     /** It has run beside the paired consumer, so it is no replacement for a lost one. */
-    REFUSED
+    REFUSED,
+    /** It lost its place to a refused one while its relays were away. Never shown to a relay. */
+    DISPLACED
   }
 
   /**
@@ -64,7 +71,10 @@ public record Pairing(List<Candidate> candidates) {
   public Status statusOf(String id) {
     return paired().isEmpty()
         ? Status.PAIRED
-        : find(id).map(Candidate::status).orElse(Status.REFUSED);
+        : find(id)
+            .map(Candidate::status)
+            .filter(status -> status != Status.DISPLACED)
+            .orElse(Status.REFUSED);
   }
 
   /** Why a consumer that is not the paired one gets no events, and the remedy. */
@@ -91,12 +101,24 @@ public record Pairing(List<Candidate> candidates) {
       return confirmed();
     }
     var candidate = find(id).orElseGet(() -> newcomer(id, offer, now));
+    var promoted = new Candidate(id, offer.address, Status.PAIRED, Duration.ZERO, now);
+    if (candidate.status == Status.DISPLACED) {
+      return now.isBefore(candidate.seen.plus(RETURN_PERIOD))
+          ? with(promoted).confirmed()
+          : with(new Candidate(id, offer.address, Status.REFUSED, Duration.ZERO, now));
+    }
     long passed = Duration.between(candidate.seen, now).toMillis();
     var silence = candidate.silence.plusMillis(Math.clamp(passed, 0, LONGEST_COUNTED.toMillis()));
     var timeout = candidate.status == Status.REFUSED ? RIVAL_TIMEOUT : TIMEOUT;
-    return paired().isEmpty() || silence.compareTo(timeout) >= 0
-        ? with(new Candidate(id, offer.address, Status.PAIRED, Duration.ZERO, now)).confirmed()
-        : with(new Candidate(id, offer.address, candidate.status, silence, now));
+    if (paired().isPresent() && silence.compareTo(timeout) < 0) {
+      return with(new Candidate(id, offer.address, candidate.status, silence, now));
+    }
+    var taken = with(promoted).confirmed();
+    return paired()
+        .filter(_ -> candidate.status == Status.REFUSED)
+        .map(old ->
+            taken.with(new Candidate(old.id, old.address, Status.DISPLACED, Duration.ZERO, now)))
+        .orElse(taken);
   }
 
   private static boolean isFor(Candidate consumer, Offer offer) {
@@ -109,7 +131,7 @@ public record Pairing(List<Candidate> candidates) {
     return switch (offer.previous.flatMap(this::find).orElse(fresh).status) {
       case PAIRED -> fresh.with(Status.WAITING, TIMEOUT.minus(SUCCESSOR_TIMEOUT));
       case WAITING -> fresh;
-      case REFUSED -> fresh.with(Status.REFUSED, Duration.ZERO);
+      case REFUSED, DISPLACED -> fresh.with(Status.REFUSED, Duration.ZERO);
     };
   }
 
@@ -118,7 +140,9 @@ public record Pairing(List<Candidate> candidates) {
     return new Pairing(
         candidates.stream()
             .map(each ->
-                each.status == Status.PAIRED ? each : each.with(Status.REFUSED, Duration.ZERO))
+                each.status == Status.PAIRED || each.status == Status.DISPLACED
+                    ? each
+                    : each.with(Status.REFUSED, Duration.ZERO))
             .toList());
   }
 

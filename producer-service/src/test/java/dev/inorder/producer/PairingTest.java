@@ -84,6 +84,20 @@ class PairingTest {
   }
 
   @Test
+  void firstConsumerTakesItsPlaceBackFromARefusedOneWithinADay() {
+    refuse("B");
+    everySecond(100, () -> offer("B"));
+    assertThat(pairing.statusOf("A")).isEqualTo(REFUSED);
+
+    everySecond(100, () -> assertThat(offer("A")).isEqualTo(PAIRED), () -> offer("B"));
+    assertThat(pairing.statusOf("B")).isEqualTo(REFUSED);
+
+    everySecond(100, () -> offer("B"));
+    now = now.plus(Pairing.RETURN_PERIOD);
+    everySecond(100, () -> assertThat(offer("A")).isEqualTo(REFUSED), () -> offer("B"));
+  }
+
+  @Test
   void downtimeOfTheProducerIsNotSilenceOfTheConsumer() {
     offer("B");
     now = now.plusSeconds(3_600);

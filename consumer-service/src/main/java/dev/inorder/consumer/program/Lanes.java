@@ -11,6 +11,7 @@ import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.Database;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.database.SqlFailure;
 import dev.inorder.kit.http.Answer;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
@@ -146,11 +147,16 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
 
   @Override
   public <T> Optional<T> attempt(SourceQueue queue, Function<SourceQueue, T> work) {
+    return additionalSource(queue)
+        .map(source -> faults.attempt(source, () -> work.apply(queue)))
+        .orElseGet(() -> Optional.of(work.apply(queue)));
+  }
+
+  private Optional<String> additionalSource(SourceQueue queue) {
     return others.bySource().entrySet().stream()
         .filter(lane -> lane.getValue().queue().equals(queue))
-        .findFirst()
-        .map(lane -> faults.attempt(lane.getKey(), () -> work.apply(queue)))
-        .orElseGet(() -> Optional.of(work.apply(queue)));
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   @Override
@@ -192,7 +198,7 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
     var fault = first.database().fault();
     if (fault.isEmpty()) {
       checks.forEach(
-          (source, check) -> check.join().ifPresent(cause -> faults.fail(source, cause, 0)));
+          (source, check) -> check.join().ifPresent(cause -> faults.report(source, cause)));
     }
     return fault;
   }
@@ -239,6 +245,10 @@ final class Lanes implements FlowTypes, Sources, AutoCloseable {
       if (lane(request).equals(lane)) {
         throw e;
       }
+    } catch (SqlFailure e) {
+      additionalSource(lane.queue())
+          .ifPresent(source -> faults.report(source, SqlFailure.reason(e)));
+      throw e;
     }
     return answer(request, route);
   }

@@ -49,13 +49,21 @@ final class SourceFaults {
     try {
       return Optional.of(work.get());
     } catch (RuntimeException e) {
-      fail(source, cause(e), System.nanoTime() - start);
+      long took = System.nanoTime() - start;
+      fail(source, cause(e), Math.clamp(BACKOFF_FACTOR * took, SHORTEST_BACKOFF, LONGEST_BACKOFF));
       return Optional.empty();
     }
   }
 
-  void fail(String source, String cause, long tookNanos) {
-    long backoff = Math.clamp(BACKOFF_FACTOR * tookNanos, SHORTEST_BACKOFF, LONGEST_BACKOFF);
+  /** Reports a failure of a request or a probe, which is no reason to delay the background work. */
+  void report(String source, String cause) {
+    var backoff = faults.get(source);
+    if (backoff == null || backoff.isOlderThan(0)) {
+      fail(source, cause, 0);
+    }
+  }
+
+  private void fail(String source, String cause, long backoff) {
     var earlier = faults.put(source, new Fault(cause, System.nanoTime() + backoff));
     if (earlier == null || earlier.isOlderThan(REPORTED_AFTER_BACKOFF)) {
       news.accept(source, cause);

@@ -84,6 +84,18 @@ class TakeSourcesTest extends TakeFixture {
   }
 
   @Test
+  void sourceThatFailsOnlyItsDeliveriesIsReported() {
+    addBothSources();
+    consumer.tables().change("ALTER TABLE " + secondSchema() + ".inbox_log ADD CHECK (false)");
+
+    eventually(() -> {
+      assertThat(consumer.post("/inbox" + SECOND, logged("B", 1)).status()).isEqualTo(500);
+      assertThat(consumer.get("/sources").body().at("/sources/1/error").asText())
+          .contains("inbox_log");
+    });
+  }
+
+  @Test
   void consumerStartsBesideABrokenSourceAndOpensItLater() throws SQLException {
     addBothSources();
     applyTo(SECOND, logged("B", 1));
@@ -177,8 +189,10 @@ class TakeSourcesTest extends TakeFixture {
   }
 
   private void addBothSources() {
-    consumer.put("/sources/" + SOURCE, "{}");
-    consumer.put("/sources/" + OTHER_SOURCE, "{}");
+    for (var source : List.of(SOURCE, OTHER_SOURCE)) {
+      eventually(
+          () -> assertThat(consumer.put("/sources/" + source, "{}").status()).isEqualTo(200));
+    }
   }
 
   private String secondSchema() {

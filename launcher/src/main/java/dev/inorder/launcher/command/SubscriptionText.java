@@ -26,7 +26,7 @@ record SubscriptionText(Terminal terminal, Optional<String> source) {
             Column.id("last error"));
     for (var each : subscriptions) {
       table.rowWithNote(
-          isPaused(each) ? "paused: " + each.path("reason").asText() : "",
+          note(each),
           each.path("name").asText(),
           each.path("state").asText(),
           each.path("lag").asText(),
@@ -36,6 +36,19 @@ record SubscriptionText(Terminal terminal, Optional<String> source) {
           each.at("/last_error/error").asText());
     }
     return table.isEmpty() ? List.of("No subscriptions.") : table.lines(terminal);
+  }
+
+  private static String note(JsonNode subscription) {
+    List<String> notes = new ArrayList<>();
+    if (isPaused(subscription)) {
+      notes.add("paused: " + subscription.path("reason").asText());
+    }
+    for (var source : subscription.path("unusable_sources")) {
+      notes.add(
+          "source %s is unusable and not counted; GET /sources has the cause"
+              .formatted(source.asText()));
+    }
+    return String.join("; ", notes);
   }
 
   /** The failing flows of one source, and the commands for the first of them. */

@@ -60,7 +60,7 @@ final class Continuity {
     var tx = open.statements();
     if (stamp.table() == 0) {
       throw new DatabaseUnusable(
-          "the service's tables are gone; restore them, or restart the service to create empty ones");
+          "the service's tables are gone; restore them. Starting over with empty ones makes subscriptions handle all events again");
     }
     var found = Identity.read(tx);
     if (!found.id().equals(before.identity.id())) {

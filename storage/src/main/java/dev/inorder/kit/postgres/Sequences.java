@@ -30,13 +30,11 @@ final class Sequences {
   private record Sequence(String table, String name, boolean maySet) {}
 
   /**
-   * Raises each sequence that is behind its rows. A sequence that is in use is never behind, and
-   * the lock keeps a second process from lowering one that the first has raised and used since.
+   * Raises each sequence that is behind its rows. A sequence that is in use is never behind.
    *
    * @throws DatabaseUnusable if the user may not do that
    */
   static void catchUp(Transaction tx, Schema schema) {
-    tx.change(new Ddl(schema).lock());
     var sequences =
         tx.list(
             READABLE,
@@ -44,10 +42,14 @@ final class Sequences {
             Requirements.tables(schema));
     for (var sequence : sequences) {
       long used = highest(tx, sequence.table, schema);
-      if (used > tx.find(LAST_VALUE, row -> row.integer(1), sequence.name).orElseThrow()) {
+      if (used > lastValue(tx, sequence)) {
         raise(tx, sequence, used);
       }
     }
+  }
+
+  private static long lastValue(Transaction tx, Sequence sequence) {
+    return tx.find(LAST_VALUE, row -> row.integer(1), sequence.name).orElseThrow();
   }
 
   private static long highest(Transaction tx, String table, Schema schema) {
@@ -65,6 +67,10 @@ final class Sequences {
           "the sequence %s is behind position %d of its table, and the database user may not raise it; grant UPDATE on the sequence"
               .formatted(sequence.name, used));
     }
-    tx.find(SET, _ -> true, sequence.name, used);
+    // Another process may have raised it and used it since.
+    tx.lock(sequence.name);
+    if (used > lastValue(tx, sequence)) {
+      tx.find(SET, _ -> true, sequence.name, used);
+    }
   }
 }

@@ -2,7 +2,7 @@
 CREATE TABLE consumer_pairing (
   consumer   text COLLATE "C" NOT NULL PRIMARY KEY,
   address    text   NOT NULL,
-  status     text   NOT NULL CONSTRAINT consumer_pairing_status_is_known CHECK (status IN ('paired', 'waiting', 'refused')),
+  status     text   NOT NULL CONSTRAINT consumer_pairing_status_is_known CHECK (status IN ('paired', 'waiting', 'refused', 'displaced')),
   -- How long it has been offered since the paired consumer was last heard of, counted up to seen_at.
   silence_ms bigint NOT NULL,
   seen_at    bigint NOT NULL

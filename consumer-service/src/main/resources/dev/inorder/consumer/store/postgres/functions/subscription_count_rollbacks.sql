@@ -48,10 +48,10 @@ BEGIN
   WHERE subscription = own AND coalesce(watched, oldest.position) IS NOT NULL;
 
   -- One statement, so that the new bound covers every row for which it removes a lowered one. It searches from the
-  -- start, so a wrong bound cannot last.
+  -- start, so a wrong bound cannot last. Rows that are not first count too, because a worker may be removing the one before.
   WITH lowest AS (
     SELECT coalesce(
-      (SELECT position FROM subscription_head WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1),
+      (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1),
       (SELECT position + 1 FROM subscription_feed WHERE subscription = own)) AS position
   ), added AS (
     INSERT INTO subscription_bound SELECT own, coalesce(bound.version, 0) + 1, position, hold FROM lowest
