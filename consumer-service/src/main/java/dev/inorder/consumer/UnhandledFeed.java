@@ -1,6 +1,6 @@
 package dev.inorder.consumer;
 
-import dev.inorder.kit.database.Sha256;
+import dev.inorder.event.Digest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +31,9 @@ public final class UnhandledFeed {
   /** A list, and what it adds to a position; nothing if it is empty. */
   public record Listed(List<Unhandled> flows, String digest) {
     static Listed of(List<Unhandled> flows) {
+      var digest = Digest.of(flows.toString()).value();
       return new Listed(
-          flows, flows.isEmpty() ? "" : ".u" + Sha256.of(flows.toString()).substring(0, 16));
+          flows, flows.isEmpty() ? "" : ".u" + digest.substring(digest.length() - 16));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.inorder.producer.program;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -259,9 +260,13 @@ class ThreeLedgersTest {
     tell("", gap("A", 2));
     assertThat(ledgers("A")).isEqualTo("{\"committed\":3,\"accepted\":1,\"applied\":1}");
     assertThat(claimed()).containsExactly("A-2", "A-3");
-    assertThat(producer.get("/metrics").body())
-        .contains("inorder_events_lost_total 2.0")
-        .contains("inorder_outbox_backlog 2.0");
+    // On PostgreSQL, a recount of the backlog may cross with the requests and is then repeated.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() ->
+            assertThat(producer.get("/metrics").body())
+                .contains("inorder_events_lost_total 2.0")
+                .contains("inorder_outbox_backlog 2.0"));
   }
 
   @Test
