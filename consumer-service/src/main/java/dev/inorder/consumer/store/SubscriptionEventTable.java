@@ -50,8 +50,14 @@ final class SubscriptionEventTable {
           FROM added\
           """);
 
+  /** A restore can put earlier rows back while a request is in flight. It is then sent again. */
   private static final String REMOVE =
-      "DELETE FROM subscription_event WHERE subscription = ? AND flow_id = ? AND seq = ?";
+      """
+      DELETE FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 AND seq = ?3 AND seq = (
+        SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 ORDER BY seq LIMIT 1
+      )\
+      """;
+
   private static final String PROMOTE =
       """
       UPDATE OR FAIL subscription_event SET ready = 1

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -334,6 +335,30 @@ class WebhookTest extends SubscriptionFixture {
     assertThat(status("mail").path("state").asText()).isEqualTo("paused");
     assertThat(status("mail").path("reason").asText()).contains("restored or lost");
     assertThat(receiver.steps()).isEmpty();
+  }
+
+  @Test
+  void successOfARequestFromBeforeARestoreDoesNotOvertakeRestoredEvents() {
+    var isRestored = new AtomicBoolean();
+    receiver.respondWith(request -> {
+      if (request.text().contains("\"seq\":2") && !isRestored.getAndSet(true)) {
+        // The queue as it was before seq 1 was handled.
+        consumer.tables().change("DELETE FROM subscription_cursor");
+        consumer.tables().change("UPDATE subscription_event SET ready = 0");
+        consumer
+            .tables()
+            .change(
+                "INSERT INTO subscription_event (subscription, flow_id, seq, position, ready) SELECT id, 'A', 1, 1, 1 FROM subscription");
+      }
+      return 204;
+    });
+    subscribe("mail", receiver.webhook(""));
+
+    apply(logged("A", 1), logged("A", 2));
+
+    eventually(() -> assertThat(receiver.steps()).containsExactly("A1", "A2", "A1", "A2"));
+    assertThat(receiver.received().get(2).text()).contains("\"previous_seq\":0");
+    assertThat(receiver.received().get(3).text()).contains("\"previous_seq\":1");
   }
 
   @Test
