@@ -66,6 +66,8 @@ final class SubscriptionEventTable {
         ORDER BY seq LIMIT 1
       )\
       """;
+
+  /** Counting makes the old cursors go first, in case a new one has the same key. */
   private static final Sql MOVE_CURSOR =
       new Sql(
           """
@@ -81,10 +83,12 @@ final class SubscriptionEventTable {
                 SELECT ctid FROM subscription_cursor WHERE subscription = own AND flow_id = id
                 ORDER BY seq DESC LIMIT 1
               ) FROM given
-            ))
+            )) RETURNING 1
           )
-          INSERT INTO subscription_cursor (subscription, flow_id, seq) SELECT * FROM given\
+          INSERT INTO subscription_cursor (subscription, flow_id, seq)
+          SELECT * FROM given WHERE (SELECT count(*) FROM replaced) >= 0\
           """);
+
   private static final String FAIL =
       """
       UPDATE subscription_event

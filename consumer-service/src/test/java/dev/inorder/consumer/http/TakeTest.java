@@ -70,6 +70,24 @@ class TakeTest extends TakeFixture {
   }
 
   @Test
+  void eventThatIsQueuedAgainManuallyStopsNoOtherFlow() throws SQLException {
+    queue("", logged("A", 1));
+    var worker = worker();
+    consumer.tables().change("CREATE TABLE saved AS TABLE subscription_event");
+    assertThat(take(worker, 10)).containsExactly("A1");
+    worker.commit();
+    consumer.tables().change("INSERT INTO subscription_event TABLE saved");
+    queue("", logged("B", 1));
+
+    List<String> handled = new ArrayList<>();
+    eventually(() -> {
+      handled.addAll(take(worker, 10));
+      worker.commit();
+      assertThat(handled).containsExactlyInAnyOrder("A1", "B1");
+    });
+  }
+
+  @Test
   void openTransactionHoldsOnlyItsFlowAndLosesNoLaterEvent() throws SQLException {
     queue("", logged("A", 1));
     var slow = worker();

@@ -9,8 +9,10 @@ BEGIN
   ), replaced AS (
     DELETE FROM subscription_cursor WHERE subscription = own AND flow_id = flow AND seq = (
       SELECT seq FROM subscription_cursor WHERE subscription = own AND flow_id = flow ORDER BY seq DESC LIMIT 1)
+    RETURNING 1
   )
-  INSERT INTO subscription_cursor (subscription, flow_id, seq) VALUES (own, flow, last);
+  -- Counting makes the old cursor go first. It has the same key if an operator has queued its event again.
+  INSERT INTO subscription_cursor (subscription, flow_id, seq) SELECT own, flow, last WHERE (SELECT count(*) FROM replaced) >= 0;
   -- A statement of its own, to see rows that were queued while the DELETE waited. A row that was rolled back twice
   -- is taken alone.
   UPDATE subscription_event SET ready = (attempts < 2)::integer, retry_at = CASE WHEN attempts > 1 THEN subscription_now() END
