@@ -4,6 +4,7 @@ import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FlowFiles;
@@ -41,7 +42,8 @@ public record ConsumerSettings(
     Optional<Supplier<List<SealingSecret>>> secrets,
     Map<Path, FlowType> flowTypes,
     List<Definition> subscriptions,
-    WebhookHosts webhookHosts) {
+    WebhookHosts webhookHosts,
+    Upstreams upstreams) {
   private static final int LARGEST_LIMIT = 999_999_999;
 
   /**
@@ -70,7 +72,8 @@ public record ConsumerSettings(
             List.of()),
         FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"),
         SubscriptionFile.fromSetting(settings),
-        WebhookHosts.fromSetting(settings));
+        WebhookHosts.fromSetting(settings),
+        Upstreams.NONE);
   }
 
   private static int limit(Settings settings, String name, int otherwise) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.Settings;
@@ -39,7 +40,8 @@ class ConsumerSettingsTest {
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                WebhookHosts.LOOPBACK));
+                WebhookHosts.LOOPBACK,
+                Upstreams.NONE));
   }
 
   @Test
@@ -68,7 +70,8 @@ class ConsumerSettingsTest {
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                WebhookHosts.LOOPBACK));
+                WebhookHosts.LOOPBACK,
+                Upstreams.NONE));
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.server.HttpServer;
@@ -139,7 +140,8 @@ class OperationsTest {
               Optional.empty(),
               Map.of(),
               List.of(),
-              WebhookHosts.LOOPBACK);
+              WebhookHosts.LOOPBACK,
+              Upstreams.NONE);
       assertThatThrownBy(() ->
               ConsumerService.start(
                   settings, InstantSource.system(), new KitTelemetry(() -> {}, Optional.empty())))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.Event;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.operations.KitTelemetry;
@@ -103,7 +104,8 @@ public final class RunningConsumer implements AutoCloseable {
         Optional.empty(),
         Map.of(),
         List.of(),
-        WebhookHosts.LOOPBACK);
+        WebhookHosts.LOOPBACK,
+        Upstreams.NONE);
   }
 
   public Tables tables() {

@@ -3,6 +3,7 @@ package dev.inorder.producer;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.EntranceSettings;
+import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowType;
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param lease how long a relay may keep what it claimed
  * @param age from which on the events of finished flows are archived; without it they never are
  * @param flowTypes the definitions to register at start, by file
+ * @param name what readers must call this producer; without it they may call it anything
+ * @param hasRelay whether a relay pushes the events to a consumer
  */
 public record ProducerSettings(
     Entrance entrance,
@@ -25,10 +28,17 @@ public record ProducerSettings(
     int backlogLimit,
     Duration lease,
     Optional<Duration> age,
-    Map<Path, FlowType> flowTypes) {
+    Map<Path, FlowType> flowTypes,
+    Optional<String> name,
+    boolean hasRelay) {
   private static final int LARGEST_BACKLOG = 999_999_999;
   private static final int LEAST_LEASE_MS = 1_000;
   private static final int LONGEST_LEASE_MS = 600_000;
+
+  private enum Relay {
+    ON,
+    OFF
+  }
 
   /**
    * Reads the variables.
@@ -43,6 +53,8 @@ public record ProducerSettings(
         settings.integer("PRODUCER_BACKLOG_LIMIT", 10_000_000, 1, LARGEST_BACKLOG),
         Duration.ofMillis(lease),
         settings.days("PRODUCER_KEEP_DAYS"),
-        FlowFiles.fromSetting(settings, "PRODUCER_FLOWS"));
+        FlowFiles.fromSetting(settings, "PRODUCER_FLOWS"),
+        ServiceName.read(settings, "PRODUCER_NAME"),
+        settings.choice("PRODUCER_RELAY", Relay.ON) == Relay.ON);
   }
 }
