@@ -2,6 +2,7 @@ package dev.inorder.consumer;
 
 import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.apply.StepOutcome;
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.ReceiveOutcome;
 import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
@@ -46,15 +47,15 @@ final class ConsumerTelemetry {
   /**
    * Tells what became of the events of a request.
    *
-   * @param traces those that came with them
+   * @param contexts what came beside them
    */
-  void on(List<ReceiveOutcome> outcomes, Map<EventId, TraceParent> traces) {
+  void on(List<ReceiveOutcome> outcomes, Map<EventId, EventContext> contexts) {
     for (var outcome : outcomes) {
       received.count(outcome.word());
       switch (outcome) {
-        case Accepted(var event) -> accepted(event, traces);
-        case IdConflict(var event) -> refused(event, outcome, traces);
-        case SequenceConflict(var event, _) -> refused(event, outcome, traces);
+        case Accepted(var event) -> accepted(event, contexts);
+        case IdConflict(var event) -> refused(event, outcome, contexts);
+        case SequenceConflict(var event, _) -> refused(event, outcome, contexts);
         case InvalidEvent _, Duplicate _, InboxFull _ -> {}
       }
     }
@@ -77,10 +78,10 @@ final class ConsumerTelemetry {
     }
   }
 
-  private void accepted(Event event, Map<EventId, TraceParent> traces) {
+  private void accepted(Event event, Map<EventId, EventContext> contexts) {
     if (log.isDebugEnabled()) {
       var payload = log.isTraceEnabled() ? ": " + event.body() : "";
-      about(log.atDebug(), event, traces)
+      about(log.atDebug(), event, contexts)
           .log(
               "accepted {}, seq {} of flow {}{}",
               event.eventId(),
@@ -90,8 +91,8 @@ final class ConsumerTelemetry {
     }
   }
 
-  private void refused(Event event, ReceiveOutcome why, Map<EventId, TraceParent> traces) {
-    about(log.atWarn(), event, traces)
+  private void refused(Event event, ReceiveOutcome why, Map<EventId, EventContext> contexts) {
+    about(log.atWarn(), event, contexts)
         .log(
             "rejected {}, seq {} of flow {}: {}",
             event.eventId(),
@@ -135,8 +136,8 @@ final class ConsumerTelemetry {
   }
 
   private static LoggingEventBuilder about(
-      LoggingEventBuilder line, Event event, Map<EventId, TraceParent> traces) {
-    var trace = Optional.ofNullable(traces.get(event.eventId()));
+      LoggingEventBuilder line, Event event, Map<EventId, EventContext> contexts) {
+    var trace = contexts.getOrDefault(event.eventId(), EventContext.UNKNOWN).trace();
     return about(line, event.flowId(), event.eventId(), trace).addKeyValue("seq", event.seq());
   }
 

@@ -7,6 +7,7 @@ import dev.inorder.consumer.apply.Applying;
 import dev.inorder.consumer.apply.SchemaRoutes;
 import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.apply.SqlSchemas;
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.InboxRoutes;
 import dev.inorder.consumer.inbox.ReceiveOutcome;
 import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
@@ -36,7 +37,6 @@ import dev.inorder.consumer.subscription.queue.SqlSourceQueue;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
 import dev.inorder.kit.http.Route;
@@ -154,8 +154,8 @@ final class SourcePipeline implements AutoCloseable {
   }
 
   private void received(
-      List<ReceiveOutcome> outcomes, Map<EventId, TraceParent> traces, Set<Event> voided) {
-    shared.telemetry.on(outcomes, traces);
+      List<ReceiveOutcome> outcomes, Map<EventId, EventContext> contexts, Set<Event> voided) {
+    shared.telemetry.on(outcomes, contexts);
     loop.ifPresent(apply -> apply.received(toApply(outcomes, voided)));
   }
 

@@ -3,11 +3,14 @@ package dev.inorder.consumer;
 import static dev.inorder.consumer.Samples.step;
 import static dev.inorder.consumer.Samples.steps;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.apply.SqlSchemas;
+import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.source.Provenance;
@@ -17,6 +20,7 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
+import dev.inorder.event.TraceParent;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.kit.database.DatabaseUnusable;
@@ -30,10 +34,11 @@ import dev.inorder.types.FlowType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,6 +51,11 @@ class ConsumerMigrationTest {
   private static final Migration MIGRATION =
       new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES);
   private static final InstantSource CLOCK = InstantSource.system();
+
+  private static final EventContext CONTEXT =
+      new EventContext(
+          TraceParent.parse("00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"),
+          Optional.of(Instant.parse("2026-01-02T03:04:05.678Z")));
 
   @TempDir Path folder;
   private final Storage.Server server = new Storage.Server(PostgresServer.newPlace());
@@ -73,10 +83,13 @@ class ConsumerMigrationTest {
     try (var database = open(server);
         var other = open(server.beside(OTHER_SOURCE))) {
       assertThat(rows(database)).isEqualTo(before);
+      assertThat(contexts(database, "A")).hasSize(3).containsOnly(CONTEXT);
+      assertThat(contexts(other, "A")).hasSize(3).containsOnly(CONTEXT);
       assertThat(rows(other)).hasSize(6);
       assertThat(database.others()).containsExactly(OTHER_SOURCE);
       receive(database, List.of(step("C", 1)));
       assertThat(rows(database)).hasSizeGreaterThan(before.size()).containsAll(before);
+      assertThat(contexts(database, "C")).hasSize(2).containsOnly(CONTEXT);
     }
   }
 
@@ -108,6 +121,7 @@ class ConsumerMigrationTest {
     MIGRATION.run(file, server, _ -> {});
     try (var database = open(server)) {
       assertThat(rows(database)).isEqualTo(before);
+      assertThat(contexts(database, "订单/7")).isNotEmpty().containsOnly(CONTEXT);
     }
   }
 
@@ -149,12 +163,21 @@ class ConsumerMigrationTest {
 
   private static void receive(Database database, List<Event> events) {
     new SqlSchemas(database).supportUndecided(Set.of(1));
+    var contexts = events.stream().collect(toMap(Event::eventId, _ -> CONTEXT));
     SqlStores.inbox(database, InboxLimits.DEFAULT, CLOCK)
-        .receive(events, Map.of(), Provenance.UNKNOWN);
+        .receive(events, contexts, Provenance.UNKNOWN);
     for (var event : events) {
       var flow = new FlowId(event.flowId().value());
       new SqlApplier(database, CLOCK, _ -> {}).apply(flow, 3);
     }
+  }
+
+  private static List<EventContext> contexts(Database database, String flow) {
+    return SqlStores.inbox(database, InboxLimits.DEFAULT, CLOCK)
+        .listBySeq(new FlowId(flow), 0, 100)
+        .stream()
+        .map(InboxEntry::context)
+        .toList();
   }
 
   private static List<String> rows(Database database) {

@@ -6,7 +6,6 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
-import dev.inorder.event.TraceParent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +16,12 @@ public interface Inbox {
   /**
    * Decides on each event in its order, as if it had come alone, and keeps those accepted.
    *
-   * @param traces where their advances stand in traces, for those of which that is known
+   * @param contexts what came beside them, for those of which anything is known
    * @param from where they are from; an inbox is of the first source that it keeps an event of
    * @throws UnknownSource if it is of another source, or they are from an epoch that is over
    */
   List<ReceiveOutcome> receive(
-      List<Event> events, Map<EventId, TraceParent> traces, Provenance from);
+      List<Event> events, Map<EventId, EventContext> contexts, Provenance from);
 
   Optional<InboxEntry> find(EventId event);
 

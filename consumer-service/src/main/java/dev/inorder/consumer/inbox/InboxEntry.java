@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param position its place in the order in which events came
  * @param body its canonical form
- * @param trace where its advance stands in a trace, if that is known
+ * @param context what came beside it
  * @param reason why it is blocked, where it is
  * @param receivedAt when it came; nothing in old databases
  * @param isVoided whether an operator voided it; read only where it is shown or applied
@@ -26,7 +26,7 @@ public record InboxEntry(
     FlowId flowId,
     long seq,
     String body,
-    Optional<TraceParent> trace,
+    EventContext context,
     InboxState state,
     Optional<Word> reason,
     Optional<Instant> receivedAt,
@@ -35,7 +35,11 @@ public record InboxEntry(
 
   public InboxEntry voided() {
     return new InboxEntry(
-        position, eventId, flowId, seq, body, trace, state, reason, receivedAt, true);
+        position, eventId, flowId, seq, body, context, state, reason, receivedAt, true);
+  }
+
+  public Optional<TraceParent> trace() {
+    return context.trace();
   }
 
   public Digest digest() {

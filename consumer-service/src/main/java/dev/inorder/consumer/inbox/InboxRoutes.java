@@ -48,10 +48,11 @@ public record InboxRoutes(Inbox inbox, Received received) {
   /** The latest place in the outbox that the events are from. */
   private static final String MARK = "mark";
 
-  /** Hears what became of the events of a request, and which traces and voids came with them. */
+  /** Hears what became of the events of a request, and which contexts and voids came with them. */
   @FunctionalInterface
   public interface Received {
-    void told(List<ReceiveOutcome> outcomes, Map<EventId, TraceParent> traces, Set<Event> voided);
+    void told(
+        List<ReceiveOutcome> outcomes, Map<EventId, EventContext> contexts, Set<Event> voided);
   }
 
   public List<Route> routes() {
@@ -115,16 +116,16 @@ public record InboxRoutes(Inbox inbox, Received received) {
   private List<ReceiveOutcome> receive(
       List<DeliveredEvent> readings, Request request, IntFunction<Optional<TraceParent>> traceAt) {
     List<Event> events = new ArrayList<>();
-    Map<EventId, TraceParent> traces = new HashMap<>();
+    Map<EventId, EventContext> contexts = new HashMap<>();
     Map<Event, Signature> voided = new LinkedHashMap<>();
     for (int i = 0; i < readings.size(); i++) {
       if (readings.get(i).reading() instanceof EventReader.Reading.Read(var event)) {
         events.add(event);
         readings.get(i).voided().ifPresent(by -> voided.put(event, by));
-        traceAt.apply(i).ifPresent(trace -> traces.putIfAbsent(event.eventId(), trace));
+        contexts.putIfAbsent(event.eventId(), new EventContext(traceAt.apply(i), Optional.empty()));
       }
     }
-    var decided = keep(events, traces, from(request, voided)).iterator();
+    var decided = keep(events, contexts, from(request, voided)).iterator();
     List<ReceiveOutcome> answered = new ArrayList<>();
     for (var reading : readings) {
       answered.add(
@@ -134,14 +135,14 @@ public record InboxRoutes(Inbox inbox, Received received) {
                 new ReceiveOutcome.InvalidEvent(faults);
           });
     }
-    received.told(answered, traces, voided.keySet());
+    received.told(answered, contexts, voided.keySet());
     return answered;
   }
 
   private List<ReceiveOutcome> keep(
-      List<Event> events, Map<EventId, TraceParent> traces, Provenance from) {
+      List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
     try {
-      return events.isEmpty() ? List.of() : inbox.receive(events, traces, from);
+      return events.isEmpty() ? List.of() : inbox.receive(events, contexts, from);
     } catch (UnknownSource e) {
       throw SourceRoutes.unknown(String.valueOf(e.getMessage()));
     }

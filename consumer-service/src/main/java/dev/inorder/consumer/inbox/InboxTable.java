@@ -12,6 +12,7 @@ import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
 public final class InboxTable {
   private static final String FIND =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
+      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at, committed_at
       FROM inbox WHERE event_id = ?\
       """;
 
@@ -29,12 +30,12 @@ public final class InboxTable {
       """
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at, voided
+        traceparent, state, reason, received_at, committed_at, voided
       FROM inbox WHERE event_id IN (?1)
       UNION ALL
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at, 0
+        traceparent, state, reason, received_at, committed_at, 0
       FROM typed_archived WHERE event_id IN (?1) AND (SELECT max(position) FROM typed_archive) > 0\
       """;
 
@@ -59,14 +60,14 @@ public final class InboxTable {
   private static final Sql KEEP =
       new Sql(
           """
-          INSERT INTO inbox (event_id, flow_id, seq, body, traceparent, received_at)
-          VALUES (?, ?, ?, ?, ?, ?)\
+          INSERT INTO inbox (event_id, flow_id, seq, body, traceparent, received_at, committed_at)
+          VALUES (?, ?, ?, ?, ?, ?, ?)\
           """,
           """
           WITH changed AS (
-            INSERT INTO inbox_log (event_id, flow_id, seq, body, traceparent, received_at)
+            INSERT INTO inbox_log (event_id, flow_id, seq, body, traceparent, received_at, committed_at)
             SELECT * FROM unnest(
-              ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::text[], ?6::bigint[])
+              ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::text[], ?6::bigint[], ?7::bigint[])
             RETURNING position, seq, flow_id
           ), queued AS (INSERT INTO inbox_pending SELECT * FROM changed)\
           """);
@@ -163,7 +164,8 @@ public final class InboxTable {
         entry.seq(),
         entry.body(),
         entry.trace().map(TraceParent::value),
-        entry.receivedAt().orElseThrow().toEpochMilli());
+        entry.receivedAt().orElseThrow().toEpochMilli(),
+        entry.context().committedAt().map(Instant::toEpochMilli));
   }
 
   public static void markApplied(Transaction tx, List<InboxEntry> entries) {
@@ -214,7 +216,7 @@ public final class InboxTable {
         new FlowId(row.text(3)),
         row.integer(4),
         row.text(5),
-        row.optionalText(6).flatMap(TraceParent::parse),
+        new EventContext(row.optionalText(6).flatMap(TraceParent::parse), row.time(10)),
         Word.parse(InboxState.class, row.text(7)).orElseThrow(),
         row.optionalText(8).map(StallTable::reason),
         row.time(9),

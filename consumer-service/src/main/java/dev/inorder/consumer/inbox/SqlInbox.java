@@ -14,7 +14,6 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.Signature;
-import dev.inorder.event.TraceParent;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
@@ -56,7 +55,7 @@ public record SqlInbox(
 
   @Override
   public List<ReceiveOutcome> receive(
-      List<Event> events, Map<EventId, TraceParent> traces, Provenance from) {
+      List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
     return database.write(tx -> {
       tx.reusePlans();
       boolean isSourceKnown = SourceTable.require(tx, from);
@@ -73,7 +72,7 @@ public record SqlInbox(
           outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
         }
         if (outcome instanceof Accepted(var accepted)) {
-          batch.add(accepted, Optional.ofNullable(traces.get(accepted.eventId())), now);
+          batch.add(accepted, contexts.getOrDefault(accepted.eventId(), EventContext.UNKNOWN), now);
           waiting++;
         }
         outcomes.add(outcome);

@@ -8,8 +8,14 @@ import java.util.List;
 
 /** The consumer's archive of applied events. Projections and effects stay where they are. */
 public final class SqlInboxArchive {
+  private static final String CONTEXT = "traceparent, committed_at";
   private static final SqlArchiveRules.Columns COLUMNS =
-      new SqlArchiveRules.Columns("received_at", "received_at", "received_at", "received_at");
+      new SqlArchiveRules.Columns(
+          "received_at",
+          "received_at",
+          ", " + CONTEXT,
+          "received_at, " + CONTEXT,
+          "received_at, " + CONTEXT);
 
   public static final Archive ARCHIVE =
       new SqlArchiveRules("inbox", "projection", COLUMNS, "step.state = 'applied'", "true", "true")
@@ -17,7 +23,7 @@ public final class SqlInboxArchive {
 
   private static final String FIND_ALIKE =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
+      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at, committed_at
       FROM builtin_archived WHERE flow_id IN (?)
       AND (event_id IN (?)
         OR seq IN (SELECT CAST(value AS bigint) FROM json_each(?)))\

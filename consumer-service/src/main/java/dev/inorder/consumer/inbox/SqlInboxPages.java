@@ -54,7 +54,7 @@ public final class SqlInboxPages {
   private static final SqlEventPages<InboxEntry> PAGES =
       new SqlEventPages<>(
           "inbox",
-          "position, event_id, flow_id, seq, body, traceparent, state, reason, received_at",
+          "position, event_id, flow_id, seq, body, traceparent, state, reason, received_at, committed_at",
           InboxTable::entry);
 
   private SqlInboxPages() {}

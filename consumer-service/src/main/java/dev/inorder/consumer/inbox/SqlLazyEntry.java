@@ -11,14 +11,14 @@ import dev.inorder.storage.Snapshot;
 public record SqlLazyEntry(InboxEntry header) {
   private static final String LOAD =
       """
-      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at
+      SELECT position, event_id, flow_id, seq, body, traceparent, state, reason, received_at, committed_at
       FROM inbox WHERE position = ?1
       UNION ALL SELECT * FROM typed_archived WHERE position = ?1\
       """;
 
   static SqlLazyEntry read(Row row) {
     var header = InboxTable.entry(row);
-    return new SqlLazyEntry(row.flag(10) ? header.voided() : header);
+    return new SqlLazyEntry(row.flag(11) ? header.voided() : header);
   }
 
   /** The entry with its body. */

@@ -4,7 +4,6 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
-import dev.inorder.event.TraceParent;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.TextArray;
@@ -84,7 +83,7 @@ final class SqlReceiveBatch {
   }
 
   /** Has what follows see an event that is accepted from now on. */
-  void add(Event event, Optional<TraceParent> trace, Instant now) {
+  void add(Event event, EventContext context, Instant now) {
     var entry =
         new InboxEntry(
             0,
@@ -92,7 +91,7 @@ final class SqlReceiveBatch {
             event.flowId(),
             event.seq(),
             event.body(),
-            trace,
+            context,
             InboxState.PENDING,
             Optional.empty(),
             Optional.of(now),

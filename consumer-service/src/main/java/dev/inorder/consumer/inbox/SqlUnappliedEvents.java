@@ -20,7 +20,7 @@ public final class SqlUnappliedEvents {
       """
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at, voided
+        traceparent, state, reason, received_at, committed_at, voided
       FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT (SELECT ?)\
       """;
 
@@ -29,12 +29,12 @@ public final class SqlUnappliedEvents {
       """
       SELECT position, event_id, id, seq,
         CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
-        traceparent, state, reason, received_at, voided
+        traceparent, state, reason, received_at, committed_at, voided
       FROM unnest(?1::text[], ?2::bigint[]) AS flow (id, after), LATERAL (
         SELECT position, seq, state, reason FROM inbox_pending
         WHERE flow_id = id AND seq > after ORDER BY seq LIMIT (SELECT ?3)
       ) AS waiting, LATERAL (
-        SELECT event_id, body, traceparent, received_at, voided FROM inbox_log
+        SELECT event_id, body, traceparent, received_at, committed_at, voided FROM inbox_log
         WHERE position = waiting.position OFFSET 0
       ) AS event
       LIMIT (SELECT ?4)\

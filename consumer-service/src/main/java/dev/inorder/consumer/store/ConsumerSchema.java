@@ -26,7 +26,8 @@ public final class ConsumerSchema {
               "sqlite/010-flow-types.sql",
               "sqlite/011-typed-archive.sql",
               "sqlite/012-interventions.sql",
-              "sqlite/013-subscriptions.sql"));
+              "sqlite/013-subscriptions.sql",
+              "sqlite/014-context.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -42,7 +43,8 @@ public final class ConsumerSchema {
               "postgres/007-subscriptions.sql",
               "postgres/008-take-and-fail.sql",
               "postgres/009-cheaper-take.sql",
-              "postgres/010-functions.sql"),
+              "postgres/010-functions.sql",
+              "postgres/011-context.sql"),
           List.of(
               "inbox_insert",
               "inbox_delete",

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.apply;
 
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.Inbox;
 import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.ReceiveOutcome;
@@ -7,7 +8,6 @@ import dev.inorder.consumer.source.Provenance;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.TraceParent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -132,7 +132,7 @@ final class FakeLedger implements Applier, Inbox {
 
   @Override
   public List<ReceiveOutcome> receive(
-      List<Event> events, Map<EventId, TraceParent> traces, Provenance from) {
+      List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
     throw new UnsupportedOperationException();
   }
 

@@ -9,6 +9,7 @@ import dev.inorder.consumer.apply.ApplyEvent.Round;
 import dev.inorder.consumer.apply.ApplyEvent.Stalled;
 import dev.inorder.consumer.apply.StepOutcome.Blocked;
 import dev.inorder.consumer.apply.StepOutcome.Gap;
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.source.Provenance;
@@ -52,7 +53,10 @@ class SqlApplierTest extends ApplierContract {
     var trace = new TraceParent("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
     try (var database = new SqlStores(engine, other).database()) {
       var inbox = SqlStores.inbox(database, InboxLimits.DEFAULT, InstantSource.system());
-      inbox.receive(List.of(a1, step("A", 3)), Map.of(a1.eventId(), trace), Provenance.UNKNOWN);
+      inbox.receive(
+          List.of(a1, step("A", 3)),
+          Map.of(a1.eventId(), new EventContext(Optional.of(trace), Optional.empty())),
+          Provenance.UNKNOWN);
       var applier = new SqlApplier(database, InstantSource.system(), told::add);
       applier.apply(a1.flowId(), 9);
       assertThat(told.getLast().stalls()).containsExactly(blocked(a1, trace));

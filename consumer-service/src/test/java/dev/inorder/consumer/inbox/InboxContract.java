@@ -227,7 +227,11 @@ public abstract class InboxContract extends StoreContract {
   void theTraceOfAnEventIsKeptBesideItAndNotChangedByADuplicate() {
     var trace = new TraceParent("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
     var a1 = step("A", 1);
-    inbox().receive(List.of(a1, step("A", 2)), Map.of(a1.eventId(), trace), Provenance.UNKNOWN);
+    inbox()
+        .receive(
+            List.of(a1, step("A", 2)),
+            Map.of(a1.eventId(), new EventContext(Optional.of(trace), Optional.empty())),
+            Provenance.UNKNOWN);
     receive(a1);
     assertThat(inbox().list(ALL, 0, MANY))
         .extracting(InboxEntry::trace)

@@ -121,7 +121,7 @@ class ReceivingTest {
         event.flowId(),
         event.seq(),
         event.body(),
-        Optional.empty(),
+        EventContext.UNKNOWN,
         state,
         reason,
         Optional.empty(),

@@ -56,7 +56,7 @@ public record SqlArchiveRules(
       INSERT INTO archive (flow_id, steps)
       SELECT flow_id, json_group_array(
         json_array(position, %s, event_id, seq,
-          body ->> 'kind', json(body -> 'payload'), body ->> 'schema')
+          body ->> 'kind', json(body -> 'payload'), body ->> 'schema'%s)
         ORDER BY seq
       )
       FROM {ledger} WHERE flow_id IN (?) GROUP BY flow_id\
@@ -73,15 +73,18 @@ public record SqlArchiveRules(
   /**
    * The ledger's own columns: the time by which an event's age is judged, and those that each kind
    * of archive row keeps.
+   *
+   * @param packedLast those that follow the event in a packed step, each after a comma
    */
-  public record Columns(String age, String packed, String copied, String typed) {}
+  public record Columns(
+      String age, String packed, String packedLast, String copied, String typed) {}
 
   public Archive archive() {
     var flow =
         new Archive.Rule(
             sql(DUE_FLOWS.formatted(isFlowDue, isSettled)),
             new Sql(
-                sql(PACK.formatted(columns.packed)),
+                sql(PACK.formatted(columns.packed, columns.packedLast)),
                 sql(COPY.formatted("archive", columns.copied, "flow_id"))),
             sql(REMOVE.formatted("flow_id")));
     var copy = sql(COPY.formatted("typed_archive", columns.typed, "event_id"));

@@ -35,6 +35,7 @@ public final class SqlOutboxArchive {
       new SqlArchiveRules.Columns(
           "committed_at",
           "committed_at, accepted_at - committed_at",
+          "",
           "committed_at, accepted_at",
           "committed_at, accepted_at, history");
 

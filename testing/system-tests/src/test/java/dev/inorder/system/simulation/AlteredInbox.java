@@ -1,5 +1,6 @@
 package dev.inorder.system.simulation;
 
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.Inbox;
 import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.ReceiveOutcome;
@@ -7,7 +8,6 @@ import dev.inorder.consumer.source.Provenance;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.TraceParent;
 import dev.inorder.storage.Database;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +20,12 @@ record AlteredInbox(Database consumer, BiFunction<Event, ReceiveOutcome, Receive
 
   @Override
   public List<ReceiveOutcome> receive(
-      List<Event> events, Map<EventId, TraceParent> traces, Provenance from) {
+      List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
     return events.stream()
         .map(event ->
             alteration.apply(
-                event, Parts.REAL.inbox(consumer).receive(List.of(event), traces, from).getFirst()))
+                event,
+                Parts.REAL.inbox(consumer).receive(List.of(event), contexts, from).getFirst()))
         .toList();
   }
 

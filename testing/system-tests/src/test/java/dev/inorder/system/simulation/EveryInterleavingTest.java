@@ -8,6 +8,7 @@ import dev.inorder.consumer.apply.StepOutcome.Applied;
 import dev.inorder.consumer.apply.StepOutcome.Gap;
 import dev.inorder.consumer.apply.StepOutcome.Idle;
 import dev.inorder.consumer.inbox.Capacity;
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
@@ -270,7 +271,7 @@ class EveryInterleavingTest {
         event.flowId(),
         event.seq(),
         event.body(),
-        Optional.empty(),
+        EventContext.UNKNOWN,
         InboxState.PENDING,
         Optional.empty(),
         Optional.empty(),
