@@ -27,7 +27,7 @@ RUN set -eu; \
     rm -r */target/lib/org/sqlite/native/Mac; \
     mkdir -p /image/libraries; \
     cd relay-worker/target/lib; \
-    for library in $(ls | grep -v -e ^event-contract -e ^service-kit); do \
+    for library in $(ls | grep -v -e ^event-contract -e ^service-); do \
       if [ -e "/source/producer-service/target/lib/$library" ] && \
          [ -e "/source/consumer-service/target/lib/$library" ]; then \
         mv "$library" /image/libraries/; \

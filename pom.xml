@@ -17,6 +17,8 @@
     <module>testing/fixtures/databases</module>
     <module>testing/fixtures/kafka</module>
     <module>internal/service-kit</module>
+    <module>internal/service-client</module>
+    <module>internal/console</module>
     <module>internal/storage</module>
     <module>internal/flow-types</module>
     <module>producer-service</module>
@@ -127,6 +129,16 @@
       <dependency>
         <groupId>dev.inorder</groupId>
         <artifactId>service-kit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>service-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -491,7 +503,7 @@
                 </goals>
                 <configuration>
                   <targetClasses>${mutation.classes}</targetClasses>
-                  <excludedClasses>dev.inorder.kit.*,dev.inorder.storage.*,*.Sql*,*Table*,*.postgres.*,*.store.*,*.Http*,*Routes*,*Requests*,*Responses*,*Json,*.http.*,*.console.*,*Main,*Service,*Settings*,*Telemetry*,*Gauges,*Pipeline*</excludedClasses>
+                  <excludedClasses>dev.inorder.kit.*,dev.inorder.peer.*,dev.inorder.storage.*,*.Sql*,*Table*,*.postgres.*,*.store.*,*.Http*,*Routes*,*Requests*,*Responses*,*Json,*.http.*,*.console.*,*Main,*Service,*Settings*,*Telemetry*,*Gauges,*Pipeline*</excludedClasses>
                   <failWhenNoMutations>false</failWhenNoMutations>
                   <timestampedReports>false</timestampedReports>
                 </configuration>

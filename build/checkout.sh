@@ -8,8 +8,8 @@ lock=$home/launcher/target/lock
 # Whether the runtime modules and the given ones have jars that are newer than their sources.
 is_built() {
   local module jar
-  for module in event-contract libraries/flow-rules internal/{flow-types,service-kit,storage,checker} \
-    launcher "${services[@]}" "$@"; do
+  for module in event-contract libraries/flow-rules launcher \
+    internal/{checker,console,flow-types,service-client,service-kit,storage} "${services[@]}" "$@"; do
     jar=$(find "$home/$module/target" -maxdepth 1 -name '*.jar' -print -quit 2>/dev/null)
     [ -n "$jar" ] || return 1
     [ -z "$(find "$home/$module/src/main" -type f -newer "$jar" -print -quit)" ] || return 1

@@ -5,7 +5,7 @@ import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.relay.transport.http.Contact;
+import dev.inorder.peer.Contact;
 import dev.inorder.relay.transport.kafka.KafkaProperties;
 import dev.inorder.relay.transport.kafka.Topic;
 import java.util.Optional;

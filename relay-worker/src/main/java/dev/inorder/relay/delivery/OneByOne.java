@@ -1,5 +1,7 @@
 package dev.inorder.relay.delivery;
 
+import dev.inorder.peer.PeerFailed;
+
 import dev.inorder.event.FlowId;
 import dev.inorder.event.RelayWord;
 import java.time.Duration;

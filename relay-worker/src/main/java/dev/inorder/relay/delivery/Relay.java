@@ -1,5 +1,7 @@
 package dev.inorder.relay.delivery;
 
+import dev.inorder.peer.PeerFailed;
+
 import static java.util.Collections.max;
 
 import dev.inorder.relay.delivery.RelayEvent.Peer;

@@ -2,12 +2,12 @@ package dev.inorder.relay.progress;
 
 import dev.inorder.event.Fields;
 import dev.inorder.event.SourceId;
-import dev.inorder.relay.delivery.PeerFailed;
-import dev.inorder.relay.transport.http.Contact;
+import dev.inorder.peer.PeerFailed;
+import dev.inorder.peer.Contact;
 import dev.inorder.relay.transport.http.Fence;
 import dev.inorder.relay.transport.http.HttpOutbox;
-import dev.inorder.relay.transport.http.Reply;
-import dev.inorder.relay.transport.http.ServiceClient;
+import dev.inorder.peer.Reply;
+import dev.inorder.peer.ServiceClient;
 import java.time.Duration;
 import java.util.Optional;
 

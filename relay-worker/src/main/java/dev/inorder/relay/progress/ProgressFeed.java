@@ -1,7 +1,7 @@
 package dev.inorder.relay.progress;
 
 import dev.inorder.event.SourceId;
-import dev.inorder.relay.delivery.PeerFailed;
+import dev.inorder.peer.PeerFailed;
 import java.time.Duration;
 import java.util.Optional;
 

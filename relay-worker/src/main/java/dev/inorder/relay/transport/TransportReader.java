@@ -13,7 +13,7 @@ import dev.inorder.relay.delivery.Deliverer;
 import dev.inorder.relay.delivery.Origin;
 import dev.inorder.relay.delivery.Outbox;
 import dev.inorder.relay.delivery.PeerBackoffs;
-import dev.inorder.relay.delivery.PeerFailed;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import dev.inorder.relay.delivery.Report;

@@ -1,5 +1,7 @@
 package dev.inorder.relay.delivery;
 
+import dev.inorder.peer.PeerFailed;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

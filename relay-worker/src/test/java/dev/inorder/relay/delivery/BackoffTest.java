@@ -1,8 +1,10 @@
 package dev.inorder.relay.delivery;
 
+import dev.inorder.peer.PeerFailed;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.relay.delivery.PeerFailed.Kind;
+import dev.inorder.peer.PeerFailed.Kind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;

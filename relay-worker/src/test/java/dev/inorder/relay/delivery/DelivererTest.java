@@ -1,5 +1,7 @@
 package dev.inorder.relay.delivery;
 
+import dev.inorder.peer.PeerFailed;
+
 import static dev.inorder.event.RelayWord.ACCEPTED;
 import static dev.inorder.event.RelayWord.DEFERRED;
 import static dev.inorder.event.RelayWord.INBOX_FULL;
@@ -8,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.RelayWord;
 import dev.inorder.relay.Events;
-import dev.inorder.relay.delivery.PeerFailed.Kind;
+import dev.inorder.peer.PeerFailed.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -35,6 +35,8 @@ class StructureTest {
   private static final String SQLITE = "dev.inorder.storage.sqlite..";
   private static final String POSTGRES = "dev.inorder.storage.postgres..";
   private static final String CLIENT = "dev.inorder.client..";
+  private static final String PEER = "dev.inorder.peer..";
+  private static final String CONSOLE = "dev.inorder.console..";
   private static final String RELAY = "dev.inorder.relay..";
   private static final String FIXTURES = "dev.inorder.fixtures..";
   private static final String SYSTEM_TESTS = "dev.inorder.system..";
@@ -54,14 +56,15 @@ class StructureTest {
   private static final DescribedPredicate<JavaClass> NETWORK =
       FEATURE.and(
           named("Http\\w+|\\w+(Routes|Requests|Responses|Json)")
-              .or(resideInAnyPackage("..http", "..kafka", "..webhook", "..console")));
+              .or(resideInAnyPackage("..http", "..kafka", "..webhook")));
 
   private static final DescribedPredicate<JavaClass> DATABASE_API =
       resideInAnyPackage(STORAGE, "dev.inorder.kit.database..", "java.sql..");
 
   private static final DescribedPredicate<JavaClass> HTTP_API =
       resideInAnyPackage("dev.inorder.kit.http..", "java.net.http..", "okhttp3..")
-          .and(not(named("HttpUrl")));
+          .and(not(named("HttpUrl")))
+          .or(resideInAnyPackage(PEER, CONSOLE).and(not(named("PeerFailed"))));
 
   @ArchTest
   static final ArchRule rulesUseNeitherSqlNorTheNetwork =
@@ -171,6 +174,16 @@ class StructureTest {
                               KIT,
                               STORAGE))));
 
+  @ArchTest
+  static final ArchRule theConsoleAndTheServiceClientKnowNoProgram =
+      noClasses()
+          .that()
+          .resideInAnyPackage(CONSOLE, PEER)
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("dev.inorder..")
+                  .and(not(resideInAnyPackage(CONSOLE, PEER, CONTRACT, KIT))));
+
   /** What checks does not share the faults of what it checks. */
   @ArchTest
   static final ArchRule theCheckerKnowsNoneOfThePrograms =
@@ -252,7 +265,7 @@ class StructureTest {
 
   @ArchTest
   static final ArchRule theRelayOpensNoDatabase =
-      noClasses().that().resideInAPackage(RELAY).should().dependOnClassesThat(DATABASE_API);
+      noClasses().that().resideInAnyPackage(RELAY, CONSOLE, PEER).should().dependOnClassesThat(DATABASE_API);
 
   /**
    * With SQLite's driver they leave a connection without a transaction that believes it has one.

@@ -1,6 +1,6 @@
 package dev.inorder.relay.transport.http;
 
-import dev.inorder.relay.delivery.PeerFailed;
+import dev.inorder.peer.PeerFailed;
 import java.util.Optional;
 
 /** Names the consumer that a request is about, so that both services can refuse another one. */

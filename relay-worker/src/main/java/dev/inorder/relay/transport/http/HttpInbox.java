@@ -1,5 +1,11 @@
 package dev.inorder.relay.transport.http;
 
+import dev.inorder.peer.ServiceClient;
+
+import dev.inorder.peer.Reply;
+
+import dev.inorder.peer.Contact;
+
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.event.RelayWord;

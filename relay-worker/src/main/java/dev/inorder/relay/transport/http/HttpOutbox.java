@@ -1,5 +1,11 @@
 package dev.inorder.relay.transport.http;
 
+import dev.inorder.peer.ServiceClient;
+
+import dev.inorder.peer.Reply;
+
+import dev.inorder.peer.Contact;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.DeliveredEvent;
@@ -17,7 +23,7 @@ import dev.inorder.relay.delivery.Claim;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Origin;
 import dev.inorder.relay.delivery.Outbox;
-import dev.inorder.relay.delivery.PeerFailed;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.Report;
 import dev.inorder.relay.delivery.ReportResult;

@@ -1,4 +1,4 @@
-/** Requests to the producer and the consumer. Only this package uses OkHttp. */
+/** Requests to the producer and the consumer. */
 @NullMarked
 package dev.inorder.relay.transport.http;
 

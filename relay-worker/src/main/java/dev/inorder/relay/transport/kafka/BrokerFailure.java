@@ -1,7 +1,7 @@
 package dev.inorder.relay.transport.kafka;
 
-import dev.inorder.relay.delivery.PeerFailed;
-import dev.inorder.relay.delivery.PeerFailed.Kind;
+import dev.inorder.peer.PeerFailed;
+import dev.inorder.peer.PeerFailed.Kind;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;

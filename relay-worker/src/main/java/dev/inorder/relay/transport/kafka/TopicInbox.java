@@ -4,7 +4,7 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.RelayWord;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Inbox;
-import dev.inorder.relay.delivery.PeerFailed;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.RelayEvent;
 import java.time.Duration;

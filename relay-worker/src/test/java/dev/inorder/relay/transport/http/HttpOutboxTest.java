@@ -9,7 +9,7 @@ import dev.inorder.event.SourceId;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.Claim;
 import dev.inorder.relay.delivery.Origin;
-import dev.inorder.relay.delivery.PeerFailed;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.Report;
 import dev.inorder.relay.delivery.ReportResult;

@@ -1,5 +1,7 @@
 package dev.inorder.relay.transport.http;
 
+import dev.inorder.peer.Contact;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;

@@ -11,7 +11,7 @@ import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Inbox;
 import dev.inorder.relay.delivery.Origin;
 import dev.inorder.relay.delivery.Outbox;
-import dev.inorder.relay.delivery.PeerFailed;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.Report;
 import dev.inorder.relay.delivery.ReportResult;

@@ -1,9 +1,8 @@
-package dev.inorder.relay.transport.http;
+package dev.inorder.peer;
 
 import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
-import dev.inorder.relay.delivery.PeerFailed;
-import dev.inorder.relay.delivery.PeerFailed.Kind;
+import dev.inorder.peer.PeerFailed.Kind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -49,7 +48,7 @@ public record Reply(
   /**
    * Whether the service itself refused the size. Gateways use the same code, so the detail decides.
    */
-  boolean exceedsServiceLimit() {
+  public boolean exceedsServiceLimit() {
     return isTooLarge()
         && text("code").equals(Optional.of("payload_too_large"))
         && text("detail").orElse("").startsWith("the body may be at most ");

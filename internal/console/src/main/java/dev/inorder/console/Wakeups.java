@@ -1,4 +1,4 @@
-package dev.inorder.relay.console;
+package dev.inorder.console;
 
 import static java.net.URLEncoder.encode;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.kit.http.EventStream;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.relay.delivery.PeerFailed;
-import dev.inorder.relay.transport.http.ServiceClient;
+import dev.inorder.peer.PeerFailed;
+import dev.inorder.peer.ServiceClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.inorder.relay.console;
+package dev.inorder.console;
 
 import static java.net.URLEncoder.encode;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,9 +12,9 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.relay.delivery.PeerFailed;
-import dev.inorder.relay.transport.http.Reply;
-import dev.inorder.relay.transport.http.ServiceClient;
+import dev.inorder.peer.PeerFailed;
+import dev.inorder.peer.Reply;
+import dev.inorder.peer.ServiceClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.inorder.relay.delivery;
+package dev.inorder.peer;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class PeerFailed extends RuntimeException {
     BROKEN;
 
     /** Whether one of the events that were sent may be the cause. */
-    boolean mayBeTheEvents() {
+    public boolean mayBeTheEvents() {
       return switch (this) {
         case REFUSED, BROKEN -> true;
         case PASSING, MISCONFIGURED, UNKNOWN_SOURCE -> false;

@@ -1,10 +1,10 @@
-package dev.inorder.relay.console;
+package dev.inorder.console;
 
 import dev.inorder.kit.http.PageFiles;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.relay.transport.http.Contact;
-import dev.inorder.relay.transport.http.ServiceClient;
+import dev.inorder.peer.Contact;
+import dev.inorder.peer.ServiceClient;
 import java.util.List;
 
 /** The page under {@code /console/}, and all that it asks for. */
@@ -30,7 +30,7 @@ public final class Console implements AutoCloseable {
     return Route.join(
         // First, since the files are asked for under any name.
         List.of(Route.get(Role.READ, "/console/events", wakeups::answer)),
-        new PageFiles(Role.READ, "/dev/inorder/relay/console", POLICY).routes(),
+        new PageFiles(Role.READ, "/dev/inorder/console", POLICY).routes(),
         Forwarding.toProducer(producer),
         Forwarding.toConsumer(consumer));
   }

@@ -1,20 +1,19 @@
-package dev.inorder.relay.transport.http;
+package dev.inorder.peer;
 
-import static dev.inorder.relay.transport.http.ScriptedServer.contact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.relay.delivery.PeerFailed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What the relay says before HTTP. */
+/** What the client says before HTTP. */
 class ServiceClientTest {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int HANDSHAKE = 22;
@@ -29,6 +28,10 @@ class ServiceClientTest {
       assertThatThrownBy(() -> side.get("/", PATIENCE)).isInstanceOf(PeerFailed.class);
       assertThat(heard.get()).isEqualTo(HANDSHAKE);
     }
+  }
+
+  private static Contact contact(URI url) {
+    return new Contact(url, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   private static int firstByte(ServerSocket listener) {

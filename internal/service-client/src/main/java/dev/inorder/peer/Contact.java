@@ -1,4 +1,4 @@
-package dev.inorder.relay.transport.http;
+package dev.inorder.peer;
 
 import dev.inorder.event.SealingSecret;
 import dev.inorder.kit.tls.Authorities;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where a side is, and what the relay shows it.
+ * Where a side is, and what its client shows it.
  *
  * @param token the one that counts at each moment, if it wants any
  * @param authorities who vouches for the side, where it has an https URL; otherwise those whom the
@@ -20,7 +20,7 @@ public record Contact(
     Optional<Authorities> authorities,
     Optional<Supplier<SealingSecret>> secret) {
 
-  /** The same side, to which the relay does not show its token. */
+  /** The same side, to which no token is shown. */
   public Contact withoutToken() {
     return new Contact(url, Optional.empty(), authorities, secret);
   }

@@ -1,4 +1,4 @@
-package dev.inorder.relay.transport.http;
+package dev.inorder.peer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,7 +6,6 @@ import dev.inorder.event.Json;
 import dev.inorder.event.StrictJson;
 import dev.inorder.kit.http.NoDelaySockets;
 import dev.inorder.kit.tls.Authorities;
-import dev.inorder.relay.delivery.PeerFailed;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,8 +32,8 @@ import okio.BufferedSink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One side that the relay asks. Each post is sent once: what OkHttp would repeat or redirect by
- * itself is switched off, since only the relay knows what may be repeated.
+ * A client for one service. Each post is sent once: what OkHttp would repeat or redirect by
+ * itself is switched off, since only the caller knows what may be repeated.
  */
 public final class ServiceClient implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(2);
@@ -88,7 +87,7 @@ public final class ServiceClient implements AutoCloseable {
     this.closed = same.closed;
   }
 
-  /** The same side, asked with what somebody has shown, and not with what the relay has. */
+  /** The same side, asked with what somebody has shown, and not with the token of the contact. */
   public ServiceClient as(Optional<String> authorization) {
     return new ServiceClient(this, authorization.filter(shown -> VISIBLE.matcher(shown).matches()));
   }
@@ -103,7 +102,7 @@ public final class ServiceClient implements AutoCloseable {
   }
 
   /** The same with more headers. */
-  Reply post(String path, String json, Map<String, String> headers, Duration longest) {
+  public Reply post(String path, String json, Map<String, String> headers, Duration longest) {
     var body = new OneShot(json.getBytes(UTF_8));
     var request = new Request.Builder().url(base + path).post(body);
     headers.forEach(request::header);

@@ -1,10 +1,11 @@
-package dev.inorder.relay.console;
+package dev.inorder.relay;
 
 import static dev.inorder.relay.transport.http.ScriptedServer.contact;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.console.Console;
 import dev.inorder.kit.http.server.HttpServer;
-import dev.inorder.relay.transport.http.Contact;
+import dev.inorder.peer.Contact;
 import dev.inorder.relay.transport.http.ScriptedServer;
 import dev.inorder.relay.transport.http.ScriptedServer.Answer;
 import dev.inorder.relay.transport.http.ScriptedServer.Asked;

@@ -3,6 +3,6 @@
  * on to them. Nothing is known here of what the answers say.
  */
 @NullMarked
-package dev.inorder.relay.console;
+package dev.inorder.console;
 
 import org.jspecify.annotations.NullMarked;
