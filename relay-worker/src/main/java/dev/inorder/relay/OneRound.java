@@ -1,9 +1,9 @@
 package dev.inorder.relay;
 
 import dev.inorder.event.EventId;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Deliverer;
-import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import dev.inorder.relay.delivery.Report;
 import dev.inorder.relay.progress.Changes;

@@ -1,12 +1,13 @@
 package dev.inorder.relay;
 
+import dev.inorder.console.Console;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.ApiRoutes;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.console.Console;
+import dev.inorder.peer.ServiceClient;
 import dev.inorder.relay.delivery.Deliverer;
 import dev.inorder.relay.delivery.PeerBackoffs;
 import dev.inorder.relay.delivery.Relay;
@@ -17,7 +18,6 @@ import dev.inorder.relay.transport.TransportReader;
 import dev.inorder.relay.transport.http.HttpInbox;
 import dev.inorder.relay.transport.http.HttpOutbox;
 import dev.inorder.relay.transport.http.HttpPairing;
-import dev.inorder.peer.ServiceClient;
 import dev.inorder.relay.transport.kafka.TopicInbox;
 import dev.inorder.relay.transport.kafka.TopicTransport;
 import java.time.Duration;

@@ -4,7 +4,6 @@ import dev.inorder.kit.http.PageFiles;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.peer.Contact;
-import dev.inorder.peer.ServiceClient;
 import java.util.List;
 
 /** The page under {@code /console/}, and all that it asks for. */
@@ -15,15 +14,24 @@ public final class Console implements AutoCloseable {
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types 'none'";
 
-  private final ServiceClient producer;
-  private final ServiceClient consumer;
+  private final Backend producer;
+  private final Backend consumer;
   private final Wakeups wakeups;
+
+  private Console(Backend producer, Backend consumer) {
+    this.producer = producer;
+    this.consumer = consumer;
+    this.wakeups = new Wakeups(producer);
+  }
 
   /** The relay hands on what whoever asks has shown, and lends nobody its own token. */
   public Console(Contact producer, Contact consumer) {
-    this.producer = new ServiceClient(producer.withoutToken());
-    this.consumer = new ServiceClient(consumer.withoutToken());
-    this.wakeups = new Wakeups(this.producer);
+    this(new HttpBackend("producer", producer), new HttpBackend("consumer", consumer));
+  }
+
+  /** For services in this process, given their routes with the check of tokens. */
+  public static Console inProcess(List<Route> producer, List<Route> consumer) {
+    return new Console(new LocalBackend(producer), new LocalBackend(consumer));
   }
 
   public List<Route> routes() {

@@ -1,39 +1,18 @@
 package dev.inorder.console;
 
-import static java.net.URLEncoder.encode;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
-
-import dev.inorder.event.FlowId;
-import dev.inorder.event.Limits;
-import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Request;
-import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.peer.PeerFailed;
-import dev.inorder.peer.Reply;
-import dev.inorder.peer.ServiceClient;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Hands requests of the page on to a service, and its answers back as they are. What is not listed
  * here cannot be asked by this way.
  */
-record Forwarding(String service, ServiceClient side) {
-  /** Longer than a service waits for what comes of a redelivery. */
-  private static final Duration LONGEST = Duration.ofSeconds(8);
-
-  private static final int BAD_GATEWAY = 502;
-  private static final Pattern NAME = Pattern.compile("\\{([a-z_]+)}");
-
-  static List<Route> toProducer(ServiceClient side) {
+record Forwarding(String service, Backend side) {
+  static List<Route> toProducer(Backend side) {
     var to = new Forwarding("producer", side);
     return List.of(
         to.get("/health/ready"),
@@ -51,7 +30,7 @@ record Forwarding(String service, ServiceClient side) {
         to.act(Role.OPERATE, "POST", "/outbox/{event_id}/redeliver"));
   }
 
-  static List<Route> toConsumer(ServiceClient side) {
+  static List<Route> toConsumer(Backend side) {
     var to = new Forwarding("consumer", side);
     var shared =
         Stream.of(
@@ -82,68 +61,17 @@ record Forwarding(String service, ServiceClient side) {
   }
 
   private Route get(String path, String... parameters) {
-    return Route.get(
-        Role.READ,
-        address(path),
-        Set.of(parameters),
-        request -> answer(() -> asked(request).get(path(path, request) + query(request), LONGEST)));
+    return route(Role.READ, "GET", path, Set.of(parameters));
   }
 
   private Route act(Role role, String method, String path) {
-    int limit = path.endsWith("/advance") ? Limits.TYPED_BODY_BYTES : Limits.BODY_BYTES;
+    return route(role, method, path, Set.of());
+  }
+
+  private Route route(Role role, String method, String path, Set<String> parameters) {
     Route.Endpoint endpoint =
-        request -> {
-          byte[] body = request.json(limit);
-          var target = path(path, request) + (request.query().isEmpty() ? "" : query(request));
-          return answer(() -> asked(request).send(method, target, body, LONGEST));
-        };
-    return method.equals("PUT")
-        ? Route.put(role, address(path), endpoint)
-        : Route.post(role, address(path), endpoint);
-  }
-
-  /** With the rights of whoever asks. */
-  private ServiceClient asked(Request request) {
-    return side.as(request.header("Authorization"));
-  }
-
-  private String address(String path) {
-    return "/console/api/" + service + path;
-  }
-
-  private Response answer(Supplier<Reply> asked) {
-    try {
-      var reply = asked.get();
-      reply.json();
-      if (reply.status() == ProblemCode.UNAUTHORIZED.status()) {
-        // Its own header, by which a browser asks for the token, does not come through.
-        var why = "the " + service + " requires a valid token";
-        return ProblemCode.UNAUTHORIZED.problem(why).answer();
-      }
-      return Response.text(reply.status(), reply.type(), reply.text())
-          .with("X-Content-Type-Options", "nosniff");
-    } catch (PeerFailed e) {
-      var title = "The " + service + " is unreachable";
-      var why = String.valueOf(e.getMessage());
-      return new Problem(BAD_GATEWAY, "no_answer", title, why).answer();
-    }
-  }
-
-  /** The same path at the service, without the slash that its address ends with. */
-  private static String path(String path, Request request) {
-    return NAME.matcher(path.substring(1)).replaceAll(name -> id(name.group(1), request));
-  }
-
-  /** An encoded id is one path segment, and never a dot segment, so it leads to no other path. */
-  private static String id(String name, Request request) {
-    return FlowId.parse(request.path(name))
-        .map(FlowId::encoded)
-        .orElseThrow(() -> Request.invalid(name, FlowId.RULE));
-  }
-
-  private static String query(Request request) {
-    return request.query().entrySet().stream()
-        .map(given -> given.getKey() + "=" + encode(given.getValue(), UTF_8))
-        .collect(joining("&", "?", ""));
+        request -> side.forward(method, path, request).with("X-Content-Type-Options", "nosniff");
+    var address = "/console/api/" + service + path;
+    return new Route(role, method, address, parameters, endpoint, Optional.empty());
   }
 }

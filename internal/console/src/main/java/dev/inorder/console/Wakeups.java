@@ -1,17 +1,15 @@
 package dev.inorder.console;
 
-import static java.net.URLEncoder.encode;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.inorder.event.Fields;
 import dev.inorder.kit.http.EventStream;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.peer.PeerFailed;
-import dev.inorder.peer.ServiceClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -26,28 +24,25 @@ final class Wakeups implements AutoCloseable {
   /** After twice this it is known at the latest that a page is gone, and its place is free. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private static final Duration LONGEST_REQUEST = Duration.ofSeconds(4);
-
   /** A busy producer wakes a page at most so often. */
   private static final Duration REST = Duration.ofMillis(300);
 
   private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(1);
 
-  private final ServiceClient producer;
+  private final Backend producer;
   private final Semaphore places = new Semaphore(MOST_PAGES);
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  Wakeups(ServiceClient producer) {
+  Wakeups(Backend producer) {
     this.producer = producer;
   }
 
   /** Goes on until the page is gone or this is closed; at once where there are too many. */
   Response answer(Request request) {
-    var asked = producer.as(request.header("Authorization"));
     return Response.events(page -> {
       if (places.tryAcquire()) {
         try {
-          wake(page, asked);
+          wake(page, request);
         } finally {
           places.release();
         }
@@ -60,12 +55,13 @@ final class Wakeups implements AutoCloseable {
     closed.countDown();
   }
 
-  private void wake(EventStream page, ServiceClient asked)
-      throws IOException, InterruptedException {
+  private void wake(EventStream page, Request asked) throws IOException, InterruptedException {
     var told = Optional.<String>empty();
     var rest = Duration.ZERO;
     for (long id = 1; !closed.await(rest.toMillis(), MILLISECONDS); id++) {
-      told.ifPresent(position -> awaitNewer(position, asked));
+      if (told.isPresent()) {
+        awaitNewer(told.get(), asked);
+      }
       var newest = newest(asked);
       if (newest.isPresent() && newest.equals(told)) {
         page.keepAlive();
@@ -79,20 +75,14 @@ final class Wakeups implements AutoCloseable {
   }
 
   /** Behind the last happening; nothing where the producer does not say. */
-  private static Optional<String> newest(ServiceClient asked) {
-    try {
-      return asked.get("timeline?limit=1", LONGEST_REQUEST).text("next");
-    } catch (PeerFailed e) {
-      return Optional.empty();
-    }
+  private Optional<String> newest(Request asked) throws InterruptedException {
+    return producer
+        .read("/timeline", Map.of("limit", "1"), asked)
+        .flatMap(json -> Fields.ofAnswer(json).spelled("next", "must be a string", Optional::of));
   }
 
-  private static void awaitNewer(String position, ServiceClient asked) {
-    var query = "?limit=1&wait_ms=" + PATIENCE.toMillis() + "&after=" + encode(position, UTF_8);
-    try {
-      asked.get("timeline" + query, PATIENCE.plus(LONGEST_REQUEST));
-    } catch (PeerFailed e) {
-      // The next question fails as well, and that is told.
-    }
+  private void awaitNewer(String position, Request asked) throws InterruptedException {
+    var wait = Long.toString(PATIENCE.toMillis());
+    producer.read("/timeline", Map.of("limit", "1", "wait_ms", wait, "after", position), asked);
   }
 }

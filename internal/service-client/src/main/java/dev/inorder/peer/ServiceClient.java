@@ -32,8 +32,8 @@ import okio.BufferedSink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for one service. Each post is sent once: what OkHttp would repeat or redirect by
- * itself is switched off, since only the caller knows what may be repeated.
+ * A client for one service. Each post is sent once: what OkHttp would repeat or redirect by itself
+ * is switched off, since only the caller knows what may be repeated.
  */
 public final class ServiceClient implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(2);

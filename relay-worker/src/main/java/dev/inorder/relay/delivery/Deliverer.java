@@ -1,8 +1,7 @@
 package dev.inorder.relay.delivery;
 
-import dev.inorder.peer.PeerFailed;
-
 import dev.inorder.event.RelayWord;
+import dev.inorder.peer.PeerFailed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.inorder.relay.delivery;
 
 import dev.inorder.peer.PeerFailed;
-
 import java.time.Duration;
 import java.util.List;
 

@@ -1,9 +1,8 @@
 package dev.inorder.relay.delivery;
 
-import dev.inorder.peer.PeerFailed;
-
 import dev.inorder.event.FlowId;
 import dev.inorder.event.RelayWord;
+import dev.inorder.peer.PeerFailed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,6 @@
 package dev.inorder.relay.delivery;
 
 import dev.inorder.peer.PeerFailed;
-
 import java.time.Duration;
 
 /** The producer's outbox, as far as a relay has to do with it. */

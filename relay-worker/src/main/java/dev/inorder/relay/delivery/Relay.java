@@ -1,9 +1,8 @@
 package dev.inorder.relay.delivery;
 
-import dev.inorder.peer.PeerFailed;
-
 import static java.util.Collections.max;
 
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import java.time.Duration;
 import java.util.List;

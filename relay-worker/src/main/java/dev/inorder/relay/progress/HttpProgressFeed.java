@@ -2,12 +2,12 @@ package dev.inorder.relay.progress;
 
 import dev.inorder.event.Fields;
 import dev.inorder.event.SourceId;
-import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Contact;
-import dev.inorder.relay.transport.http.Fence;
-import dev.inorder.relay.transport.http.HttpOutbox;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
+import dev.inorder.relay.transport.http.Fence;
+import dev.inorder.relay.transport.http.HttpOutbox;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.inorder.relay.transport;
 
-import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.peer.PeerFailed;
+import dev.inorder.relay.delivery.ClaimedEvent;
 import java.time.Duration;
 import java.util.List;
 

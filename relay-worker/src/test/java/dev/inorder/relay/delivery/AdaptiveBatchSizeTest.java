@@ -1,9 +1,8 @@
 package dev.inorder.relay.delivery;
 
-import dev.inorder.peer.PeerFailed;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.peer.PeerFailed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

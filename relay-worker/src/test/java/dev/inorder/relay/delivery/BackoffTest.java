@@ -1,9 +1,8 @@
 package dev.inorder.relay.delivery;
 
-import dev.inorder.peer.PeerFailed;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
 import java.time.Duration;
 import java.util.Optional;

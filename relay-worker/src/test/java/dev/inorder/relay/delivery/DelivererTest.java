@@ -1,7 +1,5 @@
 package dev.inorder.relay.delivery;
 
-import dev.inorder.peer.PeerFailed;
-
 import static dev.inorder.event.RelayWord.ACCEPTED;
 import static dev.inorder.event.RelayWord.DEFERRED;
 import static dev.inorder.event.RelayWord.INBOX_FULL;
@@ -9,8 +7,9 @@ import static dev.inorder.event.RelayWord.RETURNED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.RelayWord;
-import dev.inorder.relay.Events;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
+import dev.inorder.relay.Events;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,11 @@
 package dev.inorder.relay.delivery;
 
-import dev.inorder.peer.PeerFailed;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.RelayWord;
-import dev.inorder.relay.Events;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
+import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -265,7 +265,11 @@ class StructureTest {
 
   @ArchTest
   static final ArchRule theRelayOpensNoDatabase =
-      noClasses().that().resideInAnyPackage(RELAY, CONSOLE, PEER).should().dependOnClassesThat(DATABASE_API);
+      noClasses()
+          .that()
+          .resideInAnyPackage(RELAY, CONSOLE, PEER)
+          .should()
+          .dependOnClassesThat(DATABASE_API);
 
   /**
    * With SQLite's driver they leave a connection without a transaction that believes it has one.

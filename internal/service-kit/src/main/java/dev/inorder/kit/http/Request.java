@@ -33,10 +33,19 @@ public final class Request {
    * @throws Refused if the query has a parameter that the route does not know, or has one twice
    */
   public Request(Route route, Context context, BodyReader body) {
-    this.template = route.path();
+    this(route.path(), context, body, query(queryText(context), route.parameters()));
+  }
+
+  private Request(String template, Context context, BodyReader body, Map<String, String> query) {
+    this.template = template;
     this.context = context;
     this.body = body;
-    this.query = query(queryText(), route.parameters());
+    this.query = query;
+  }
+
+  /** The same client's request with other parameters, for calling another endpoint directly. */
+  public Request withQuery(Map<String, String> other) {
+    return new Request(template, context, body, other);
   }
 
   /** The part of the path that the route names so, decoded. */
@@ -48,7 +57,10 @@ public final class Request {
 
   /** The query as it came, without its question mark; empty where there was none. */
   public String queryText() {
+    return queryText(context);
+  }
 
+  private static String queryText(Context context) {
     return Optional.ofNullable(context.queryString()).orElse("");
   }
 

@@ -1,17 +1,14 @@
 package dev.inorder.relay.transport.http;
 
-import dev.inorder.peer.ServiceClient;
-
-import dev.inorder.peer.Reply;
-
-import dev.inorder.peer.Contact;
-
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.event.RelayWord;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.TraceParent;
+import dev.inorder.peer.Contact;
+import dev.inorder.peer.Reply;
+import dev.inorder.peer.ServiceClient;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Inbox;
 import dev.inorder.relay.delivery.Receipt;

@@ -1,11 +1,5 @@
 package dev.inorder.relay.transport.http;
 
-import dev.inorder.peer.ServiceClient;
-
-import dev.inorder.peer.Reply;
-
-import dev.inorder.peer.Contact;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.DeliveredEvent;
@@ -19,11 +13,14 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.peer.Contact;
+import dev.inorder.peer.PeerFailed;
+import dev.inorder.peer.Reply;
+import dev.inorder.peer.ServiceClient;
 import dev.inorder.relay.delivery.Claim;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Origin;
 import dev.inorder.relay.delivery.Outbox;
-import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.Report;
 import dev.inorder.relay.delivery.ReportResult;

@@ -1,14 +1,11 @@
 package dev.inorder.relay.transport.http;
 
-import dev.inorder.peer.ServiceClient;
-
-import dev.inorder.peer.Reply;
-
-import dev.inorder.peer.Contact;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.event.SourceId;
+import dev.inorder.peer.Contact;
 import dev.inorder.peer.PeerFailed;
+import dev.inorder.peer.Reply;
+import dev.inorder.peer.ServiceClient;
 import dev.inorder.relay.delivery.RelayEvent;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import java.time.Duration;

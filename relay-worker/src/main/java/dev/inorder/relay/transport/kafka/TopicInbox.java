@@ -2,9 +2,9 @@ package dev.inorder.relay.transport.kafka;
 
 import dev.inorder.event.EventId;
 import dev.inorder.event.RelayWord;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Inbox;
-import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.RelayEvent;
 import java.time.Duration;

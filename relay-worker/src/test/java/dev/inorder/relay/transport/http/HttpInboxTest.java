@@ -1,7 +1,5 @@
 package dev.inorder.relay.transport.http;
 
-import dev.inorder.peer.Contact;
-
 import static dev.inorder.relay.transport.http.ScriptedServer.contact;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,11 +12,12 @@ import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.NoDelaySockets;
+import dev.inorder.peer.Contact;
+import dev.inorder.peer.PeerFailed;
+import dev.inorder.peer.PeerFailed.Kind;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Origin;
-import dev.inorder.peer.PeerFailed;
-import dev.inorder.peer.PeerFailed.Kind;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.transport.http.ScriptedServer.Answer;
 import dev.inorder.relay.transport.http.ScriptedServer.Asked;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.event.RelayWord;
 import dev.inorder.event.SourceId;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.Claim;
 import dev.inorder.relay.delivery.Origin;
-import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.Report;
 import dev.inorder.relay.delivery.ReportResult;

@@ -1,11 +1,10 @@
 package dev.inorder.relay.transport.http;
 
-import dev.inorder.peer.Contact;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.event.Seal;
+import dev.inorder.peer.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.event.RelayWord;
+import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.ClaimedEvent;
-import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.RelayEvent;
 import java.nio.ByteBuffer;
