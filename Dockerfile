@@ -1,4 +1,4 @@
-# One image for each program: docker build --target producer-service (or consumer-service, or relay-worker) .
+# One image for each program: docker build --target producer-service (or consumer-service, relay-worker or node) .
 
 # The JDK of this image builds the programs, and is what their Java is linked from.
 FROM maven:3.9-eclipse-temurin-25 AS jdk
@@ -21,8 +21,8 @@ COPY . .
 # format are for `mvn verify`, not again for here.
 RUN --mount=type=cache,target=/root/.m2 \
     mvn -B -ntp -q -T1C package -Pimage -Dquick -am \
-        -pl producer-service,consumer-service,relay-worker
-# Libraries change seldom and our own jars often, so what all three programs share is a layer of its own.
+        -pl producer-service,consumer-service,relay-worker,node
+# Libraries change seldom and our own jars often, so what all programs share is a layer of its own.
 RUN set -eu; \
     rm -r */target/lib/org/sqlite/native/Mac; \
     mkdir -p /image/libraries; \
@@ -35,7 +35,7 @@ RUN set -eu; \
       fi; \
     done; \
     cd /source; \
-    for program in producer-service consumer-service relay-worker; do \
+    for program in producer-service consumer-service relay-worker node; do \
       mkdir "/image/$program"; \
       mv $program/target/$program.jar $program/target/sbom.json $program/target/lib "/image/$program/"; \
     done
@@ -118,3 +118,17 @@ EXPOSE 8083
 ENTRYPOINT ["java", "@/opt/inorder/java-options", "-jar", "/opt/inorder/relay-worker.jar"]
 LABEL org.opencontainers.image.title="Inorder: relay worker" \
       org.opencontainers.image.description="Forwards events from a producer service to a consumer service"
+
+
+# Reads /var/lib/inorder/inorder.yaml, and keeps SQLite files in data/ beside it.
+FROM runtime AS node
+COPY --from=build /image/node/ /opt/inorder/
+RUN --mount=type=tmpfs,target=/tmp --mount=from=debian,source=/usr,target=/usr \
+    /opt/inorder/list-classes java /opt/inorder/node.jar \
+ && /opt/inorder/archive-classes java /opt/inorder/node.jar /opt/inorder/classes.jsa
+USER 10001:10001
+ENV PRODUCER_HOST=0.0.0.0 CONSUMER_HOST=0.0.0.0 RELAY_HOST=0.0.0.0
+EXPOSE 8081 8082 8083
+ENTRYPOINT ["java", "@/opt/inorder/java-options", "-jar", "/opt/inorder/node.jar"]
+LABEL org.opencontainers.image.title="Inorder: node" \
+      org.opencontainers.image.description="One service's producer, consumer and console in one process"

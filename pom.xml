@@ -21,9 +21,11 @@
     <module>internal/console</module>
     <module>internal/storage</module>
     <module>internal/flow-types</module>
+    <module>internal/node-file</module>
     <module>producer-service</module>
     <module>consumer-service</module>
     <module>relay-worker</module>
+    <module>node</module>
     <module>internal/checker</module>
     <module>internal/checker/backup-restore</module>
     <module>launcher</module>
@@ -154,6 +156,16 @@
       <dependency>
         <groupId>dev.inorder</groupId>
         <artifactId>flow-types</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>node-file</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

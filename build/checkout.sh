@@ -9,7 +9,7 @@ lock=$home/launcher/target/lock
 is_built() {
   local module jar
   for module in event-contract libraries/flow-rules launcher \
-    internal/{checker,console,flow-types,service-client,service-kit,storage} "${services[@]}" "$@"; do
+    internal/{checker,console,flow-types,node-file,service-client,service-kit,storage} "${services[@]}" "$@"; do
     jar=$(find "$home/$module/target" -maxdepth 1 -name '*.jar' -print -quit 2>/dev/null)
     [ -n "$jar" ] || return 1
     [ -z "$(find "$home/$module/src/main" -type f -newer "$jar" -print -quit)" ] || return 1
@@ -89,19 +89,19 @@ archive() { # SCRIPT MODULE...
   wait
 }
 
-list_and_archive() {
-  lacks_archive "${services[@]}" || return 0 # another process may have held the lock for this
+list_and_archive() { # the three services, or the node
+  lacks_archive "$@" || return 0 # another process may have held the lock for this
   local module jars=()
-  for module in "${services[@]}"; do
+  for module in "$@"; do
     jars+=("$home/$module/target/$module.jar")
   done
   echo "Sending a test event to list the services' classes ..." >&2
   "$home/build/image/list-classes" "$java" "${jars[@]}" || return 0
-  archive image/archive-classes "${services[@]}"
+  archive image/archive-classes "$@"
 }
 
-archive_services() {
-  ! lacks_archive "${services[@]}" || with_lock list_and_archive
+archive_services() { # MODULE...
+  ! lacks_archive "$@" || with_lock list_and_archive "$@"
 }
 
 # A command does not wait for a running build; it starts without the archive.
@@ -110,16 +110,21 @@ archive_commands() {
 }
 
 prepare() { # COMMAND MODULE
-  case $1 in
-    up | demo | bench)
+  case $1:$2 in
+    up:* | demo:* | bench:*)
       is_built "$2" || with_lock build "$2"
-      archive_services
+      archive_services "${services[@]}"
       ;;
-    experiment | load | microbench)
+    node:node) # not its help, which the launcher prints
+      is_built node || with_lock build node
+      archive_services node
+      ;;
+    experiment:* | load:* | microbench:*)
       is_built "$2" || with_lock build "$2"
       ;;
-    archive-classes) # for the system tests
-      archive_services
+    archive-classes:*) # for the system tests
+      archive_services "${services[@]}"
+      archive_services node
       archive_commands
       exit
       ;;

@@ -34,6 +34,10 @@
       <artifactId>flow-types</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>node-file</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-jvm</artifactId>
     </dependency>

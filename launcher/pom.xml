@@ -39,6 +39,10 @@
       <artifactId>flow-types</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>node-file</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>

@@ -50,12 +50,12 @@ jobs:
         with:
           persist-credentials: false
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-      - name: Build the three images, then push them
+      - name: Build the images, then push them
         env:
           TOKEN: ${{ github.token }}
         run: |
           images=()
-          for service in producer-service consumer-service relay-worker; do
+          for service in producer-service consumer-service relay-worker node; do
             image=ghcr.io/${GITHUB_REPOSITORY,,}/$service:${GITHUB_REF_NAME#v}
             docker build --target "$service" --tag "$image" \
               --label "org.opencontainers.image.revision=$GITHUB_SHA" \

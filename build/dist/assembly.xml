@@ -52,6 +52,7 @@
       <includes>
         <include>dev.inorder:*-service</include>
         <include>dev.inorder:relay-worker</include>
+        <include>dev.inorder:node</include>
         <include>dev.inorder:launcher</include>
       </includes>
       <outputFileNameMapping>${artifact.artifactId}.jar</outputFileNameMapping>
@@ -61,7 +62,8 @@
       <useProjectArtifact>false</useProjectArtifact>
       <outputDirectory>lib</outputDirectory>
       <excludes>
-        <exclude>dev.inorder:*-service</exclude>
+        <!-- The producer and the consumer are also libraries of the node. -->
+        <exclude>dev.inorder:node</exclude>
         <exclude>dev.inorder:relay-worker</exclude>
         <exclude>dev.inorder:launcher</exclude>
         <exclude>org.webjars:swagger-ui</exclude>

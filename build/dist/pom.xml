@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>launcher</artifactId>
     </dependency>
   </dependencies>

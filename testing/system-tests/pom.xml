@@ -37,6 +37,10 @@
       <artifactId>relay-worker</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>node</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>

@@ -57,10 +57,10 @@ record ConsumerEngine(
           throw e;
         }
       }
-      case Storage.Server(var url) -> {
-        var database = PostgresDatabase.open(url, ConsumerSchema.POSTGRES, clock, events);
+      case Storage.Server(var url, var pools) -> {
+        var database = PostgresDatabase.open(url, pools, ConsumerSchema.POSTGRES, clock, events);
         yield new ConsumerEngine(
-            new Storage.Server(database.place()),
+            new Storage.Server(database.place(), pools),
             database,
             SqlInbox.onPostgres(database, settings.limits(), clock),
             SqlConsumerId.onServer(database),

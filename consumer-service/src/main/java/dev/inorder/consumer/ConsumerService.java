@@ -22,6 +22,7 @@ import dev.inorder.storage.service.DatabaseGauges;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The wiring of the consumer: a pipeline for each source, and what they share. */
 public final class ConsumerService implements AutoCloseable {
@@ -101,6 +102,11 @@ public final class ConsumerService implements AutoCloseable {
             telemetry::on,
             runners::changed));
     return subscriptions;
+  }
+
+  /** Why it is not ready, if it is not. */
+  public Optional<String> fault() {
+    return pipelines.fault();
   }
 
   public int port() {

@@ -4,6 +4,7 @@ import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
@@ -11,6 +12,7 @@ import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowType;
 import java.nio.file.Path;
@@ -52,9 +54,19 @@ public record ConsumerSettings(
    * @throws dev.inorder.kit.service.SettingsInvalid if a variable has no meaning
    */
   public static ConsumerSettings from(Settings settings) {
+    return from(
+        settings,
+        Pools.fromSetting(settings, "CONSUMER_DB_CONNECTIONS"),
+        SubscriptionFile.fromSetting(settings),
+        UpstreamFile.fromSetting(settings, Optional.empty()));
+  }
+
+  /** The same for the consumer of a node, whose file may have its subscriptions and upstreams. */
+  public static ConsumerSettings from(
+      Settings settings, Pools pools, List<Definition> subscriptions, Upstreams upstreams) {
     return new ConsumerSettings(
         EntranceSettings.read(settings, "CONSUMER", 8082),
-        Storage.of(settings, "CONSUMER_DB", "data/consumer.db"),
+        Storage.of(settings, "CONSUMER_DB", "data/consumer.db").sharing(pools),
         settings.choice("CONSUMER_APPLY", ApplyMode.AUTO),
         settings.numbers("CONSUMER_SCHEMAS", Set.of(1), FlowType.switchableSchemas()),
         new InboxLimits(
@@ -71,9 +83,9 @@ public record ConsumerSettings(
             SealingSecret::parseAll,
             List.of()),
         FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"),
-        SubscriptionFile.fromSetting(settings),
+        subscriptions,
         WebhookHosts.fromSetting(settings),
-        Upstreams.NONE);
+        upstreams);
   }
 
   private static int limit(Settings settings, String name, int otherwise) {

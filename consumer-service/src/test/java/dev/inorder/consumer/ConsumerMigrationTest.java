@@ -156,7 +156,7 @@ class ConsumerMigrationTest {
     return switch (storage) {
       case Storage.LocalFile(var path) ->
           SqliteDatabase.open(path, ConsumerSchema.SQLITE, CLOCK, _ -> {});
-      case Storage.Server(var url) ->
+      case Storage.Server(var url, _) ->
           PostgresDatabase.open(url, ConsumerSchema.POSTGRES, CLOCK, _ -> {});
     };
   }

@@ -23,6 +23,7 @@ import dev.inorder.launcher.stack.UpCommand;
 import dev.inorder.launcher.subscription.ListenCommand;
 import dev.inorder.launcher.subscription.SubscriptionsCommand;
 import dev.inorder.launcher.terminal.Hint;
+import java.io.File;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,12 +33,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Every command, in the order in which the help lists them. Each is loaded when it is prepared. */
 final class Commands {
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Run the services", "up demo producer consumer relay"),
+          new Group("Run the services", "node up demo producer consumer relay"),
           new Group(
               "Work with running services",
               "advance types flow explain tail outbox inbox projection subscriptions listen"),
@@ -74,6 +76,7 @@ final class Commands {
 
   private static Object command(String name) {
     return switch (name) {
+      case "node" -> node();
       case "up" -> new UpCommand();
       case "demo" -> new DemoCommand();
       case "advance" -> new AdvanceCommand();
@@ -123,6 +126,27 @@ final class Commands {
       case "microbench" -> elsewhere("Benchmark parsing and validating one event; see -h.");
       default -> throw new IllegalArgumentException("no command is named " + name);
     };
+  }
+
+  private static CommandSpec node() {
+    var command = elsewhere("Run one service's producer, consumer and console in one process.");
+    command.addPositional(
+        PositionalParamSpec.builder()
+            .paramLabel("FILE")
+            .arity("0..1")
+            .required(false)
+            .type(File.class)
+            .description("The node's file. Default: $INORDER_NODE, then inorder.yaml.")
+            .build());
+    command.addOption(
+        OptionSpec.builder("--check")
+            .description("Validate the file and exit, without opening a database or a port.")
+            .build());
+    command
+        .usageMessage()
+        .description("Variables override the file; see docs/node.md.")
+        .footer("", "Example: echo 'name: orders' > inorder.yaml && ./inorder node");
+    return command;
   }
 
   private static CommandSpec service(String name) {

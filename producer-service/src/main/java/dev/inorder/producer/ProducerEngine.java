@@ -47,8 +47,8 @@ record ProducerEngine(
                 new LocalDispatch(outbox, clock, RandomGenerator.getDefault(), lease),
             Optional.empty());
       }
-      case Storage.Server(var url) -> {
-        var database = PostgresDatabase.open(url, ProducerSchema.POSTGRES, clock, events);
+      case Storage.Server(var url, var pools) -> {
+        var database = PostgresDatabase.open(url, pools, ProducerSchema.POSTGRES, clock, events);
         var serverClock = new ServerClock(database);
         yield new ProducerEngine(
             database,

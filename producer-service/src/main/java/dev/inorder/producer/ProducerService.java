@@ -162,6 +162,11 @@ public final class ProducerService implements AutoCloseable {
     return quarantined == 0 ? Map.of() : Map.of("quarantined_flows", quarantined);
   }
 
+  /** Why it is not ready, if it is not. */
+  public Optional<String> fault() {
+    return database.fault();
+  }
+
   public int port() {
     return server.port();
   }

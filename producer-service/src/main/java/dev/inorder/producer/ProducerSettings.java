@@ -5,6 +5,7 @@ import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowType;
 import java.nio.file.Path;
@@ -46,10 +47,15 @@ public record ProducerSettings(
    * @throws dev.inorder.kit.service.SettingsInvalid if a variable has no meaning
    */
   public static ProducerSettings from(Settings settings) {
+    return from(settings, Pools.fromSetting(settings, "PRODUCER_DB_CONNECTIONS"));
+  }
+
+  /** The same for a producer that shares its database connections. */
+  public static ProducerSettings from(Settings settings, Pools pools) {
     int lease = settings.integer("PRODUCER_LEASE_MS", 10_000, LEAST_LEASE_MS, LONGEST_LEASE_MS);
     return new ProducerSettings(
         EntranceSettings.read(settings, "PRODUCER", 8081),
-        Storage.of(settings, "PRODUCER_DB", "data/producer.db"),
+        Storage.of(settings, "PRODUCER_DB", "data/producer.db").sharing(pools),
         settings.integer("PRODUCER_BACKLOG_LIMIT", 10_000_000, 1, LARGEST_BACKLOG),
         Duration.ofMillis(lease),
         settings.days("PRODUCER_KEEP_DAYS"),

@@ -21,6 +21,10 @@ import okhttp3.HttpUrl;
 
 /** Reads a definition. Its errors name the field and never repeat a value, which may be secret. */
 public final class DefinitionReader {
+  static final List<String> KEYS = List.of("kinds", "from", "webhook");
+  static final List<String> WEBHOOK_KEYS =
+      List.of("url", "secrets", "concurrency", "timeout_ms", "temporary");
+
   private static final int MAX_KINDS = 100;
   private static final int MAX_SECRETS = 4;
   private static final int MAX_URL_LENGTH = 2_000;
@@ -46,7 +50,7 @@ public final class DefinitionReader {
    * @throws InvalidSubscription with every fault
    */
   public static Definition read(String name, Json json) {
-    var fields = Fields.of(json, Set.of("kinds", "from", "webhook"));
+    var fields = Fields.of(json, Set.copyOf(KEYS));
     var kinds =
         fields.has("kinds")
             ? texts(fields, "kinds", MAX_KINDS, KIND_RULE, DefinitionReader::isPattern)
@@ -77,8 +81,7 @@ public final class DefinitionReader {
   }
 
   private static Optional<Webhook> webhook(Json json, Fields parent) {
-    var fields =
-        Fields.of(json, Set.of("url", "secrets", "concurrency", "timeout_ms", "temporary"));
+    var fields = Fields.of(json, Set.copyOf(WEBHOOK_KEYS));
     var url = fields.spelled("url", URL_RULE, DefinitionReader::url);
     var secrets =
         texts(

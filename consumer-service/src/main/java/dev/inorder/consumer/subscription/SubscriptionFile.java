@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription;
 import dev.inorder.flowtypes.YamlMapping;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.nodefile.ConfigValue;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** A YAML or JSON file that maps names to definitions. */
 public final class SubscriptionFile {
@@ -37,6 +39,47 @@ public final class SubscriptionFile {
       throw invalid(file, "no such file");
     } catch (IOException e) {
       throw invalid(file, "cannot be read: " + e);
+    }
+  }
+
+  /**
+   * Reads the subscriptions of a node file.
+   *
+   * @param hasSqlWorkers whether the node's database offers {@code take}
+   * @throws SettingsInvalid if a definition is faulty
+   */
+  public static List<Definition> read(ConfigValue mapping, boolean hasSqlWorkers) {
+    var members = mapping.members();
+    if (members.size() > SubscriptionStore.LIMIT) {
+      throw mapping.invalid("may have at most %d entries".formatted(SubscriptionStore.LIMIT));
+    }
+    var definitions = members.stream().map(SubscriptionFile::definition).toList();
+    for (var member : members) {
+      if (!hasSqlWorkers && !member.get("webhook").isPresent()) {
+        throw member.invalid(
+            "needs a webhook; without one events are taken in SQL, which needs a PostgreSQL"
+                + " database. To only watch events, remove it and run inorder listen");
+      }
+    }
+    return definitions;
+  }
+
+  private static Definition definition(ConfigValue member) {
+    if (member.get("roles").isPresent()) {
+      throw member
+          .get("roles")
+          .invalid(
+              "is not a key; grant roles the right to take events in SQL, as docs/subscriptions.md shows");
+    }
+    member.allowKeys(DefinitionReader.KEYS);
+    member.get("webhook").allowKeys(DefinitionReader.WEBHOOK_KEYS);
+    try {
+      return definition(member.key(), member.json(Set.of("concurrency", "timeout_ms")));
+    } catch (InvalidSubscription e) {
+      var fault = e.faults().getFirst();
+      throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()
+          ? member.at(fault.pointer()).invalid(fault.detail())
+          : member.invalid("has a name that " + fault.detail());
     }
   }
 

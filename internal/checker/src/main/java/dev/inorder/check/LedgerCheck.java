@@ -126,7 +126,7 @@ public final class LedgerCheck {
       Storage storage, int service, Map<String, String> largeColumns) {
     return switch (storage) {
       case Storage.LocalFile(var file) -> FrozenFile.open(file, service);
-      case Storage.Server(var url) -> FrozenSchema.open(url, service, largeColumns);
+      case Storage.Server(var url, _) -> FrozenSchema.open(url, service, largeColumns);
     };
   }
 

@@ -66,7 +66,7 @@ public final class Sources {
     return switch (firstDb) {
       case Storage.LocalFile(var file) ->
           beside(file).contains(id) ? Optional.of(firstDb.beside(id.value())) : Optional.empty();
-      case Storage.Server(var url) ->
+      case Storage.Server(var url, _) ->
           text(first, FIRST_SCHEMA_IF_HAS_SOURCE, id.value())
               .map(schema -> URLEncoder.encode(schema, UTF_8))
               .map(schema -> url + (url.contains("?") ? "&" : "?") + "currentSchema=" + schema)

@@ -106,7 +106,7 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
           case Storage.LocalFile(var file) ->
               new Storage.LocalFile(
                   Path.of(file.toString().replaceFirst("\\." + SOURCE_ID + "$", "")));
-          case Storage.Server(var url) ->
+          case Storage.Server(var url, _) ->
               new Storage.Server(url.replaceFirst("(currentSchema=[^&]*)_" + SOURCE_ID, "$1"));
         };
     return Optional.of(first)

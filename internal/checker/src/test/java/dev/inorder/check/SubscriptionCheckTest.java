@@ -192,7 +192,7 @@ class SubscriptionCheckTest {
       opened.add(
           switch (storage) {
             case Storage.LocalFile(var file) -> Databases.open(file, ofFile);
-            case Storage.Server(var url) ->
+            case Storage.Server(var url, _) ->
                 PostgresDatabase.open(url, ofServer, InstantSource.system(), _ -> {});
           });
       return opened.getLast();

@@ -38,18 +38,18 @@ public final class Server {
   private final Service service;
   private final Client client;
 
-  Server(Service service, URI url) {
+  Server(Service service, URI url, Settings credentials) {
     this.service = service;
-    this.client = new Client(url, ExactJson.MAPPER, Server::configure);
+    this.client =
+        new Client(url, ExactJson.MAPPER, connection -> configure(connection, credentials));
   }
 
   /**
    * Sets what a command shows to the programs, and whom it believes that they are the right ones.
    * Both are variables, since everybody on a machine can read the options of a command.
    */
-  private static void configure(HttpURLConnection connection) {
+  private static void configure(HttpURLConnection connection, Settings settings) {
     connection.setReadTimeout(READ_TIMEOUT_MS);
-    var settings = new Settings(System.getenv());
     settings
         .secret(TOKEN, Tokens.ONE, Tokens::token)
         .ifPresent(

@@ -8,9 +8,12 @@ import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.text.Redaction;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.nodefile.NodeFile;
+import dev.inorder.nodefile.NodeVariables;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -24,15 +27,22 @@ public final class Servers {
       names = "--producer",
       paramLabel = "URL",
       description =
-          "The producer's URL. Default: $PRODUCER_URL, then 127.0.0.1 on $PRODUCER_PORT or 8081.")
+          "The producer's URL. Default: $PRODUCER_URL, the node's file, then 127.0.0.1 on $PRODUCER_PORT or 8081.")
   private Optional<String> producer = Optional.empty();
 
   @Option(
       names = "--consumer",
       paramLabel = "URL",
       description =
-          "The consumer's URL. Default: $CONSUMER_URL, then 127.0.0.1 on $CONSUMER_PORT or 8082.")
+          "The consumer's URL. Default: $CONSUMER_URL, the node's file, then 127.0.0.1 on $CONSUMER_PORT or 8082.")
   private Optional<String> consumer = Optional.empty();
+
+  @Mixin private NodeOption node = new NodeOption();
+
+  /** The file of the node that the command is run for, if there is one. */
+  public Optional<NodeFile> nodeFile() {
+    return node.file();
+  }
 
   public Server producer() {
     return server(Service.PRODUCER, producer, "8081");
@@ -42,13 +52,18 @@ public final class Servers {
     return server(Service.CONSUMER, consumer, "8082");
   }
 
-  private static Server server(Service service, Optional<String> option, String usualPort) {
+  private Server server(Service service, Optional<String> option, String usualPort) {
     var settings = new Settings(System.getenv());
     var port = settings.get(service.prefix() + "PORT", usualPort);
-    var address =
+    var named =
         option
             .map(given -> settings.option("--" + service.word(), given))
-            .or(() -> settings.find(service.prefix() + "URL"))
+            .or(() -> settings.find(service.prefix() + "URL"));
+    // The file's token is for the file's address alone.
+    var own = node.file().filter(_ -> named.isEmpty()).map(NodeFile::variables);
+    var address =
+        named
+            .or(() -> own.map(file -> settings.option("the node's file", file.url(service.name()))))
             .orElseGet(() -> settings.option(port.name(), "http://127.0.0.1:" + port.text()));
     var url =
         address
@@ -60,7 +75,8 @@ public final class Servers {
     // Requests use only the host and port, and messages must not show credentials.
     return new Server(
         service,
-        URI.create(url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "")));
+        URI.create(url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "")),
+        own.map(NodeVariables::credentials).orElse(settings));
   }
 
   /** The ids of the consumer's sources. The first has none until a relay has named it. */

@@ -3,16 +3,20 @@ package dev.inorder.launcher.database;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import dev.inorder.kit.service.Settings;
+import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.service.Storage.LocalFile;
 import dev.inorder.storage.service.Storage.Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Where the two databases are. */
@@ -20,17 +24,26 @@ final class Databases {
   @Option(
       names = "--producer-db",
       paramLabel = "FILE|URL",
-      description = "The producer's database. Default: $PRODUCER_DB, then data/producer.db.")
+      description =
+          "The producer's database. Default: $PRODUCER_DB, the node's file, then data/producer.db.")
   private Optional<String> producer = Optional.empty();
 
   @Option(
       names = "--consumer-db",
       paramLabel = "FILE|URL",
-      description = "The consumer's database. Default: $CONSUMER_DB, then data/consumer.db.")
+      description =
+          "The consumer's database. Default: $CONSUMER_DB, the node's file, then data/consumer.db.")
   private Optional<String> consumer = Optional.empty();
+
+  @Mixin private NodeOption node = new NodeOption();
 
   /** Each is resolved once, so that its warnings are printed once. */
   private final Map<Service, Storage> resolved = new EnumMap<>(Service.class);
+
+  /** The file of the node that the command is run for, if there is one. */
+  Optional<NodeFile> nodeFile() {
+    return node.file();
+  }
 
   Storage producer() {
     return present(storage(Service.PRODUCER), "--producer-db");
@@ -65,12 +78,17 @@ final class Databases {
   }
 
   private Storage resolve(Service service) {
-    var settings = new Settings(System.getenv());
+    var option = service == Service.PRODUCER ? producer : consumer;
+    var variable = service.prefix() + "DB";
+    var settings =
+        node.file()
+            .filter(_ -> option.isEmpty())
+            .map(file -> file.variables().only(List.of(variable)))
+            .orElseGet(() -> new Settings(System.getenv()));
     return Storage.of(
-        (service == Service.PRODUCER ? producer : consumer)
+        option
             .map(given -> settings.option("--" + service.word() + "-db", given))
-            .orElseGet(
-                () -> settings.get(service.prefix() + "DB", "data/" + service.word() + ".db")));
+            .orElseGet(() -> settings.get(variable, "data/" + service.word() + ".db")));
   }
 
   private static Storage present(Storage storage, String option) {

@@ -158,6 +158,33 @@ class StructureTest {
           .notDependOnEachOther();
 
   @ArchTest
+  static final ArchRule theNodeHasNoRelay =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.inorder.node")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(RELAY, "dev.inorder.launcher..");
+
+  @ArchTest
+  static final ArchRule nothingShippedUsesTheNode =
+      noClasses()
+          .that(not(resideInAnyPackage("dev.inorder.node", SYSTEM_TESTS)))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("dev.inorder.node");
+
+  /** The command line reads it too. */
+  @ArchTest
+  static final ArchRule theNodeFileKnowsNoService =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.inorder.nodefile")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("dev.inorder.producer..", "dev.inorder.consumer..", RELAY);
+
+  @ArchTest
   static final ArchRule flowTypesDependOnlyOnContractAndKit =
       noClasses()
           .that()

@@ -58,6 +58,16 @@ public final class KitTelemetry {
     this.tracing = tracing;
   }
 
+  /** For another port of the same process, which has metrics of its own. */
+  public KitTelemetry sibling() {
+    return new KitTelemetry(whenBroken, tracing);
+  }
+
+  /** Logs a line at every log level. */
+  public void announce(String line) {
+    serving.info("{}", line);
+  }
+
   /** Whom spans are told; nobody where traces are off. */
   public Optional<Tracing> tracing() {
     return tracing;

@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +42,13 @@ public final class Settings {
   public Settings(Map<String, String> environment, Consumer<String> warnings) {
     this.environment = Map.copyOf(environment);
     this.warnings = warnings;
+  }
+
+  /** These settings with more variables, which replace those of the same names. */
+  public Settings with(Map<String, String> variables) {
+    var all = new HashMap<>(environment);
+    all.putAll(variables);
+    return new Settings(all, warnings);
   }
 
   /** Whether a variable says anything. */

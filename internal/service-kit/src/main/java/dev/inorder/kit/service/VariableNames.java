@@ -22,15 +22,15 @@ public final class VariableNames {
   static final List<String> KNOWN =
       Stream.of(
               names("PRODUCER_", COMMON + "DB FLOWS BACKLOG_LIMIT LEASE_MS KEEP_DAYS URL"),
-              names("PRODUCER_", "NAME RELAY"),
+              names("PRODUCER_", "NAME RELAY DB_CONNECTIONS"),
               names("CONSUMER_", COMMON + "DB FLOWS APPLY SCHEMAS INBOX_LIMIT FLOW_LIMIT"),
               names("CONSUMER_", "SECRETS SECRETS_FILE KEEP_DAYS SOURCES URL"),
-              names("CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS NAME UPSTREAMS"),
+              names("CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS NAME UPSTREAMS DB_CONNECTIONS"),
               names("RELAY_", COMMON + "TLS_AUTHORITIES TRANSPORT ROAD"),
               names("RELAY_", "KAFKA TOPIC KAFKA_PROPERTIES"),
               names("RELAY_PRODUCER_", "URL TOKEN TOKEN_FILE"),
               names("RELAY_CONSUMER_", "URL TOKEN TOKEN_FILE SECRET SECRET_FILE"),
-              names("INORDER_", "TOKEN TOKEN_FILE TLS_AUTHORITIES"),
+              names("INORDER_", "TOKEN TOKEN_FILE TLS_AUTHORITIES NODE"),
               names("", "LOG_FORMAT LOG_LEVEL PRODUCERS_PORT CONSUMERS_PORT RELAYS_PORT"))
           .flatMap(List::stream)
           .toList();

@@ -21,11 +21,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the server on a connection of its own, so that a busy pool does not delay it.
+ * Watches the server for one schema, outside the pool's connections for requests, so that a busy
+ * pool does not delay it.
  *
- * <p>Every second it checks that the server is the same and writable. On request it also commits,
- * which proves that the synchronous standby has everything that was visible before. Concurrent
- * requests share one commit.
+ * <p>Every second one of the pool's monitors checks that the server is the same and writable. On
+ * request a monitor also commits, which proves that the synchronous standby has everything that was
+ * visible before. Concurrent requests share one commit.
  */
 final class Monitor implements AutoCloseable {
   /** The weakest row lock: it is logged, waits for nobody and leaves no dead row. */
@@ -37,7 +38,7 @@ final class Monitor implements AutoCloseable {
   private final Connector connector;
   private final SchemaChoice home;
   private final Continuity continuity;
-  private final Pool pool;
+  private final Pool.Share pool;
   private final BlockingQueue<CompletableFuture<Stamp>> requests = new LinkedBlockingQueue<>();
   private final Thread thread =
       Thread.ofPlatform().daemon().name("database monitor").unstarted(this::run);
@@ -46,8 +47,8 @@ final class Monitor implements AutoCloseable {
   private @Nullable Connection connection;
   private Stamp lastSeen;
 
-  Monitor(Connector connector, SchemaChoice home, Continuity continuity, Pool pool) {
-    this.connector = connector;
+  Monitor(SchemaChoice home, Continuity continuity, Pool.Share pool) {
+    this.connector = pool.connector();
     this.home = home;
     this.continuity = continuity;
     this.pool = pool;
@@ -99,12 +100,23 @@ final class Monitor implements AutoCloseable {
         Optional.ofNullable(requests.poll(INTERVAL.toMillis(), TimeUnit.MILLISECONDS))
             .ifPresent(waiting::add);
         requests.drainTo(waiting);
-        serve(waiting);
+        if (!waiting.isEmpty() || isSuspect || pool.isDueToCheck(INTERVAL)) {
+          takeTurn(waiting);
+        }
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void takeTurn(List<CompletableFuture<Stamp>> waiting) throws InterruptedException {
+    connection = pool.monitorConnection().take().orElse(null);
+    try {
+      requests.drainTo(waiting);
+      serve(waiting);
     } finally {
-      disconnect();
+      pool.monitorConnection().giveBack(Optional.ofNullable(connection));
+      connection = null;
     }
   }
 
@@ -162,8 +174,8 @@ final class Monitor implements AutoCloseable {
         }
         Requirements.requireWritableServer(tx.statements());
         if (!tx.stamp().equals(lastSeen)) {
+          pool.renew(lastSeen, tx.stamp());
           lastSeen = tx.stamp();
-          pool.renew();
         }
         continuity.adopt(tx);
       }
@@ -171,10 +183,7 @@ final class Monitor implements AutoCloseable {
   }
 
   private void disconnect() {
-    try (var _ = connection) {
-      connection = null;
-    } catch (SQLException _) {
-      // It is not used again either way.
-    }
+    Optional.ofNullable(connection).ifPresent(MonitorConnection::disconnect);
+    connection = null;
   }
 }

@@ -9,15 +9,20 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** The connections that serve requests. */
-final class Pool implements AutoCloseable {
-  /** With the monitor's, 16. More would only wait for the server's processors and disk. */
-  private static final int CONNECTIONS = 15;
-
+/**
+ * The connections to one database, for any number of its schemas. One is the monitors'. Another is
+ * a spare for work that already holds a connection, which could otherwise deadlock a full pool.
+ */
+final class Pool {
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
   /** How soon a waiting request moves to a renewed pool. */
@@ -26,18 +31,31 @@ final class Pool implements AutoCloseable {
   private static final Duration LONGEST_CHECK = Duration.ofSeconds(1);
 
   private final Connector connector;
-  private final Set<Connection> inUse = ConcurrentHashMap.newKeySet();
+  private final int size;
+  private final Admission admission;
+  private final MonitorConnection monitorConnection = new MonitorConnection();
+  private final ScopedValue<Connection> held = ScopedValue.newInstance();
+  private final ReentrantLock spare = new ReentrantLock(true);
+  private final List<Share> shares = new CopyOnWriteArrayList<>();
   private volatile HikariDataSource connections;
 
-  Pool(Connector connector) {
+  /** Why the last attempt to get a connection failed, if it did. */
+  private volatile @Nullable SQLException failure;
+
+  private Stamp server;
+
+  Pool(Connector connector, int size, Stamp server) {
     this.connector = connector;
-    this.connections = open(connector);
+    this.size = size;
+    this.server = server;
+    this.admission = new Admission(size - 2);
+    this.connections = open(connector, size - 1);
   }
 
-  private static HikariDataSource open(Connector connector) {
+  private static HikariDataSource open(Connector connector, int size) {
     var config = new HikariConfig();
     config.setDataSource(connector);
-    config.setMaximumPoolSize(CONNECTIONS);
+    config.setMaximumPoolSize(size);
     config.setMinimumIdle(1);
     config.setConnectionTimeout(WAIT_SLICE.toMillis());
     config.setInitializationFailTimeout(-1);
@@ -45,51 +63,146 @@ final class Pool implements AutoCloseable {
     return new HikariDataSource(config);
   }
 
-  /**
-   * Lends a connection. A read-only session may be on a former primary, so all are replaced then.
-   *
-   * @throws StorageUnavailable if there is none
-   */
-  <T> T use(Function<Connection, T> work) {
-    var connection = take();
-    inUse.add(connection);
-    try {
-      return work.apply(connection);
-    } catch (SqlFailure e) {
-      if (SqlState.of(e).isReadOnly()) {
+  /** Nothing if the last schema has left, which closes the pool. */
+  synchronized Optional<Share> join() {
+    if (connections.isClosed()) {
+      return Optional.empty();
+    }
+    var share = new Share();
+    shares.add(share);
+    return Optional.of(share);
+  }
+
+  /** The pool as one schema uses it. */
+  final class Share implements AutoCloseable {
+    private final Admission.Tenant tenant = admission.join();
+    private final Set<Connection> inUse = ConcurrentHashMap.newKeySet();
+    private volatile boolean isClosed;
+
+    /**
+     * Lends a connection. A read-only session may be on a former primary, so all are replaced then.
+     *
+     * @throws StorageUnavailable if there is none
+     */
+    <T> T use(Function<Connection, T> work) {
+      long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+      var release = admit();
+      try {
+        return lend(take(deadline), work);
+      } finally {
+        release.run();
+      }
+    }
+
+    private Runnable admit() {
+      if (isClosed) {
+        throw new StorageUnavailable("cannot get a database connection: the pool is closed");
+      }
+      if (tenant.acquire(held.isBound() ? 0 : LONGEST_WAIT.toNanos())) {
+        return tenant::release;
+      }
+      if (held.isBound() && lockSpare()) {
+        return spare::unlock;
+      }
+      throw Optional.ofNullable(failure)
+          .map(Pool::unavailable)
+          .orElseGet(() ->
+              new StorageUnavailable(
+                  "cannot get a database connection: the pool of %d was busy for %d s"
+                      .formatted(size, LONGEST_WAIT.toSeconds())));
+    }
+
+    private <T> T lend(Connection connection, Function<Connection, T> work) {
+      inUse.add(connection);
+      try {
+        return ScopedValue.where(held, connection).call(() -> work.apply(connection));
+      } catch (SqlFailure e) {
+        if (SqlState.of(e).isReadOnly()) {
+          retire();
+        }
+        throw e;
+      } finally {
+        inUse.remove(connection);
+        giveBack(connection);
+      }
+    }
+
+    /** Replaces each connection as soon as it is idle. */
+    void retire() {
+      Pool.this.retire();
+    }
+
+    /**
+     * Drops the connections that may hang after this schema's stamp has changed. For a new server
+     * those are all, however many schemas notice it; for restored tables, only this schema's.
+     */
+    void renew(Stamp before, Stamp found) {
+      if (!moveTo(found) && before.isSameServer(found)) {
+        inUse.forEach(Pool::abort);
         retire();
       }
-      throw e;
-    } finally {
-      inUse.remove(connection);
-      giveBack(connection);
+    }
+
+    /** The schemas take turns at checking the server, so that it gets one check per interval. */
+    boolean isDueToCheck(Duration interval) {
+      long slot = Math.floorDiv(System.nanoTime(), interval.toNanos());
+      return Math.floorMod(slot, Math.max(1, shares.size())) == shares.indexOf(this);
+    }
+
+    /** How many wait for a connection. */
+    int waiting() {
+      return tenant.waiting() + connections.getHikariPoolMXBean().getThreadsAwaitingConnection();
+    }
+
+    Connector connector() {
+      return connector;
+    }
+
+    MonitorConnection monitorConnection() {
+      return monitorConnection;
+    }
+
+    @Override
+    public void close() {
+      isClosed = true;
+      inUse.forEach(Pool::abort);
+      tenant.leave();
+      leave(this);
     }
   }
 
-  /** Replaces each connection as soon as it is idle. */
-  void retire() {
+  private void retire() {
     connections.getHikariPoolMXBean().softEvictConnections();
   }
 
-  /** Drops every connection, including those that hang, and the backoff for opening new ones. */
-  synchronized void renew() {
+  /** If the server is new, drops every connection and the backoff for opening new ones. */
+  private synchronized boolean moveTo(Stamp found) {
     var old = connections;
-    if (!old.isClosed()) {
-      var stale = List.copyOf(inUse);
-      connections = open(connector);
-      stale.forEach(Pool::abort);
-      Thread.ofPlatform().daemon().name("closing a pool").start(old::close);
+    if (old.isClosed() || found.isSameServer(server)) {
+      return false;
+    }
+    server = found;
+    var stale = shares.stream().flatMap(share -> share.inUse.stream()).toList();
+    connections = open(connector, size - 1);
+    stale.forEach(Pool::abort);
+    Thread.ofPlatform().daemon().name("closing a pool").start(old::close);
+    return true;
+  }
+
+  private synchronized void leave(Share share) {
+    if (shares.remove(share) && shares.isEmpty()) {
+      monitorConnection.close();
+      connections.close();
     }
   }
 
-  /** How many wait for a connection. */
-  int waiting() {
-    return connections.getHikariPoolMXBean().getThreadsAwaitingConnection();
-  }
-
-  @Override
-  public synchronized void close() {
-    connections.close();
+  private boolean lockSpare() {
+    try {
+      return spare.tryLock(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private static void abort(Connection connection) {
@@ -100,21 +213,27 @@ final class Pool implements AutoCloseable {
     }
   }
 
-  private Connection take() {
-    long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+  private Connection take(long deadline) {
     while (true) {
       try {
-        return connections.getConnection();
+        var connection = connections.getConnection();
+        failure = null;
+        return connection;
       } catch (SQLException e) {
+        failure = e;
         if (System.nanoTime() - deadline >= 0
             || connections.isClosed()
             || Thread.currentThread().isInterrupted()) {
-          var cause = Objects.requireNonNullElse(e.getCause(), e);
-          throw new StorageUnavailable(
-              "cannot get a database connection: " + Diagnosis.of(cause), e);
+          throw unavailable(e);
         }
       }
     }
+  }
+
+  private static StorageUnavailable unavailable(SQLException failure) {
+    var cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    return new StorageUnavailable(
+        "cannot get a database connection: " + Diagnosis.of(cause), failure);
   }
 
   /** What was done with a connection counts, also where it ends while it is given back. */

@@ -51,7 +51,7 @@ public final class PostgresDatabase implements Database {
           .formatted(Ddl.isTrusted("relowner", "current_schema()"));
 
   private final String url;
-  private final Pool pool;
+  private final Pool.Share pool;
   private final SchemaChoice home;
   private final Continuity continuity;
   private final Monitor monitor;
@@ -60,14 +60,17 @@ public final class PostgresDatabase implements Database {
   private volatile @Nullable Throwable fault;
 
   private PostgresDatabase(
-      String url, SchemaChoice home, Continuity continuity, Consumer<DatabaseEvent> events) {
-    var connector = new Connector(new PostgresUrl(url));
+      String url,
+      SchemaChoice home,
+      Continuity continuity,
+      Pools pools,
+      Consumer<DatabaseEvent> events) {
     this.url = url;
     this.home = home;
     this.continuity = continuity;
     this.events = events;
-    this.pool = new Pool(connector);
-    this.monitor = new Monitor(connector, home, continuity, pool);
+    this.pool = pools.join(url, continuity.verified().stamp());
+    this.monitor = new Monitor(home, continuity, pool);
     this.transactions = new Transactions(pool, home, continuity, monitor);
     monitor.start();
   }
@@ -81,7 +84,13 @@ public final class PostgresDatabase implements Database {
    */
   public static PostgresDatabase open(
       String url, Schema schema, InstantSource clock, Consumer<DatabaseEvent> events) {
-    return open(url, schema, Optional.empty(), clock, events);
+    return open(url, Pools.UNSHARED, schema, clock, events);
+  }
+
+  /** The same, on connections that it shares with other schemas. */
+  public static PostgresDatabase open(
+      String url, Pools pools, Schema schema, InstantSource clock, Consumer<DatabaseEvent> events) {
+    return open(new Setup(schema, url, events), pools, Optional.empty(), clock);
   }
 
   /**
@@ -93,24 +102,22 @@ public final class PostgresDatabase implements Database {
    */
   public static PostgresDatabase openToFill(
       String url, Schema schema, String id, InstantSource clock) {
-    return open(url, schema, Optional.of(id), clock, _ -> {});
+    return open(new Setup(schema, url, _ -> {}), Pools.UNSHARED, Optional.of(id), clock);
   }
 
   private static PostgresDatabase open(
-      String url,
-      Schema schema,
-      Optional<String> filledFrom,
-      InstantSource clock,
-      Consumer<DatabaseEvent> events) {
+      Setup setup, Pools pools, Optional<String> filledFrom, InstantSource clock) {
+    var url = setup.url();
+    var events = setup.events();
     var name = PostgresUrl.name(url);
     try (var connection = new Connector(new PostgresUrl(url)).connectWithin(START_TIMEOUT)) {
-      var ready = new Setup(schema, url, events).run(connection, filledFrom, clock.instant());
+      var ready = setup.run(connection, filledFrom, clock.instant());
       Continuity continuity;
       try (var tx = new OpenTransaction(connection, Mode.READ, Optional.of(ready.home()))) {
-        continuity = new Continuity(name, schema, tx, events);
+        continuity = new Continuity(name, setup.schema(), tx, events);
       }
       events.accept(ready.how());
-      return new PostgresDatabase(url, ready.home(), continuity, events);
+      return new PostgresDatabase(url, ready.home(), continuity, pools, events);
     } catch (DatabaseUnusable | SQLException | SqlFailure | CommitUnknown e) {
       throw new DatabaseUnusable(name + " cannot be used: " + Diagnosis.of(e), e);
     }

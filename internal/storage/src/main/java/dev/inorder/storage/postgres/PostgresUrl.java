@@ -88,8 +88,13 @@ public final class PostgresUrl {
     return schema;
   }
 
-  static String withSchema(String url, String schema) {
-    var rest = url.replaceAll("(?<=[?&])currentSchema=[^&]*&?", "").replaceFirst("[?&]$", "");
+  static String withoutSchema(String url) {
+    return url.replaceAll("(?<=[?&])currentSchema=[^&]*&?", "").replaceFirst("[?&]$", "");
+  }
+
+  /** The URL with this schema in place of any that it names. */
+  public static String withSchema(String url, String schema) {
+    var rest = withoutSchema(url);
     var name = schema.matches("[a-z0-9_]+") ? schema : SchemaChoice.quote(schema);
     return rest + (rest.contains("?") ? "&" : "?") + SCHEMA + "=" + URLEncoder.encode(name, UTF_8);
   }

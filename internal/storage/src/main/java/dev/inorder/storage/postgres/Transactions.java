@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /** Runs transactions on the verified database, retries conflicts, and waits for the standby. */
-record Transactions(Pool pool, SchemaChoice home, Continuity continuity, Monitor monitor) {
+record Transactions(Pool.Share pool, SchemaChoice home, Continuity continuity, Monitor monitor) {
   /** Each time at least one other has gone on, so only a crowd at one flow needs many. */
   private static final int MOST_ATTEMPTS = 100;
 
@@ -80,16 +80,24 @@ record Transactions(Pool pool, SchemaChoice home, Continuity continuity, Monitor
           new Done<>(
               result, Duration.ofNanos(System.nanoTime() - start), expected, mayBeUnreplicated));
     } catch (OpenTransaction.WrongDatabase _) {
-      pool.retire();
+      retireUnlessOnlyTablesDiffer(tx.stamp(), expected);
       return Optional.empty();
     } catch (SqlFailure e) {
       // A first statement that fails takes the stamp with it, and the stamp may explain the
       // failure.
-      if (tx.hasBegun() || SqlState.of(e).isOfTheServer() || stampOf(connection).equals(expected)) {
+      var found = tx.hasBegun() || SqlState.of(e).isOfTheServer() ? expected : stampOf(connection);
+      if (found.equals(expected)) {
         throw e;
       }
-      pool.retire();
+      retireUnlessOnlyTablesDiffer(found, expected);
       return Optional.empty();
+    }
+  }
+
+  /** A schema whose tables are gone must not keep closing the connections of the others. */
+  private void retireUnlessOnlyTablesDiffer(Stamp found, Stamp expected) {
+    if (!found.isSameServer(expected)) {
+      pool.retire();
     }
   }
 

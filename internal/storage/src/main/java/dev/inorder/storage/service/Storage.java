@@ -3,6 +3,7 @@ package dev.inorder.storage.service;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
 import java.nio.file.Path;
 
@@ -45,6 +46,11 @@ public sealed interface Storage {
    */
   Storage beside(String name);
 
+  /** The same place. If it is on a server, it and those beside it get their connections there. */
+  default Storage sharing(Pools pools) {
+    return this instanceof Server server ? new Server(server.url(), pools) : this;
+  }
+
   /** In a file of SQLite's that the service has for itself. */
   record LocalFile(Path path) implements Storage {
     @Override
@@ -64,11 +70,14 @@ public sealed interface Storage {
    * @param url as its driver takes it; without {@code currentSchema} it is that of the user, or
    *     {@code public}
    */
-  record Server(String url) implements Storage {
+  record Server(String url, Pools pools) implements Storage {
+    public Server(String url) {
+      this(url, Pools.UNSHARED);
+    }
 
     @Override
     public Storage beside(String name) {
-      return new Server(PostgresUrl.beside(url, name));
+      return new Server(PostgresUrl.beside(url, name), pools);
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.inorder.types.InvalidFlowType;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -55,10 +56,15 @@ public final class YamlReader {
   }
 
   public static Element read(byte[] bytes) {
+    return read(bytes, UnaryOperator.identity());
+  }
+
+  /** Reads the document after a change to its text, which must keep the lines. */
+  public static Element read(byte[] bytes, UnaryOperator<String> prepare) {
     if (bytes.length > FlowType.DEFINITION_BYTES) {
       throw new InvalidFlowType(1, SIZE_RULE);
     }
-    var text = decode(bytes);
+    var text = prepare.apply(decode(bytes));
     // JSON allows tabs only as white space, where YAML does not.
     var reader = new YamlReader(text.strip().startsWith("{") ? text.replace('\t', ' ') : text);
     try {

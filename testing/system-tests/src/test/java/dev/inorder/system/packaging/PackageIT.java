@@ -104,7 +104,8 @@ class PackageIT {
   @Test
   void packageHasLicencesAndExactlyTheLibrariesThatItsJarsNeed() throws IOException {
     var needed = new HashSet<Path>();
-    for (var name : List.of("launcher", "producer-service", "consumer-service", "relay-worker")) {
+    for (var name :
+        List.of("launcher", "producer-service", "consumer-service", "relay-worker", "node")) {
       var jar = installed.home().resolve(name + ".jar");
       needed.add(jar);
       classPath(jar).forEach(library -> needed.add(jar.resolveSibling(library)));
@@ -121,6 +122,13 @@ class PackageIT {
     assertThat(classPath(installed.home().resolve("relay-worker.jar")))
         .isNotEmpty()
         .noneMatch(library -> library.matches("lib/(sqlite|postgresql|Hikari|storage).*"));
+  }
+
+  @Test
+  void nodeNeedsNoKafkaLibrary() throws IOException {
+    assertThat(classPath(installed.home().resolve("node.jar")))
+        .isNotEmpty()
+        .noneMatch(library -> library.matches("lib/(kafka|relay-worker).*"));
   }
 
   private static List<String> classPath(Path file) throws IOException {

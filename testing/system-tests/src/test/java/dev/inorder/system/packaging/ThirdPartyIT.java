@@ -23,7 +23,7 @@ class ThirdPartyIT {
   @Test
   void everyLibraryOfAProgramIsListedAndNoOther() throws IOException {
     var libraries =
-        Stream.of("producer-service", "consumer-service", "relay-worker", "launcher")
+        Stream.of("producer-service", "consumer-service", "relay-worker", "node", "launcher")
             .flatMap(program -> libraries(program).stream())
             .collect(toSet());
     assertThat(rows().stream().map(row -> row.group(1) + "-" + row.group(2)))

@@ -41,6 +41,11 @@ public final class HttpServer implements AutoCloseable {
   private static final int PLATFORM_THREADS = 16;
   private static final int HEADER_BYTES = 8 * 1024;
 
+  /** The heap is the process's, so all servers in it share these. */
+  private static final BodyMemory BODIES = BodyMemory.ofHeap();
+
+  private static final ResponseMemory RESPONSES = ResponseMemory.ofHeap();
+
   private final Javalin javalin;
   private final List<Route> routes;
   private final Exchange exchange;
@@ -61,10 +66,9 @@ public final class HttpServer implements AutoCloseable {
    */
   public static HttpServer start(
       Entrance entrance, List<Route> routes, Consumer<HttpEvent> events) {
-    var limits =
-        new BodyReader.Limits(BodyReader.DEADLINE, BodyMemory.ofHeap(), ClientConnections.most());
+    var limits = new BodyReader.Limits(BodyReader.DEADLINE, BODIES, ClientConnections.most());
     var lines = new LineStreams(LineStreams.SILENCE);
-    return start(entrance, routes, new Exchange(events, limits, ResponseMemory.ofHeap(), lines));
+    return start(entrance, routes, new Exchange(events, limits, RESPONSES, lines));
   }
 
   /**

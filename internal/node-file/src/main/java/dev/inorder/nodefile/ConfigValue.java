@@ -1,0 +1,265 @@
+package dev.inorder.nodefile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.text.Printable;
+import dev.inorder.kit.text.Spelling;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.InvalidFlowType;
+import dev.inorder.types.internal.Element;
+import dev.inorder.types.internal.JsonTrees;
+import dev.inorder.types.internal.YamlReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A value in a configuration file. Variables are expanded only when it is read. Every fault is a
+ * {@link SettingsInvalid} with the file, line and key, and without the value, which may be secret.
+ *
+ * @param settings the variables that the file may refer to
+ */
+public record ConfigValue(Path file, Element element, Settings settings) {
+  /** A slip in YAML can turn a token, or a URL with its password, into a key. */
+  private static final Pattern SECRET_IN_KEY =
+      Pattern.compile("(?<=[:=\\s]|whsec_).+|[\\w+/=.~-]{42,}");
+
+  /** Reads a whole file, in any form that a flow type's file may have. */
+  public static ConfigValue read(Path file, Settings settings) {
+    try (var in = Files.newInputStream(file)) {
+      var bytes = in.readNBytes(FlowType.DEFINITION_BYTES + 1);
+      return new ConfigValue(file, YamlReader.read(bytes, Placeholders::hide), settings);
+    } catch (InvalidFlowType e) {
+      throw located(e, file);
+    } catch (NoSuchFileException _) {
+      throw new SettingsInvalid(file + ": no such file");
+    } catch (IOException e) {
+      throw new SettingsInvalid(file + ": cannot be read: " + e);
+    }
+  }
+
+  public ConfigValue get(String key) {
+    return new ConfigValue(file, element.get(key), settings);
+  }
+
+  /** The value at a JSON pointer below this one. */
+  public ConfigValue at(String pointer) {
+    return new ConfigValue(file, element.at(pointer), settings);
+  }
+
+  public String key() {
+    return Placeholders.reveal(element.key());
+  }
+
+  /** Whether the key is there, even without a value. */
+  public boolean isPresent() {
+    return !element.node().isMissingNode();
+  }
+
+  public boolean isMapping() {
+    return element.node().isObject();
+  }
+
+  public Optional<ConfigValue> optional() {
+    return Optional.of(this).filter(ConfigValue::isPresent);
+  }
+
+  /** The members of a mapping; none if it is absent or empty. */
+  public List<ConfigValue> members() {
+    if (element.isPresent() && !isMapping()) {
+      throw invalid("must be a mapping, written as key: value with a space after the colon");
+    }
+    return element.members().stream().map(each -> new ConfigValue(file, each, settings)).toList();
+  }
+
+  /** The elements of a list, or else this value alone. */
+  public List<ConfigValue> elements() {
+    return element.node().isArray()
+        ? IntStream.range(0, element.node().size()).mapToObj(i -> at("/" + i)).toList()
+        : List.of(this);
+  }
+
+  /** Refuses a mapping with any other key. */
+  public void allowKeys(List<String> keys) {
+    for (var member : members()) {
+      if (!keys.contains(member.key())) {
+        throw member.invalid("is not a key; " + suggestion(member.key(), keys));
+      }
+    }
+  }
+
+  private static String suggestion(String typed, List<String> keys) {
+    if (keys.stream().anyMatch(key -> typed.startsWith(key + ":"))) {
+      return "put a space after the colon";
+    }
+    var lower = typed.toLowerCase(Locale.ROOT);
+    return Spelling.closest(
+            lower, keys, key -> key.replaceAll("[-_]", ""), lower.length() < 5 ? 1 : 2)
+        .or(() ->
+            keys.stream().filter(key -> lower.startsWith(key) || key.startsWith(lower)).findFirst())
+        .map("did you mean %s?"::formatted)
+        .orElse("expected one of " + String.join(", ", keys));
+  }
+
+  /** A single value that is not empty, with its variables expanded. */
+  public String text() {
+    if (!isPresent()) {
+      throw invalid("is missing");
+    }
+    if (element.node().isContainerNode()) {
+      throw invalid("must be a single value, not a list or a mapping");
+    }
+    var text = expanded().replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
+    if (!element.isPresent() || text.isEmpty()) {
+      throw invalid("has no value");
+    }
+    return text;
+  }
+
+  /** Whether this is there, and more than an empty default such as <code>${NAME:-}</code>. */
+  public boolean isSet() {
+    return isPresent() && !(hasVariables() && expanded().isBlank());
+  }
+
+  /** The words of a list, or of one text that separates them by commas or spaces. */
+  public List<String> words() {
+    return elements().stream()
+        .flatMap(each -> Stream.of(each.text().split("[,\\s]+")))
+        .filter(word -> !word.isEmpty())
+        .toList();
+  }
+
+  public int integer(int min, int max) {
+    return Optional.of(text())
+        .filter(text -> text.matches("[0-9]{1,9}"))
+        .map(Integer::valueOf)
+        .filter(number -> min <= number && number <= max)
+        .orElseThrow(() -> invalid("must be an integer from %d to %d".formatted(min, max)));
+  }
+
+  /** A path, relative to the file. */
+  public Path path() {
+    return settings
+        .option(name(), text())
+        .path()
+        .filter(Settings::isPlain)
+        .map(file::resolveSibling)
+        .orElseThrow(() -> invalid("must be " + Settings.FILE_RULE));
+  }
+
+  /** The same, for something that must be there. */
+  public Path existingPath() {
+    var path = path();
+    if (!Files.isReadable(path)) {
+      var problem = Files.exists(path) ? "cannot be read" : "does not exist";
+      throw invalid("names a path that %s; paths are relative to this file".formatted(problem));
+    }
+    return path;
+  }
+
+  /**
+   * This mapping as JSON, with its variables expanded.
+   *
+   * @param numbers the keys under which digits from a variable become a number
+   */
+  public String json(Set<String> numbers) {
+    return element.isPresent() ? JsonTrees.write(tree(numbers)) : "{}";
+  }
+
+  private JsonNode tree(Set<String> numbers) {
+    var nodes = JsonNodeFactory.instance;
+    if (isMapping()) {
+      var object = nodes.objectNode();
+      members().forEach(member -> object.set(member.key(), member.tree(numbers)));
+      return object;
+    }
+    if (element.node().isArray()) {
+      return nodes.arrayNode().addAll(elements().stream().map(each -> each.tree(numbers)).toList());
+    }
+    if (hasVariables() && numbers.contains(key()) && expanded().matches("[0-9]{1,9}")) {
+      return nodes.numberNode(Integer.parseInt(expanded()));
+    }
+    return element.node().isTextual() ? nodes.textNode(expanded()) : element.node();
+  }
+
+  /** The keys that lead here, such as {@code upstreams.orders.url}. */
+  public String name() {
+    if (element.pointer().matches()) {
+      return "the file";
+    }
+    var keys = Stream.of(element.pointer().toString().substring(1).split("/", -1));
+    return String.join(
+        ".",
+        keys.map(key -> Placeholders.reveal(key.replace("~1", "/").replace("~0", "~")))
+            .map(key -> SECRET_IN_KEY.matcher(key).replaceFirst("…"))
+            .toList());
+  }
+
+  /** The fault of this value; the reason continues a sentence that starts with its name. */
+  public SettingsInvalid invalid(String reason) {
+    return fault(name() + " " + reason);
+  }
+
+  /**
+   * A message about this value that other code wrote, with the line and without any variable's
+   * value.
+   */
+  public SettingsInvalid explain(String message) {
+    if (!hasVariables()) {
+      return fault(message);
+    }
+    var values =
+        Stream.concat(
+            settings
+                .option(name(), text())
+                .path()
+                .map(file::resolveSibling)
+                .map(Path::toString)
+                .stream(),
+            Stream.of(text()));
+    var shown = message;
+    for (var value : values.toList()) {
+      shown = shown.replace(value, written()).replace(Printable.escape(value), written());
+    }
+    return fault(shown);
+  }
+
+  /** A fault on this value's line. */
+  public SettingsInvalid fault(String message) {
+    return located(element.invalid(message), file);
+  }
+
+  private static SettingsInvalid located(InvalidFlowType fault, Path file) {
+    var message = String.valueOf(fault.in(file).getMessage());
+    return new SettingsInvalid(
+        Placeholders.reveal(message).replace(": a definition may", ": the file may"));
+  }
+
+  private boolean hasVariables() {
+    return Placeholders.occurIn(written());
+  }
+
+  private String written() {
+    return Placeholders.reveal(element.node().asText());
+  }
+
+  private String expanded() {
+    return Placeholders.expand(written(), settings, this::invalid);
+  }
+
+  /** Without the values. */
+  @Override
+  public String toString() {
+    return file + ": " + name();
+  }
+}

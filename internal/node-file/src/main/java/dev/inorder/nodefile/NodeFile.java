@@ -1,0 +1,220 @@
+package dev.inorder.nodefile;
+
+import dev.inorder.kit.service.ServiceName;
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.storage.postgres.Pools;
+import dev.inorder.storage.postgres.PostgresUrl;
+import dev.inorder.storage.service.Storage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A node's file. Its keys are checked at once, but a value only when it is asked for, so that a
+ * command needs only the variables of the keys that it uses. All faults are {@link
+ * SettingsInvalid}.
+ */
+public final class NodeFile {
+  /** Names the file where it is not in the current folder. */
+  public static final String VARIABLE = "INORDER_NODE";
+
+  static final List<String> PORTS = List.of("producer", "consumer", "console");
+
+  private static final List<String> FILE_NAMES =
+      List.of("inorder.yaml", "inorder.yml", "inorder.json");
+  private static final List<String> KEYS =
+      List.of(
+          "name database schemas connections flows ports host tokens tokens_file guarded tls webhook_hosts upstreams subscriptions"
+              .split(" "));
+  private static final int FIRST_PORT = 8081;
+  private static final int MAX_PORT = 65_535;
+  private static final int DEFAULT_CONNECTIONS = 8;
+
+  private final ConfigValue root;
+
+  private NodeFile(ConfigValue root) {
+    this.root = root;
+    root.allowKeys(KEYS);
+    if (!root.get("name").isPresent()) {
+      throw root.fault("name is missing; a node's file needs at least a line like name: orders");
+    }
+    root.get("schemas").allowKeys(List.of("outbox", "inbox"));
+    root.get("tls").allowKeys(List.of("certificate", "key"));
+    if (root.get("ports").isMapping()) {
+      root.get("ports").allowKeys(PORTS);
+    }
+    tokens().checkKeys();
+    UpstreamNames.read(root.get("upstreams"));
+  }
+
+  /** Reads a file, or the one in a folder. */
+  public static NodeFile read(Path path, Settings environment) {
+    var file = Files.isDirectory(path) ? inFolder(path).orElse(path.resolve("inorder.yaml")) : path;
+    return new NodeFile(ConfigValue.read(file, environment));
+  }
+
+  /** The file that {@link #VARIABLE} names, or else the one in the current folder, if any. */
+  public static Optional<NodeFile> find(Settings environment) {
+    return environment
+        .find(VARIABLE)
+        .map(_ -> environment.file(VARIABLE, ""))
+        .or(() -> inFolder(Path.of("")))
+        .map(file -> read(file, environment));
+  }
+
+  private static Optional<Path> inFolder(Path folder) {
+    var found = FILE_NAMES.stream().map(folder::resolve).filter(Files::exists).toList();
+    if (found.size() > 1) {
+      throw new SettingsInvalid(
+          "both %s and %s exist; remove one, or name the one to use"
+              .formatted(found.get(0), found.get(1)));
+    }
+    return found.stream().findFirst();
+  }
+
+  public Path path() {
+    return root.file();
+  }
+
+  /** The value of a top-level key. */
+  public ConfigValue get(String key) {
+    return root.get(key);
+  }
+
+  /** The services' variables, as the environment and this file set them. */
+  public NodeVariables variables() {
+    return new NodeVariables(this, root.settings());
+  }
+
+  public String name() {
+    var name = get("name");
+    if (!ServiceName.isValid(name.text())) {
+      throw name.invalid("must be " + ServiceName.RULE);
+    }
+    UpstreamNames.requireUnreserved(name, name.text());
+    return name.text();
+  }
+
+  /**
+   * The keys of the upstreams, from the file that {@code CONSUMER_UPSTREAMS} names if it is set.
+   */
+  public List<String> upstreamNames() {
+    var settings = root.settings();
+    return UpstreamNames.read(
+        settings.has("CONSUMER_UPSTREAMS")
+            ? ConfigValue.read(settings.file("CONSUMER_UPSTREAMS", ""), settings)
+            : get("upstreams"));
+  }
+
+  /** The size of the pool on PostgreSQL. */
+  public int connections() {
+    var value = get("connections");
+    return value.isSet()
+        ? value.integer(Pools.MIN_CONNECTIONS, Pools.MAX_CONNECTIONS)
+        : DEFAULT_CONNECTIONS;
+  }
+
+  /** The producer's schema on PostgreSQL. */
+  public String outboxSchema() {
+    return schemas().getFirst();
+  }
+
+  /** The consumer's first schema on PostgreSQL, after which those of the upstreams are named. */
+  public String inboxSchema() {
+    return schemas().getLast();
+  }
+
+  private List<String> schemas() {
+    var outbox = schema("outbox");
+    var inbox = schema("inbox");
+    var inboxes = Stream.concat(Stream.of(""), upstreamNames().stream().map("_"::concat));
+    for (var name : inboxes.map(suffix -> inbox + suffix.replace('-', '_')).toList()) {
+      if (name.equals(outbox)) {
+        throw get("schemas").invalid("gives the outbox the same schema as an inbox");
+      }
+      if (name.length() > PostgresUrl.LONGEST_SCHEMA) {
+        throw get("schemas")
+            .get("inbox")
+            .invalid(
+                "is too long: with an upstream's name it may have at most %d characters"
+                    .formatted(PostgresUrl.LONGEST_SCHEMA));
+      }
+    }
+    return List.of(outbox, inbox);
+  }
+
+  private String schema(String key) {
+    var value = get("schemas").get(key);
+    if (value.isSet() && !value.text().matches("(?!pg_)[a-z_][a-z0-9_]{0,62}")) {
+      throw value.invalid(
+          "must be at most 63 characters (a-z 0-9 _), and begin with neither a digit nor pg_");
+    }
+    return value.isSet() ? value.text() : key;
+  }
+
+  /** The value of {@code PRODUCER_DB} or {@code CONSUMER_DB}. */
+  String database(String service) {
+    var value = get("database");
+    if (!value.isSet()) {
+      return path().resolveSibling("data").resolve(name()).resolve(service + ".db").toString();
+    }
+    if (!value.text().matches("(?is)(jdbc:)?postgres(ql)?(\\+\\w+)?:.*")) {
+      return folder(value).resolve(service + ".db").toString();
+    }
+    var schema = service.equals("producer") ? outboxSchema() : inboxSchema();
+    return PostgresUrl.withSchema(url(value), schema);
+  }
+
+  private String url(ConfigValue value) {
+    var setting = root.settings().option("database", value.text());
+    try {
+      if (Storage.of(setting) instanceof Storage.Server server) {
+        return server.url();
+      }
+    } catch (SettingsInvalid e) {
+      if (!String.valueOf(e.getMessage()).startsWith("database is \"")) {
+        throw value.explain(String.valueOf(e.getMessage()));
+      }
+    }
+    throw notADatabase(value);
+  }
+
+  /** A URL that lacks its scheme or has a mistyped one must not become an empty SQLite database. */
+  private static Path folder(ConfigValue value) {
+    if (value.text().matches("(?is).*([:@=]|\\.(db|sqlite3?)$).*")
+        || Files.isRegularFile(value.path())) {
+      throw notADatabase(value);
+    }
+    return value.path();
+  }
+
+  private static SettingsInvalid notADatabase(ConfigValue value) {
+    return value.invalid(
+        "must be a URL such as postgres://USER:PASSWORD@HOST/DATABASE, or a folder for SQLite files");
+  }
+
+  /** The folder or file of the flow types, if there is one. */
+  Optional<Path> flows() {
+    return get("flows").isPresent()
+        ? Optional.of(get("flows")).filter(ConfigValue::isSet).map(ConfigValue::existingPath)
+        : Optional.of(path().resolveSibling("flows")).filter(Files::isDirectory);
+  }
+
+  /** One of {@link #PORTS}. */
+  int port(String key) {
+    var ports = get("ports");
+    int index = PORTS.indexOf(key);
+    if (!ports.isMapping() && ports.isSet()) {
+      int first = ports.integer(0, MAX_PORT - PORTS.size() + 1);
+      return first == 0 ? 0 : first + index;
+    }
+    return ports.get(key).isSet() ? ports.get(key).integer(0, MAX_PORT) : FIRST_PORT + index;
+  }
+
+  NodeTokens tokens() {
+    return new NodeTokens(get("tokens"), get("tokens_file"));
+  }
+}

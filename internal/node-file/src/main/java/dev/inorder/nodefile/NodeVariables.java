@@ -1,0 +1,148 @@
+package dev.inorder.nodefile;
+
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.SettingsInvalid;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Translates a node's file into the variables of the services. A variable of the environment wins,
+ * and its key is then not read.
+ */
+public final class NodeVariables {
+  /** In the order of {@link NodeFile#PORTS}. The console has the variables of the relay's port. */
+  private static final List<String> PREFIXES = List.of("PRODUCER", "CONSUMER", "RELAY");
+
+  private static final Pattern VARIABLE = Pattern.compile("\\b(PRODUCER|CONSUMER|RELAY)_[A-Z_]+");
+
+  private final NodeFile file;
+  private final Settings environment;
+  private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+  private record Entry(ConfigValue key, Supplier<Optional<String>> value) {}
+
+  NodeVariables(NodeFile file, Settings environment) {
+    this.file = file;
+    this.environment = environment;
+    for (var service : List.of("PRODUCER", "CONSUMER")) {
+      add(service + "_NAME", file.get("name"), _ -> file.name());
+    }
+    always("PRODUCER_DB", "database", () -> Optional.of(file.database("producer")));
+    always("CONSUMER_DB", "database", () -> Optional.of(file.database("consumer")));
+    always("PRODUCER_FLOWS", "flows", () -> file.flows().map(Object::toString));
+    always("CONSUMER_SUBSCRIPTIONS", "subscriptions", Optional::empty);
+    always("CONSUMER_UPSTREAMS", "upstreams", Optional::empty);
+    add("CONSUMER_WEBHOOK_HOSTS", file.get("webhook_hosts"), key -> String.join(",", key.words()));
+    PREFIXES.forEach(this::addEntrance);
+  }
+
+  private void addEntrance(String prefix) {
+    var port = NodeFile.PORTS.get(PREFIXES.indexOf(prefix));
+    always(prefix + "_PORT", "ports", () -> Optional.of(Integer.toString(file.port(port))));
+    add(prefix + "_HOST", file.get("host"), ConfigValue::text);
+    add(prefix + "_GUARDED", file.get("guarded"), ConfigValue::text);
+    add(prefix + "_TOKENS", file.get("tokens"), _ -> file.tokens().variable());
+    add(prefix + "_TOKENS_FILE", file.get("tokens_file"), NodeVariables::existing);
+    var tls = file.get("tls");
+    Function<String, Supplier<Optional<String>>> part =
+        key -> () -> tls.optional().map(_ -> existing(tls.get(key)));
+    entries.put(
+        prefix + "_TLS_CERTIFICATE", new Entry(tls.get("certificate"), part.apply("certificate")));
+    entries.put(prefix + "_TLS_KEY", new Entry(tls.get("key"), part.apply("key")));
+  }
+
+  private void add(String variable, ConfigValue key, Function<ConfigValue, String> read) {
+    entries.put(variable, new Entry(key, () -> key.optional().map(read)));
+  }
+
+  private void always(String variable, String key, Supplier<Optional<String>> value) {
+    entries.put(variable, new Entry(file.get(key), value));
+  }
+
+  private static String existing(ConfigValue key) {
+    return key.existingPath().toString();
+  }
+
+  /** The environment, with everything that the file adds to it. */
+  public Settings all() {
+    var all = only(entries.keySet());
+    return all.has("PRODUCER_RELAY") ? all : all.with(Map.of("PRODUCER_RELAY", "off"));
+  }
+
+  /** The environment, with what the file gives for these variables. */
+  public Settings only(Collection<String> variables) {
+    Map<String, String> added = new HashMap<>();
+    for (var variable : variables) {
+      entry(variable)
+          .flatMap(entry -> entry.value.get())
+          .ifPresent(value -> added.put(variable, value));
+    }
+    return environment.with(added);
+  }
+
+  private Optional<Entry> entry(String variable) {
+    var base = variable.replaceFirst("_FILE$", "");
+    return Optional.ofNullable(entries.get(variable))
+        .filter(_ -> !environment.has(base) && !environment.has(base + "_FILE"));
+  }
+
+  /** Where a command on the node's machine reaches the {@code PRODUCER} or the {@code CONSUMER}. */
+  public String url(String prefix) {
+    var settings = only(List.of(prefix + "_HOST", prefix + "_PORT"));
+    boolean hasTls = file.get("tls").isPresent() || environment.has(prefix + "_TLS_CERTIFICATE");
+    try {
+      var host = settings.host(prefix + "_HOST", "127.0.0.1");
+      return url(hasTls ? "https" : "http", host, settings.port(prefix + "_PORT", 0));
+    } catch (SettingsInvalid e) {
+      throw explain(e);
+    }
+  }
+
+  /** Where a port that is bound to a host can be reached from the same machine. */
+  public static String url(String scheme, String host, int port) {
+    var name = host.matches("0\\.0\\.0\\.0|\\[?::]?") ? "localhost" : host;
+    return "%s://%s:%d"
+        .formatted(scheme, name.matches("[^\\[]*:.*") ? "[" + name + "]" : name, port);
+  }
+
+  /** The environment, with the token and the certificate for a command's requests to the node. */
+  public Settings credentials() {
+    Map<String, String> added = new HashMap<>();
+    if (!environment.has("INORDER_TOKEN") && !environment.has("INORDER_TOKEN_FILE")) {
+      file.tokens().forCommands().ifPresent(token -> added.put("INORDER_TOKEN", token));
+    }
+    if (!environment.has("INORDER_TLS_AUTHORITIES")) {
+      only(List.of("PRODUCER_TLS_CERTIFICATE"))
+          .find("PRODUCER_TLS_CERTIFICATE")
+          .ifPresent(own -> added.put("INORDER_TLS_AUTHORITIES", own.text()));
+    }
+    return environment.with(added);
+  }
+
+  /** Rewrites a service's complaint about a variable from the file in the file's terms. */
+  public SettingsInvalid explain(SettingsInvalid fault) {
+    var message = String.valueOf(fault.getMessage());
+    var subject = VARIABLE.matcher(message);
+    return (subject.lookingAt() ? entry(subject.group()) : Optional.<Entry>empty())
+        .filter(entry -> entry.key.isPresent())
+        .map(entry -> entry.key.explain(withKeys(message)))
+        .orElse(fault);
+  }
+
+  private String withKeys(String message) {
+    return VARIABLE
+        .matcher(message)
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                entry(found.group()).map(entry -> entry.key.name()).orElse(found.group())))
+        .replace("guarded=", "guarded: ");
+  }
+}

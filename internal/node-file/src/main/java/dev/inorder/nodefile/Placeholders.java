@@ -1,0 +1,60 @@
+package dev.inorder.nodefile;
+
+import dev.inorder.kit.service.Setting;
+import dev.inorder.kit.service.Settings;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** <code>${NAME}</code> and <code>${NAME:-default}</code> in the values of a file. */
+final class Placeholders {
+  private static final Pattern IN_DOCUMENT = Pattern.compile("\\$\\{([^{}\\n]*)}");
+  private static final Pattern IN_VALUE =
+      Pattern.compile("\\$\\$\\{|\\$\\{(?:([A-Za-z_]\\w*)(?::-([^{}]*))?})?");
+
+  /** Private-use characters. */
+  private static final String OPEN = "\uE000";
+
+  private static final String CLOSE = "\uE001";
+
+  private Placeholders() {}
+
+  /** Hides their braces from YAML, which would want them quoted inside brackets and braces. */
+  static String hide(String document) {
+    return IN_DOCUMENT.matcher(document).replaceAll("\\$" + OPEN + "$1" + CLOSE);
+  }
+
+  static String reveal(String text) {
+    return text.replace(OPEN, "{").replace(CLOSE, "}");
+  }
+
+  static boolean occurIn(String text) {
+    return IN_VALUE.matcher(text).results().anyMatch(found -> found.group(1) != null);
+  }
+
+  /** Replaces them once: what a variable holds is not searched for more. */
+  static String expand(String text, Settings settings, Function<String, RuntimeException> fault) {
+    return IN_VALUE
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement(value(found, settings, fault)));
+  }
+
+  private static String value(
+      MatchResult found, Settings settings, Function<String, RuntimeException> fault) {
+    if (found.group().equals("$${")) {
+      return "${";
+    }
+    var name = found.group(1);
+    if (name == null) {
+      throw fault.apply(
+          "has a malformed variable; write ${NAME} or ${NAME:-default}, or $${ for a literal ${");
+    }
+    return settings
+        .find(name)
+        .map(Setting::text)
+        .or(() -> Optional.ofNullable(found.group(2)))
+        .orElseThrow(() -> fault.apply("needs the variable %s, which is not set".formatted(name)));
+  }
+}

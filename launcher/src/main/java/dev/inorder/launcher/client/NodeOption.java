@@ -1,0 +1,37 @@
+package dev.inorder.launcher.client;
+
+import dev.inorder.kit.service.Settings;
+import dev.inorder.nodefile.NodeFile;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The node whose file supplies a command's defaults. */
+public final class NodeOption {
+  @Option(
+      names = "--node",
+      paramLabel = "FILE",
+      description =
+          "Take the defaults from this node's file. Default: $INORDER_NODE, then inorder.yaml if it"
+              + " exists.")
+  private Optional<Path> path = Optional.empty();
+
+  private @Nullable NodeFile file;
+
+  /**
+   * The node's file, if there is one.
+   *
+   * @throws dev.inorder.kit.service.SettingsInvalid if it is faulty
+   */
+  public Optional<NodeFile> file() {
+    if (file == null) {
+      var settings = new Settings(System.getenv());
+      file =
+          path.map(given -> NodeFile.read(given, settings))
+              .or(() -> NodeFile.find(settings))
+              .orElse(null);
+    }
+    return Optional.ofNullable(file);
+  }
+}

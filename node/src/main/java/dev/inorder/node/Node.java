@@ -1,0 +1,102 @@
+package dev.inorder.node;
+
+import dev.inorder.console.Console;
+import dev.inorder.consumer.ConsumerService;
+import dev.inorder.kit.http.Entrance;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.server.HttpServer;
+import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.operations.OperationsRoutes;
+import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.nodefile.NodeVariables;
+import dev.inorder.producer.ProducerService;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The wiring of a node. It leaves signals, the exit and the log's setup to its process. */
+public final class Node implements AutoCloseable {
+  /** The latest first. */
+  private final Deque<Runnable> stops = new ArrayDeque<>();
+
+  private final String producerUrl;
+  private final String consumerUrl;
+  private final String consoleUrl;
+
+  /**
+   * Starts to serve. If that fails, nothing stays open.
+   *
+   * @param kit becomes the producer's; the other ports get metrics of their own
+   * @throws SettingsInvalid if a database refuses a flow type or a subscription
+   * @throws dev.inorder.kit.database.DatabaseUnusable if a database cannot be served
+   * @throws HttpServer.CannotListen if something else listens on a port
+   */
+  public static Node start(NodeSettings settings, InstantSource clock, KitTelemetry kit) {
+    try {
+      return new Node(settings, clock, kit);
+    } catch (SettingsInvalid e) {
+      throw settings.variables().explain(e);
+    }
+  }
+
+  private Node(NodeSettings settings, InstantSource clock, KitTelemetry kit) {
+    try {
+      var producer = ProducerService.start(settings.producer(), clock, kit);
+      stops.push(producer::close);
+      var consumer = ConsumerService.start(settings.consumer(), clock, kit.sibling());
+      stops.push(consumer::close);
+      int port = startConsole(settings.console(), producer, consumer, kit.sibling());
+      producerUrl = url(settings.producer().entrance(), producer.port());
+      consumerUrl = url(settings.consumer().entrance(), consumer.port());
+      consoleUrl = url(settings.console(), port);
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+    kit.announce(
+        "node %s is ready: producer %s, consumer %s, console %s/console/"
+            .formatted(settings.name(), producerUrl, consumerUrl, consoleUrl));
+  }
+
+  /** The console's port is ready when both services are. */
+  private int startConsole(
+      Entrance entrance, ProducerService producer, ConsumerService consumer, KitTelemetry kit) {
+    var console = Console.inProcess(producer.routes(), consumer.routes());
+    var operations =
+        new OperationsRoutes(kit.registry(), () -> producer.fault().or(consumer::fault));
+    var server =
+        HttpServer.start(entrance, Route.join(operations.routes(), console.routes()), kit::on);
+    stops.push(server::close);
+    stops.push(console::close);
+    return server.port();
+  }
+
+  private static String url(Entrance entrance, int port) {
+    return NodeVariables.url(entrance.scheme(), entrance.host(), port);
+  }
+
+  public String producerUrl() {
+    return producerUrl;
+  }
+
+  public String consumerUrl() {
+    return consumerUrl;
+  }
+
+  /** The console's pages are under {@code /console/}. */
+  public String consoleUrl() {
+    return consoleUrl;
+  }
+
+  /** Stops the console, then the consumer, which may read the producer, and then the producer. */
+  @Override
+  public synchronized void close() {
+    if (!stops.isEmpty()) {
+      try {
+        stops.pop().run();
+      } finally {
+        close();
+      }
+    }
+  }
+}

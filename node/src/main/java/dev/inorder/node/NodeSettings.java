@@ -1,0 +1,85 @@
+package dev.inorder.node;
+
+import dev.inorder.consumer.ConsumerSettings;
+import dev.inorder.consumer.subscription.SubscriptionFile;
+import dev.inorder.consumer.upstream.UpstreamFile;
+import dev.inorder.kit.http.Entrance;
+import dev.inorder.kit.service.EntranceSettings;
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.nodefile.NodeFile;
+import dev.inorder.nodefile.NodeVariables;
+import dev.inorder.producer.ProducerSettings;
+import dev.inorder.storage.postgres.Pools;
+import dev.inorder.storage.service.Storage;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What a node is told by its file and its environment (node.md).
+ *
+ * @param variables explains a setting that is refused later, at the start
+ */
+public record NodeSettings(
+    ProducerSettings producer,
+    ConsumerSettings consumer,
+    Entrance console,
+    NodeVariables variables) {
+  /**
+   * Reads every value. It connects to nothing and creates nothing.
+   *
+   * @throws SettingsInvalid if one has no meaning
+   */
+  public static NodeSettings from(NodeFile file) {
+    var variables = file.variables();
+    var settings = variables.all();
+    try {
+      var pools = Pools.of(connections(file, settings));
+      var producer = ProducerSettings.from(settings, pools);
+      var subscriptions =
+          settings.has(SubscriptionFile.VARIABLE)
+              ? SubscriptionFile.fromSetting(settings)
+              : SubscriptionFile.read(file.get("subscriptions"), isOnServer(settings));
+      var upstreams =
+          settings.has(UpstreamFile.VARIABLE)
+              ? UpstreamFile.fromSetting(settings, producer.name())
+              : UpstreamFile.read(file.get("upstreams"), settings, producer.name());
+      var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
+      var console = EntranceSettings.read(settings, "RELAY", 8083);
+      requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
+      return new NodeSettings(producer, consumer, console, variables);
+    } catch (SettingsInvalid e) {
+      throw variables.explain(e);
+    }
+  }
+
+  public String name() {
+    return producer.name().orElseThrow();
+  }
+
+  /** There is one pool, so the larger of the two services' variables counts. */
+  private static int connections(NodeFile file, Settings settings) {
+    return Stream.of("PRODUCER_DB_CONNECTIONS", "CONSUMER_DB_CONNECTIONS")
+        .flatMap(name ->
+            settings.optionalInteger(name, Pools.MIN_CONNECTIONS, Pools.MAX_CONNECTIONS).stream())
+        .reduce(Math::max)
+        .orElseGet(file::connections);
+  }
+
+  private static boolean isOnServer(Settings settings) {
+    return Storage.of(settings.get("CONSUMER_DB", "").raw()) instanceof Storage.Server;
+  }
+
+  private static void requireDistinctPorts(NodeFile file, List<Entrance> entrances) {
+    var addresses =
+        entrances.stream()
+            .filter(entrance -> entrance.port() != 0)
+            .map(entrance -> entrance.host() + " " + entrance.port())
+            .toList();
+    if (Set.copyOf(addresses).size() < addresses.size()) {
+      throw file.get("ports")
+          .invalid("must be different for the producer, the consumer and the console");
+    }
+  }
+}
