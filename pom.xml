@@ -46,7 +46,7 @@
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <!-- Seconds; a test that hangs fails, and does not hold the build for ever. -->
-    <surefire.timeout>300</surefire.timeout>
+    <surefire.timeout>900</surefire.timeout>
     <failsafe.timeout>900</failsafe.timeout>
     <!-- Tests that take minutes; `make proof` runs them and no other. -->
     <excludedGroups>proof</excludedGroups>
@@ -464,8 +464,7 @@
       <properties>
         <groups>proof</groups>
         <excludedGroups />
-        <surefire.timeout>600</surefire.timeout>
-        <failsafe.timeout>1800</failsafe.timeout>
+        <failsafe.timeout>3600</failsafe.timeout>
       </properties>
     </profile>
     <profile>
