@@ -8,15 +8,14 @@ import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.experiment.Services;
+import dev.inorder.system.experiment.Trial;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,9 +85,6 @@ public abstract class StackTest implements Services {
    * fails in it is no such failure, and ends the wait.
    */
   public static ConditionFactory await() {
-    return Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
-        .pollInterval(Duration.ofMillis(10))
-        .ignoreExceptionsInstanceOf(Exception.class);
+    return Trial.await();
   }
 }

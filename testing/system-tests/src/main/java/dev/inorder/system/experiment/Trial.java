@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * The three programs on databases of their own, and eyes on both. The consumer applies on request
@@ -127,11 +128,16 @@ public final class Trial implements Services, AutoCloseable {
 
   /** Waits for what a running program is to bring about; while it is down, it is not there. */
   public static void await(String what, Callable<Boolean> condition) {
-    Awaitility.await(what)
+    await().alias(what).until(condition);
+  }
+
+  /** A poll often opens a database connection, so a long wait polls less and less often. */
+  public static ConditionFactory await() {
+    return Awaitility.await()
         .atMost(LONGEST_WAIT)
-        .pollInterval(Duration.ofMillis(10))
-        .ignoreExceptionsInstanceOf(Exception.class)
-        .until(condition);
+        .pollDelay(Duration.ofMillis(10))
+        .pollInterval((polls, _) -> Duration.ofMillis(Math.min(10 + 2 * polls, 100)))
+        .ignoreExceptionsInstanceOf(Exception.class);
   }
 
   /** Asks something whose answer may be cut off by the end of who is asked. */

@@ -125,7 +125,7 @@ class UpgradeIT extends StackTest {
             RULE slow migration
             CLASS dev.inorder.storage.sqlite.DatabaseFile
             METHOD runScripts
-            IF $2 > 0
+            IF $2 > 0 && flag("delayed")
             DO delay(31000)
             ENDRULE
             """);

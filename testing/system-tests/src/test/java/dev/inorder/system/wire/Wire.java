@@ -13,6 +13,7 @@ import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Services;
 import dev.inorder.system.experiment.Trial;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionFactory;
 
 /** The three programs, and a proxy between the relay and each of the two services. */
 final class Wire implements Services, AutoCloseable {
@@ -138,7 +140,8 @@ final class Wire implements Services, AutoCloseable {
 
   /** Waits until the relay is not ready for a reason, or ready where that is empty. */
   void awaitHealth(String reason) {
-    Trial.await("the relay to say " + reason, () -> health().contains(reason) == !reason.isEmpty());
+    promptly("the relay to say " + reason)
+        .until(() -> health().contains(reason) == !reason.isEmpty());
   }
 
   void awaitReady() {
@@ -162,7 +165,12 @@ final class Wire implements Services, AutoCloseable {
 
   /** Waits until a fault has met a number of requests. */
   static void awaitPlayed(FaultProxy side, Fault fault, int times) {
-    Trial.await(times + " times " + fault.name(), () -> side.times(fault) >= times);
+    promptly(times + " times " + fault.name()).until(() -> side.times(fault) >= times);
+  }
+
+  /** A fault that ends late meets the relay's next attempt too, which costs another timeout. */
+  private static ConditionFactory promptly(String what) {
+    return Trial.await().alias(what).pollInterval(Duration.ofMillis(10));
   }
 
   long inInbox(String flow) {
