@@ -3,6 +3,7 @@ package dev.inorder.producer.append;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.producer.append.AppendFixture.Call;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 class AppendCanonicalFormTest {
   private static final long SEED = Long.getLong("inorder.seed", 35);
-  private static final int EVENTS = Integer.getInteger("inorder.events", 600);
+  private static final int EVENTS = Integer.getInteger("inorder.events", TestSize.of(600, 150));
 
   /** Where sort orders and escapes differ, and text that looks like an escape. */
   private static final List<String> CONTROLS =

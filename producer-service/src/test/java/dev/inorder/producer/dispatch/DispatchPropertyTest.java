@@ -4,6 +4,7 @@ import static java.util.Comparator.comparingInt;
 import static java.util.function.BinaryOperator.minBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.producer.dispatch.postgres.PostgresDispatchFixture;
 import dev.inorder.producer.dispatch.sqlite.LocalDispatchFixture;
 import java.util.Map;
@@ -19,13 +20,13 @@ import org.junit.jupiter.api.condition.EnabledIf;
 class DispatchPropertyTest {
   @Test
   void everyFlowIsHandedOutInOrderAndEverythingIsDeliveredInTheEnd() {
-    check(LocalDispatchFixture::new, 500);
+    check(LocalDispatchFixture::new, TestSize.of(500, 100));
   }
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void twoPostgresInstancesHaveTheSameProperties() {
-    check(PostgresDispatchFixture::new, 16);
+    check(PostgresDispatchFixture::new, TestSize.of(16, 4));
   }
 
   /** Reports each violated property once, with its shortest trace. */

@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.TestSize;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -53,12 +54,13 @@ class TakeBacklogTest extends TakeFixture {
         .tables()
         .change(
             "UPDATE subscription_event SET ready = 0, attempts = 9, error = '', failed_at = 0, retry_at = 1e15");
-    queueMany(3_100, i -> logged("F" + i % flows, i / flows + 1));
+    int events = TestSize.of(3_000, 1_000);
+    queueMany(events + 100, i -> logged("F" + i % flows, i / flows + 1));
     var worker = worker();
     handleSingly(worker, 20);
     long before = pagesPerTake(worker);
 
-    handleSingly(worker, 3_000);
+    handleSingly(worker, events);
 
     // The indexes have grown by a level.
     assertThat(pagesPerTake(worker)).isBetween(1L, before + before / 4);

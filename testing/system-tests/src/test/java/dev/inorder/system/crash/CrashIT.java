@@ -3,6 +3,7 @@ package dev.inorder.system.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.AdvanceWord;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.system.PatientClient;
 import dev.inorder.system.SampleFlow;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashIT extends StackTest {
   private static final List<Service> SERVICES = List.of(Service.values());
   private static final int ROUNDS = 2;
-  private static final int MANY_ROUNDS = 30;
+  private static final int MANY_ROUNDS = TestSize.of(30, 4);
   private static final int FLOWS = 20;
   private static final int CLIENTS = 4;
 
@@ -57,7 +58,7 @@ class CrashIT extends StackTest {
   @Tag("proof")
   void aProgramThatIsToldToStopFinishesWhatItTookAndIsMissedByNobody(Service service)
       throws Exception {
-    runRounds(3, () -> assertThat(stack.process(service).stop()).isZero());
+    runRounds(TestSize.of(3, 1), () -> assertThat(stack.process(service).stop()).isZero());
   }
 
   private void killInRounds(int number) throws Exception {

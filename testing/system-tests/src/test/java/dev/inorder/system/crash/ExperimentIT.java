@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.CrashPoint;
@@ -62,8 +63,21 @@ class ExperimentIT {
     assertRecovered(exit, MAPPER.treeToValue(live(name), CrashTrial.class));
   }
 
+  /** A small run has each commit, and one point before a commit in each service. */
+  static List<CrashPoint> postgresPoints() {
+    return TestSize.of(
+        List.of(CrashPoint.values()),
+        List.of(
+            CrashPoint.OUTBOX_WRITTEN,
+            CrashPoint.ADVANCE_COMMITTED,
+            CrashPoint.RECEIPT_COMMITTED,
+            CrashPoint.ACCEPTED_COMMITTED,
+            CrashPoint.EFFECT_WRITTEN,
+            CrashPoint.APPLY_COMMITTED));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("postgresPoints")
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void crashOnPostgresLeavesTheSameRowsAndOneEffect(CrashPoint exit) throws IOException {
     var urls =

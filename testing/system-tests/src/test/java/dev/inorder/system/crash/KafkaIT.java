@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;
+import dev.inorder.storage.service.Storage;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -32,12 +35,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Events go by a real broker, and everything on their way fails once. */
 @Tag("proof")
 class KafkaIT extends StackTest {
-  private static final int FLOWS = 60;
+  private static final int FLOWS = TestSize.of(60, 24);
 
   private static KafkaBroker broker;
 
   private final String topic = "events-" + UUID.randomUUID();
   private final List<SampleFlow> flows = new ArrayList<>();
+  private final Map<String, String> databases = new HashMap<>();
 
   @BeforeAll
   static void startBroker() {
@@ -68,10 +72,21 @@ class KafkaIT extends StackTest {
                 Map.entry("PRODUCER_LEASE_MS", "6000")));
   }
 
+  @Override
+  public Storage storage(Service service) {
+    var url = databases.get(service.prefix() + "DB");
+    return url == null ? super.storage(service) : Storage.of(url);
+  }
+
+  /** The other tests here run on SQLite. */
+  static List<Engine> engines() {
+    return TestSize.of(Engine.all(), List.of(Engine.all().getLast()));
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.inorder.fixtures.Engine#all")
+  @MethodSource("engines")
   void whateverFailsOnTheWayEveryStepIsAppliedOnceAndInOrder(Engine engine) throws Exception {
-    var databases = databases(engine);
+    databases.putAll(databases(engine));
     stack.start(Service.PRODUCER, databases);
     stack.start(Service.CONSUMER, databases);
     SampleFlow.registerTypes(producer(), consumer());
@@ -108,10 +123,8 @@ class KafkaIT extends StackTest {
       await().until(() -> meddler.left() == 0);
     }
     assertThat(flows).allSatisfy(flow -> flow.assertApplied(consumer()));
-    if (engine == Engine.SQLITE) {
-      assertThat(faults()).isEmpty();
-      assertThat(consumerTables().count("effect")).isEqualTo(SampleFlow.eventsOf(flows));
-    }
+    assertThat(faults()).isEmpty();
+    assertThat(consumerTables().count("effect")).isEqualTo(SampleFlow.eventsOf(flows));
   }
 
   @Test

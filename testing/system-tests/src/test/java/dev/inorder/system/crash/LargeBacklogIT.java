@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.Limits;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Surroundings;
@@ -28,7 +29,9 @@ import org.junit.jupiter.api.condition.EnabledIf;
  */
 @Tag("proof")
 class LargeBacklogIT extends StackTest {
-  private static final int EVENTS = Integer.getInteger("inorder.backlog", 1_200);
+  /** 1,200 events exceed the heap as bytes, and 600 as strings. */
+  private static final int EVENTS = Integer.getInteger("inorder.backlog", TestSize.of(1_200, 600));
+
   private static final int FLOWS = 20;
 
   /** One character beyond Latin-1 doubles the size of a Java string. */
@@ -110,14 +113,15 @@ class LargeBacklogIT extends StackTest {
     assertReusedIdsConflict();
   }
 
-  /** A small request that names 250 MiB of recorded events. */
+  /** A small request that names up to 250 MiB of recorded events. */
   private void assertReusedIdsConflict() {
+    int reused = Math.min(EVENTS, Limits.BATCH_EVENTS);
     var batch =
-        IntStream.range(0, Limits.BATCH_EVENTS)
+        IntStream.range(0, reused)
             .mapToObj(i -> "{\"flow_id\":\"f0\"," + members(i, "") + "}")
             .collect(joining(",", "{\"advances\":[", "]}"));
     assertThat(producer().post("/flows/advance", batch).body().path("results"))
-        .hasSize(Limits.BATCH_EVENTS)
+        .hasSize(reused)
         .allMatch(result -> result.path("status").asInt() == 409);
   }
 

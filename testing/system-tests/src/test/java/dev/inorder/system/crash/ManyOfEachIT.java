@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.check.LedgerCheck;
 import dev.inorder.check.Report;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.Crowd;
 import dev.inorder.system.PatientClient;
 import dev.inorder.system.SampleFlow;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Executors;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proof")
 class ManyOfEachIT {
   private static final int CLIENTS = 6;
-  private static final int FLOWS = 60;
+  private static final int FLOWS = TestSize.of(60, 24);
 
   private final PostgresServer server = PostgresServer.with("fsync=off");
   private final Storage.Server producerDb = new Storage.Server(server.place());
@@ -84,7 +86,7 @@ class ManyOfEachIT {
 
   @Test
   void aServerThatDiesUnderLoadLosesNothingThatWasAnswered() throws Exception {
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < TestSize.of(3, 2); i++) {
       advanceFlows(() -> {
         server.crash();
         server.start();
@@ -103,7 +105,7 @@ class ManyOfEachIT {
           IntStream.range(0, CLIENTS)
               .mapToObj(_ -> threads.submit(() -> advance(next, first + FLOWS)))
               .toList();
-      await().until(() -> client.told().size() >= half);
+      await().pollInterval(Duration.ofMillis(10)).until(() -> client.told().size() >= half);
       midst.run();
       for (var one : clients) {
         one.get();

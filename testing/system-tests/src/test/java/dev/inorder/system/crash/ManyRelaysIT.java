@@ -3,6 +3,7 @@ package dev.inorder.system.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.RunningService;
 import dev.inorder.launcher.stack.Service;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 class ManyRelaysIT extends StackTest {
   private static final int CLIENTS = 32;
-  private static final int EVENTS = Integer.getInteger("inorder.events", 6_000);
+  private static final int EVENTS = Integer.getInteger("inorder.events", TestSize.of(6_000, 1_500));
   private static final Map<String, String> SHORT_LEASE = Map.of("PRODUCER_LEASE_MS", "2000");
 
   /** Where what a storm leaves behind can be looked at. */

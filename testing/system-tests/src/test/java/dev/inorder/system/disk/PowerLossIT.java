@@ -3,6 +3,7 @@ package dev.inorder.system.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.check.Fault;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.system.disk.Call.Acknowledged;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proof")
 @ExtendWith(NeedsStrace.class)
 class PowerLossIT {
-  private static final int BURSTS = 3;
+  private static final int BURSTS = TestSize.of(3, 2);
   private static final int CLIENTS = 4;
   private static final int FLOWS = 3;
   private static final int STEPS = 3;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.InorderCommand;
 import dev.inorder.system.example.PlannedOrder.Outcome;
 import dev.inorder.system.example.Shop.Part;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(NeedsExamples.class)
 class OrdersCrashIT {
   private static final int KILLS =
-      Math.max(Part.values().length, Integer.getInteger("inorder.rounds", 14));
+      Math.max(Part.values().length, Integer.getInteger("inorder.rounds", TestSize.of(14, 7)));
   private static final int ORDERS = Integer.getInteger("inorder.orders", 100 * KILLS);
   private static final long SEED = Long.getLong("inorder.seed", System.nanoTime());
 

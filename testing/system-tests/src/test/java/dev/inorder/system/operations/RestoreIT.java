@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.check.Answered;
 import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.storage.service.Storage;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("dev.inorder.fixtures.Engine#all")
 class RestoreIT extends StackTest {
   private static final int CLIENTS = 4;
-  private static final int BEFORE = 60;
+  private static final int BEFORE = TestSize.of(60, 30);
 
   private final AtomicInteger flows = new AtomicInteger();
   private final List<Answered> told = new CopyOnWriteArrayList<>();

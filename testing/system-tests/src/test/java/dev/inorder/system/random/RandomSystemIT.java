@@ -2,6 +2,7 @@ package dev.inorder.system.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.system.handlers.SqlWorker;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -40,7 +41,7 @@ class RandomSystemIT {
 
   @Test
   void everyCommittedEntryIsHandledOnceAndInOrder() throws Exception {
-    int rounds = Integer.getInteger("inorder.rounds", 2 * CYCLE);
+    int rounds = Integer.getInteger("inorder.rounds", TestSize.of(2 * CYCLE, CYCLE));
     var run = "-Dinorder.seed=%d -Dinorder.rounds=%d".formatted(seed, rounds);
     System.out.println("random: " + run);
     try {

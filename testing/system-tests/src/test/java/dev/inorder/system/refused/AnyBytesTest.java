@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.event.EventReader;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.system.api.Served;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,10 +62,11 @@ class AnyBytesTest {
   @Test
   @Tag("proof")
   void bothKeepEventsOrNothingHoweverOftenOneTries() throws IOException {
-    long first = System.nanoTime();
-    attempt(first, 2_000_000, AnyBytesTest::read);
-    sendToProducer(first, 10_000);
-    sendToConsumer(first, 10_000);
+    // In a small random sample, the share of accepted inputs could be out of bounds by chance.
+    long first = TestSize.of(System.nanoTime(), 50_000L);
+    attempt(first, TestSize.of(2_000_000, 100_000), AnyBytesTest::read);
+    sendToProducer(first, TestSize.of(10_000, 1_000));
+    sendToConsumer(first, TestSize.of(10_000, 1_000));
   }
 
   private static void attempt(long first, int attempts, Attempt attempt) throws IOException {

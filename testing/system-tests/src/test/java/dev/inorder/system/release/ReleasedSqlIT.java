@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.system.CommandRun;
 import dev.inorder.system.StackTest;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The schema scripts, grants, SQL calls and client jars of 44a1cedc, on the current schema. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -56,8 +57,14 @@ class ReleasedSqlIT extends StackTest {
     SERVER.close();
   }
 
+  /** An upgraded database is also compared with a new one. */
+  static List<Origin> origins() {
+    return TestSize.of(
+        List.of(Origin.values()), List.of(Origin.UPGRADED_BY_SCRIPT, Origin.UPGRADED_BY_SERVICES));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("origins")
   void releasedApplicationWorksWithOnlyTheReleasedGrants(Origin origin) throws Exception {
     var database = prepare(origin);
     start(as(origin == Origin.UPGRADED_BY_SERVICES ? "migrator" : "service", database));

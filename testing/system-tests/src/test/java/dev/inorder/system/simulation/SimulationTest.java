@@ -3,6 +3,7 @@ package dev.inorder.system.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.inorder.fixtures.TestSize;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -16,8 +17,8 @@ import org.junit.jupiter.api.Test;
  * alone.
  */
 class SimulationTest {
-  private static final int SCHEDULES = 200;
-  private static final int MANY_SCHEDULES = 1_000;
+  private static final int SCHEDULES = TestSize.of(200, 50);
+  private static final int MANY_SCHEDULES = TestSize.of(1_000, 200);
 
   private static ScratchFolders folders = ScratchFolders.NONE;
 
@@ -38,7 +39,7 @@ class SimulationTest {
 
   @Test
   @Tag("proof")
-  void everyOneOfAThousandSchedulesComesToRestAsTheModelSays() {
+  void everyOneOfManySchedulesComesToRestAsTheModelSays() {
     run(MANY_SCHEDULES);
   }
 

@@ -19,17 +19,35 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Faults on the wire, each of which every request of a kind meets until it ends. */
 @Tag("proof")
 class WireIT extends WireTest {
+  List<WireFault> faults() {
+    return List.of(WireFault.values());
+  }
+
   /** One that breaks the consumer is delivered one by one instead. */
+  Stream<WireFault> deliveryFaults() {
+    return faultsExcept(WireFault.UNAVAILABLE_FOR_A_SECOND, WireFault.BROKEN);
+  }
+
+  /** A claim that comes to the producer, and whose answer is lost, is in {@link SlowWireIT}. */
+  Stream<WireFault> claimFaults() {
+    return faultsExcept(
+        WireFault.ANSWER_LOST,
+        WireFault.ANSWER_CUT,
+        WireFault.DOUBLED_AND_ANSWERED_FIRST,
+        WireFault.DOUBLED_AND_ANSWERED_LAST);
+  }
+
+  private Stream<WireFault> faultsExcept(WireFault... others) {
+    return faults().stream().filter(fault -> !List.of(others).contains(fault));
+  }
+
   @ParameterizedTest
-  @EnumSource(
-      mode = Mode.EXCLUDE,
-      names = {"UNAVAILABLE_FOR_A_SECOND", "BROKEN"})
+  @MethodSource("deliveryFaults")
   void ofADeliveryOnlyABelievedAnswerCounts(WireFault fault) {
     deliver(fault, fault.sign());
   }
@@ -40,16 +58,8 @@ class WireIT extends WireTest {
     deliver(fault, fault.sign());
   }
 
-  /** A claim that comes to the producer, and whose answer is lost, is in {@link SlowWireIT}. */
   @ParameterizedTest
-  @EnumSource(
-      mode = Mode.EXCLUDE,
-      names = {
-        "ANSWER_LOST",
-        "ANSWER_CUT",
-        "DOUBLED_AND_ANSWERED_FIRST",
-        "DOUBLED_AND_ANSWERED_LAST"
-      })
+  @MethodSource("claimFaults")
   void withoutAClaimNothingIsDelivered(WireFault fault) {
     var flow = "C-" + fault;
     long failures = wire.failures(Service.PRODUCER);
@@ -63,7 +73,7 @@ class WireIT extends WireTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("faults")
   void aReportIsRepeatedUntilItIsKept(WireFault fault) {
     var flow = "R-" + fault;
     var sign = fault.sign();
