@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where an event's advance stands in a trace: it comes beside the event, and is kept so. */
+/** An event's trace context and commit time come beside it, and are kept so. */
 class TraceTest {
   private static final String PARENT = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
   private static final String OTHER = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00";
@@ -53,6 +53,38 @@ class TraceTest {
   void aMalformedHeaderIsIgnored() {
     assertThat(receive("nonsense")).isEqualTo(202);
     assertThat(trace("A1")).isEmpty();
+  }
+
+  @Test
+  void commitTimeOfTheFirstDeliveryIsKeptInMilliseconds() {
+    consumer.post("/inbox?committed_at=2026-01-02T04:04:05.6789%2B01:00", step("A", 1).body());
+    var batch =
+        "{\"events\":[%s,%s,%s],\"committed_at\":[\"2027-01-01T00:00:00Z\",null,\"2028-01-01T00:00:00Z\"]}";
+    consumer.post("/inbox/batch", batch.formatted(step("A", 1), step("A", 2), step("A", 3)));
+
+    assertThat(consumer.get("/inbox").items("items", "committed_at"))
+        .containsExactly("2026-01-02T03:04:05.678Z", "", "2028-01-01T00:00:00.000Z");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "null",
+        "7",
+        "{}",
+        "[]",
+        "[7]",
+        "[[]]",
+        "[\"today\"]",
+        "[\"1969-12-31T23:59:59Z\"]",
+        "[\"+999999999-01-01T00:00:00Z\"]"
+      })
+  void malformedCommitTimeIsIgnored(String times) {
+    var batch = "{\"events\":[%s],\"committed_at\":%s}".formatted(step("A", 1), times);
+
+    assertThat(consumer.post("/inbox/batch", batch).items("results", "result"))
+        .containsExactly("accepted");
+    assertThat(consumer.get("/inbox/A1").body().has("committed_at")).isFalse();
   }
 
   private int receive(String traceparent) {

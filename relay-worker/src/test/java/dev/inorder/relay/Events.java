@@ -36,6 +36,7 @@ public final class Events {
                 small.digest(),
                 body,
                 small.trace(),
+                small.committedAt(),
                 small.origin()))
         .toList();
   }
@@ -55,6 +56,7 @@ public final class Events {
         event.flowId(),
         event.digest(),
         event.body(),
+        Optional.empty(),
         Optional.empty(),
         Origin.UNKNOWN);
   }

@@ -37,6 +37,7 @@ public final class ConsumerJson {
     body.put("digest", entry.digest().value()).put("state", entry.state().word());
     entry.reason().ifPresent(reason -> body.put("reason", reason.word()));
     entry.trace().ifPresent(trace -> body.put(TraceParent.NAME, trace.value()));
+    entry.context().committedAt().ifPresent(at -> body.put("committed_at", Timestamp.of(at)));
     entry.receivedAt().ifPresent(at -> body.put("received_at", Timestamp.of(at)));
     return body;
   }

@@ -10,7 +10,9 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventFields;
 import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader;
+import dev.inorder.event.Fields;
 import dev.inorder.event.InboxState;
+import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
@@ -26,6 +28,8 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Timestamp;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +45,10 @@ import java.util.function.IntFunction;
  * @param received told of the outcomes of each request once they are on disk
  */
 public record InboxRoutes(Inbox inbox, Received received) {
-  private static final Set<String> BATCH = Set.of("events", "traceparents");
+  /** A parameter for one event, so that a signature covers it, and a list in a batch. */
+  private static final String COMMITTED_AT = "committed_at";
+
+  private static final Set<String> BATCH = Set.of("events", "traceparents", COMMITTED_AT);
   private static final Set<String> LIST_PARAMETERS =
       Set.of("flow_id", "state", Paging.AFTER_SEQ, Paging.LIMIT, Paging.CURSOR);
 
@@ -57,7 +64,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
 
   public List<Route> routes() {
     return List.of(
-        Route.post(Role.RELAY, "/inbox", Set.of(MARK), this::receive),
+        Route.post(Role.RELAY, "/inbox", Set.of(MARK, COMMITTED_AT), this::receive),
         Route.post(Role.RELAY, "/inbox/batch", Set.of(MARK), this::receiveBatch),
         Route.get(Role.READ, "/inbox/{event_id}", this::show),
         Route.get(Role.READ, "/inbox", LIST_PARAMETERS, this::list));
@@ -65,7 +72,8 @@ public record InboxRoutes(Inbox inbox, Received received) {
 
   private Response receive(Request request) {
     var trace = request.header(TraceParent.NAME).flatMap(TraceParent::parse);
-    var outcomes = receive(List.of(read(request)), request, _ -> trace);
+    var time = Optional.ofNullable(request.query().get(COMMITTED_AT)).flatMap(Timestamp::parse);
+    var outcomes = receive(List.of(read(request)), request, _ -> new EventContext(trace, time));
     return ReceiveResponses.single(outcomes.getFirst());
   }
 
@@ -96,7 +104,20 @@ public record InboxRoutes(Inbox inbox, Received received) {
             DeliveredEvent::read,
             delivered -> delivered.event().map(Event::bytes).orElse(0));
     return ReceiveResponses.batch(
-        receive(readings, request, at -> fields.trace("traceparents", at)));
+        receive(
+            readings,
+            request,
+            at -> new EventContext(fields.trace("traceparents", at), commitTime(fields, at))));
+  }
+
+  /** Like a malformed trace context, a malformed time must not hold its event back. */
+  private static Optional<Instant> commitTime(Fields batch, int at) {
+    return batch.has(COMMITTED_AT)
+            && batch.value(COMMITTED_AT).orElse(null) instanceof Json.Elements times
+            && at < times.elements().size()
+            && times.elements().get(at) instanceof Json.Text(var text)
+        ? Timestamp.parse(text)
+        : Optional.empty();
   }
 
   /** A mark is a place in the outbox of somebody, who must be named. */
@@ -114,7 +135,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
 
   /** Receives those that are events together, and answers all in their order. */
   private List<ReceiveOutcome> receive(
-      List<DeliveredEvent> readings, Request request, IntFunction<Optional<TraceParent>> traceAt) {
+      List<DeliveredEvent> readings, Request request, IntFunction<EventContext> contextAt) {
     List<Event> events = new ArrayList<>();
     Map<EventId, EventContext> contexts = new HashMap<>();
     Map<Event, Signature> voided = new LinkedHashMap<>();
@@ -122,7 +143,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
       if (readings.get(i).reading() instanceof EventReader.Reading.Read(var event)) {
         events.add(event);
         readings.get(i).voided().ifPresent(by -> voided.put(event, by));
-        contexts.putIfAbsent(event.eventId(), new EventContext(traceAt.apply(i), Optional.empty()));
+        contexts.putIfAbsent(event.eventId(), contextAt.apply(i));
       }
     }
     var decided = keep(events, contexts, from(request, voided)).iterator();

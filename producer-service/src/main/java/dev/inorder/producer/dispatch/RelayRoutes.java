@@ -15,6 +15,7 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.outbox.Receipt;
 import dev.inorder.producer.recovery.OutboxInterventions;
@@ -89,6 +90,7 @@ public record RelayRoutes(
                       ? DeliveredEvent.write(entry.body(), Optional.ofNullable(voided.get(digest)))
                       : DAMAGED);
       entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
+      entry.times().committedAt().ifPresent(at -> event.put("committed_at", Timestamp.of(at)));
       events.add(event);
     }
     return Response.json(200, body);

@@ -6,6 +6,7 @@ import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param digest what the consumer must echo
  * @param body the event as the producer wrote it, byte for byte
  * @param trace where its advance stands in a trace, if that is known
+ * @param committedAt when the producer committed it, if that is known
  */
 public record ClaimedEvent(
     EventId eventId,
@@ -22,7 +24,11 @@ public record ClaimedEvent(
     Digest digest,
     String body,
     Optional<TraceParent> trace,
+    Optional<Instant> committedAt,
     Origin origin) {
+
+  /** What the commit time is called on every transport. */
+  public static final String COMMITTED_AT = "committed_at";
 
   /** The size of the body in UTF-8. */
   public int bytes() {
@@ -36,6 +42,11 @@ public record ClaimedEvent(
 
   /** The same event, told to be from there. */
   public ClaimedEvent from(Origin other) {
-    return new ClaimedEvent(eventId, flowId, digest, body, trace, other);
+    return new ClaimedEvent(eventId, flowId, digest, body, trace, committedAt, other);
+  }
+
+  /** The same event with this commit time. */
+  public ClaimedEvent committed(Optional<Instant> at) {
+    return new ClaimedEvent(eventId, flowId, digest, body, trace, at, origin);
   }
 }

@@ -6,6 +6,7 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.peer.Contact;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
@@ -15,12 +16,14 @@ import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.Verdict;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,6 +32,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   private final ServiceClient consumer;
   private final Optional<Supplier<SealingSecret>> secret;
   private final Fence fence;
+  private final CommitTimes commitTimes = new CommitTimes(InstantSource.system());
 
   public HttpInbox(Contact consumer, Fence fence) {
     this.fence = fence;
@@ -39,9 +43,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   @Override
   public List<Receipt> deliver(List<ClaimedEvent> events, Duration longest) {
     long begin = System.nanoTime();
-    var query = query(events.getFirst());
-    var body = batch(events);
-    var reply = consumer.post(address("inbox/batch", query), body, seal(query, body), longest);
+    var reply = commitTimes.send(events, longest, this::postBatch);
     if (reply.isTooLarge() && events.size() > 1) {
       List<Receipt> receipts = new ArrayList<>();
       int middle = events.size() / 2;
@@ -60,10 +62,8 @@ public final class HttpInbox implements Inbox, AutoCloseable {
 
   @Override
   public Receipt deliver(ClaimedEvent event, Duration longest) {
-    var query = query(event);
-    Map<String, String> headers = new HashMap<>(seal(query, event.body()));
-    event.trace().ifPresent(trace -> headers.put(TraceParent.NAME, trace.value()));
-    var reply = consumer.post(address("inbox", query), event.body(), headers, longest);
+    var reply =
+        commitTimes.send(List.of(event), longest, (one, left) -> post(one.getFirst(), left));
     if (reply.exceedsServiceLimit()) {
       return new Receipt(event, RelayWord.INVALID_EVENT);
     }
@@ -86,6 +86,19 @@ public final class HttpInbox implements Inbox, AutoCloseable {
     consumer.close();
   }
 
+  private Reply postBatch(List<ClaimedEvent> events, Duration longest) {
+    var query = query(events.getFirst(), Optional.empty());
+    var body = batch(events);
+    return consumer.post(address("inbox/batch", query), body, seal(query, body), longest);
+  }
+
+  private Reply post(ClaimedEvent event, Duration longest) {
+    var query = query(event, event.committedAt());
+    Map<String, String> headers = new HashMap<>(seal(query, event.body()));
+    event.trace().ifPresent(trace -> headers.put(TraceParent.NAME, trace.value()));
+    return consumer.post(address("inbox", query), event.body(), headers, longest);
+  }
+
   private Map<String, String> seal(String query, String body) {
     return secret
         .map(known -> Seal.of(query, body, Instant.now(), known.get()).headers())
@@ -93,11 +106,14 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   }
 
   /** All events of a claim are from one outbox. */
-  private String query(ClaimedEvent event) {
+  private String query(ClaimedEvent event, Optional<Instant> committedAt) {
     var source = event.origin().source().map(id -> "source=" + id);
     var mark = event.origin().mark().map(last -> "mark=" + last.encoded());
     var meant = fence.consumer().map(id -> "consumer=" + id);
-    return Stream.of(source, mark, meant).flatMap(Optional::stream).collect(joining("&"));
+    var time =
+        committedAt.map(
+            at -> ClaimedEvent.COMMITTED_AT + "=" + Timestamp.of(at).replace(":", "%3A"));
+    return Stream.of(source, mark, meant, time).flatMap(Optional::stream).collect(joining("&"));
   }
 
   private static String address(String path, String query) {
@@ -115,15 +131,24 @@ public final class HttpInbox implements Inbox, AutoCloseable {
 
   /** The bodies go out as they came: nothing is read or written again on the way. */
   private static String batch(List<ClaimedEvent> events) {
-    boolean areTraced = events.stream().anyMatch(event -> event.trace().isPresent());
-    var end = areTraced ? traces(events) : "]}";
+    var end =
+        "]"
+            + beside(events, "traceparents", event -> event.trace().map(TraceParent::value))
+            + beside(
+                events, ClaimedEvent.COMMITTED_AT, event -> event.committedAt().map(Timestamp::of))
+            + "}";
     return events.stream().map(ClaimedEvent::body).collect(joining(",", "{\"events\":[", end));
   }
 
-  /** One for each event, in their order. */
-  private static String traces(List<ClaimedEvent> events) {
-    return events.stream()
-        .map(event -> event.trace().map(trace -> "\"" + trace + "\"").orElse("null"))
-        .collect(joining(",", "],\"traceparents\":[", "]}"));
+  /** A member with a value for each event, in their order, unless none has one. */
+  private static String beside(
+      List<ClaimedEvent> events, String name, Function<ClaimedEvent, Optional<String>> value) {
+    var values = events.stream().map(value).toList();
+    if (values.stream().allMatch(Optional::isEmpty)) {
+      return "";
+    }
+    return values.stream()
+        .map(each -> each.map(text -> "\"" + text + "\"").orElse("null"))
+        .collect(joining(",", ",\"" + name + "\":[", "]"));
   }
 }

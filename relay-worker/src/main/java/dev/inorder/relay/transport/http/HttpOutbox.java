@@ -13,6 +13,7 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.peer.Contact;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
@@ -25,6 +26,7 @@ import dev.inorder.relay.delivery.Receipt;
 import dev.inorder.relay.delivery.Report;
 import dev.inorder.relay.delivery.ReportResult;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -121,7 +123,9 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
         new Origin(epoch.spelled("source", SourceId.RULE, SourceId::parse), Optional.empty());
     var body = DeliveredEvent.write(event.body(), voided);
     var trace = fields.trace(TraceParent.NAME);
-    return Optional.of(new ClaimedEvent(id, event.flowId(), event.digest(), body, trace, origin));
+    return Optional.of(
+        new ClaimedEvent(
+            id, event.flowId(), event.digest(), body, trace, committedAt(fields), origin));
   }
 
   /**
@@ -195,7 +199,13 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
         digest.orElseThrow(),
         body.orElseThrow(),
         fields.trace(TraceParent.NAME),
+        committedAt(fields),
         origin);
+  }
+
+  /** An older producer sends none, and an unreadable one is no reason to fail the claim. */
+  private static Optional<Instant> committedAt(Fields event) {
+    return ifGiven(event, ClaimedEvent.COMMITTED_AT, "must be a time", Timestamp::parse);
   }
 
   private static ObjectNode object() {

@@ -6,6 +6,7 @@ import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Mark;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Origin;
 import java.util.Objects;
@@ -34,6 +35,7 @@ final class EventRecord {
     add(headers, SOURCE, event.origin().source().map(SourceId::toString));
     add(headers, MARK, event.origin().mark().map(Mark::toString));
     add(headers, TraceParent.NAME, event.trace().map(TraceParent::value));
+    add(headers, ClaimedEvent.COMMITTED_AT, event.committedAt().map(Timestamp::of));
     return written;
   }
 
@@ -51,6 +53,7 @@ final class EventRecord {
                 event.digest(),
                 body,
                 header(headers, TraceParent.NAME).flatMap(TraceParent::parse),
+                header(headers, ClaimedEvent.COMMITTED_AT).flatMap(Timestamp::parse),
                 new Origin(
                     header(headers, SOURCE).flatMap(SourceId::parse),
                     header(headers, MARK).flatMap(Mark::parse))));

@@ -15,6 +15,7 @@ import dev.inorder.kit.http.NoDelaySockets;
 import dev.inorder.peer.Contact;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
+import dev.inorder.peer.ServiceClient;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Origin;
@@ -27,11 +28,13 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpInboxTest {
   private static final Duration LONGEST = Duration.ofSeconds(5);
   private static final List<ClaimedEvent> EVENTS = Events.claimed(3);
+  private static final Optional<Instant> TIME = Optional.of(Instant.parse("2026-01-02T03:04:05Z"));
+  private static final SealingSecret SECRET =
+      SealingSecret.parse("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw").orElseThrow();
   private static final TraceParent TRACE =
       new TraceParent("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
 
@@ -67,6 +73,7 @@ class HttpInboxTest {
             a1.digest(),
             a1.body(),
             Optional.empty(),
+            Optional.empty(),
             new Origin(Optional.of(source), Optional.of(mark)));
     try (var server = new ScriptedServer(_ -> accepted(List.of(event)))) {
       new HttpInbox(contact(server.url()), Optional::empty).deliver(List.of(event), LONGEST);
@@ -78,21 +85,16 @@ class HttpInboxTest {
   /** One by one and together; without a secret there is no seal. */
   @Test
   void aDeliveryIsSealedOverItsVeryBytes() {
-    var secret = SealingSecret.parse("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw").orElseThrow();
     try (var server = new ScriptedServer(_ -> accepted(EVENTS))) {
       deliver(server);
       assertThat(server.seals).isEmpty();
 
-      var open = contact(server.url());
-      var inbox =
-          new HttpInbox(
-              new Contact(open.url(), open.token(), open.authorities(), Optional.of(() -> secret)),
-              Optional::empty);
+      var inbox = new HttpInbox(signed(server), Optional::empty);
       inbox.deliver(EVENTS, LONGEST);
-      assertThat(server.seals.getFirst().holds(Instant.now(), "", body(server), List.of(secret)))
+      assertThat(server.seals.getFirst().holds(Instant.now(), "", body(server), List.of(SECRET)))
           .isTrue();
       inbox.deliver(EVENTS.getFirst(), LONGEST);
-      assertThat(server.seals.getLast().holds(Instant.now(), "", body(server), List.of(secret)))
+      assertThat(server.seals.getLast().holds(Instant.now(), "", body(server), List.of(SECRET)))
           .isTrue();
     }
   }
@@ -119,6 +121,75 @@ class HttpInboxTest {
       assertThat(server.asked).containsExactly(new Asked("/inbox", event.body()));
       assertThat(server.traceparents).containsExactly(TRACE.value());
     }
+  }
+
+  @Test
+  void commitTimesGoBesideTheEventsWhereTheSignatureCoversThem() {
+    var events = List.of(EVENTS.get(0), EVENTS.get(1).committed(TIME));
+    try (var server = new ScriptedServer(_ -> accepted(events))) {
+      var inbox = new HttpInbox(signed(server), Optional::empty);
+      inbox.deliver(events, LONGEST);
+      inbox.deliver(events.get(1), LONGEST);
+
+      var query = "committed_at=2026-01-02T03%3A04%3A05.000Z";
+      assertThat(server.asked.getFirst().body())
+          .endsWith("}],\"committed_at\":[null,\"2026-01-02T03:04:05.000Z\"]}");
+      assertThat(server.asked.getLast().path()).isEqualTo("/inbox?" + query);
+      assertThat(server.seals.getLast().holds(Instant.now(), query, body(server), List.of(SECRET)))
+          .isTrue();
+    }
+  }
+
+  @Test
+  void releasedConsumerGetsTheEventsAgainWithoutCommitTimes() {
+    var event = EVENTS.getFirst().committed(TIME);
+    var refusal =
+        Answer.problem(
+            400,
+            "{\"code\":\"invalid_request\",\"detail\":\"/committed_at is not a field of this object\"}");
+    try (var server =
+        new ScriptedServer(asked ->
+            asked.toString().contains("committed_at")
+                ? refusal
+                : asked.path().equals("/inbox")
+                    ? Answer.json(202, element(event))
+                    : accepted(List.of(event)))) {
+      var batch = new HttpInbox(signed(server), Optional::empty).deliver(List.of(event), LONGEST);
+      var single = new HttpInbox(signed(server), Optional::empty).deliver(event, LONGEST);
+
+      assertThat(batch).containsExactly(new Receipt(event, RelayWord.ACCEPTED));
+      assertThat(single.result()).isEqualTo(RelayWord.ACCEPTED);
+      assertThat(server.asked).hasSize(4);
+      assertThat(server.seals.getLast().holds(Instant.now(), "", body(server), List.of(SECRET)))
+          .isTrue();
+    }
+  }
+
+  @Test
+  void commitTimesAreOfferedAgainSoonAfterARefusal() {
+    var now = new AtomicReference<>(Instant.now());
+    var times = new CommitTimes(now::get);
+    var refusal = Answer.problem(400, "{\"code\":\"invalid_request\",\"detail\":\"committed_at\"}");
+    List<Boolean> offered = new ArrayList<>();
+    try (var server = new ScriptedServer(_ -> refusal);
+        var client = new ServiceClient(contact(server.url()))) {
+      for (var later : List.of(Duration.ZERO, Duration.ofSeconds(1), CommitTimes.OMITTED_FOR)) {
+        now.updateAndGet(time -> time.plus(later));
+        times.send(
+            List.of(EVENTS.getFirst().committed(TIME)),
+            LONGEST,
+            (events, left) -> {
+              offered.add(events.getFirst().committedAt().isPresent());
+              return client.post("inbox", "{}", left);
+            });
+      }
+    }
+    assertThat(offered).containsExactly(true, false, false, true, false);
+  }
+
+  private static Contact signed(ScriptedServer server) {
+    var open = contact(server.url());
+    return new Contact(open.url(), open.token(), open.authorities(), Optional.of(() -> SECRET));
   }
 
   @Test
@@ -230,6 +301,7 @@ class HttpInboxTest {
             event.digest(),
             " ".repeat(16 * 1024 * 1024),
             Optional.empty(),
+            Optional.empty(),
             Origin.UNKNOWN);
     try (var socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       var inbox =
@@ -335,6 +407,7 @@ class HttpInboxTest {
         event.digest(),
         event.body(),
         Optional.of(TRACE),
+        Optional.empty(),
         Origin.UNKNOWN);
   }
 

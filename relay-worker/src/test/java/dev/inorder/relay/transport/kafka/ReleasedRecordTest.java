@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Digest;
 import dev.inorder.event.Signature;
+import dev.inorder.relay.Events;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,20 @@ class ReleasedRecordTest {
     assertThat(written.key()).isEqualTo(released.key());
     assertThat(written.value()).isEqualTo(released.value());
     assertThat(written.headers()).containsAll(released.headers());
+    assertThat(written.headers().lastHeader("committed_at")).isNull();
+  }
+
+  @Test
+  void commitTimeTravelsInAHeader() {
+    var event = Events.step("A", 1).committed(Optional.of(Instant.parse("2026-01-02T03:04:05Z")));
+    var written = EventRecord.of(event, "inorder");
+    var found = new ConsumerRecord<>("inorder", 0, 0, written.key(), written.value());
+    written.headers().forEach(found.headers()::add);
+
+    assertThat(found.headers().lastHeader("committed_at").value())
+        .asString(UTF_8)
+        .isEqualTo("2026-01-02T03:04:05.000Z");
+    assertThat(EventRecord.read(found)).contains(event);
   }
 
   @Test

@@ -193,6 +193,7 @@ final class Wire implements Outbox, Inbox {
         entry.digest(),
         entry.body(),
         entry.trace(),
+        entry.times().committedAt(),
         Origin.UNKNOWN);
   }
 
