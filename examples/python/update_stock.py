@@ -25,12 +25,13 @@ if len(sys.argv) != 2:
 
 with psycopg.connect(sys.argv[1]) as db:
     while True:
-        events = db.execute("SELECT flow_id, seq, kind, payload FROM inbox.take('stock')").fetchall()
-        for flow_id, seq, kind, payload in events:
+        events = db.execute("SELECT flow_id, seq, kind, payload, attempt FROM inbox.take_with_context('stock')").fetchall()
+        for flow_id, seq, kind, payload, attempt in events:
             try:
                 for statement in HANDLERS[kind]:
                     db.execute(statement, payload)
             except (psycopg.Error, KeyError) as error:
+                print(f"attempt {attempt} at seq {seq} of {flow_id} failed: {error!r}", file=sys.stderr)
                 db.rollback()  # Returns the whole batch; fail then backs off only this flow.
                 db.execute("SELECT inbox.fail('stock', %s, %s, %s)", [flow_id, seq, repr(error)])
                 break

@@ -63,10 +63,11 @@ final class SubscriptionTelemetry {
     if (attempt instanceof Attempt.Failed(_, var error, _, _)) {
       LogMembers.of(event.attempts() == 0 ? log.atWarn() : log.atDebug(), event.flow().value())
           .log(
-              "subscription {} failed at seq {} of flow {}; will retry: {}",
+              "subscription {} failed at seq {} of flow {}{}; will retry: {}",
               name,
               event.seq(),
               event.flow(),
+              event.sourceName().map(" from "::concat).orElse(""),
               error);
     }
   }

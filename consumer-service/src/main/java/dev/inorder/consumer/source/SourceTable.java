@@ -11,6 +11,7 @@ import java.util.Optional;
 /** The table {@code source}. */
 public final class SourceTable {
   private static final String FIND = "SELECT source FROM source WHERE one = 1";
+  private static final String LABEL = "SELECT coalesce(name, source) FROM source WHERE one = 1";
   private static final String SETTLE =
       "UPDATE source SET source = ? WHERE one = 1 AND source IS NULL";
   private static final String LATEST =
@@ -32,6 +33,11 @@ public final class SourceTable {
 
   public static Optional<SourceId> find(Snapshot view) {
     return view.find(FIND, row -> row.optionalText(1)).orElseThrow().map(SourceId::new);
+  }
+
+  /** What handlers call the source: its name if it has one, and otherwise its ID. */
+  public static Optional<String> label(Snapshot view) {
+    return view.find(LABEL, row -> row.optionalText(1)).orElseThrow();
   }
 
   /** Writes down whose events these are; whether that is new. */

@@ -60,6 +60,7 @@ public final class ConsumerSchema {
               "subscription_take",
               "subscription_count_rollbacks",
               "take",
+              "take_with_context",
               "fail"),
           Map.of("inbox_log", List.of("archive", "typed_archive")));
 

@@ -33,7 +33,7 @@ final class SubscriptionJson {
 
   static ObjectNode failure(Failure failure) {
     var body = ConsumerJson.object();
-    failure.source().ifPresent(source -> body.put("source", source.value()));
+    failure.source().ifPresent(source -> body.put("source", source));
     return body.put("flow_id", failure.flow().value())
         .put("seq", failure.seq())
         .put("attempts", failure.attempts())

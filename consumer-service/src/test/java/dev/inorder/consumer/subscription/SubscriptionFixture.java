@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +9,7 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +26,9 @@ public abstract class SubscriptionFixture {
   public static final String BY = "{\"actor\":\"tester\",\"reason\":\"a test\"}";
   public static final String SOURCE = "00000000-0000-4000-8000-000000000001";
   public static final String OTHER_SOURCE = "00000000-0000-4000-8000-000000000002";
+
+  public static final String TIME = "2026-01-02T03:04:05.678Z";
+  public static final String TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
   private static final String ORDER =
       """
@@ -98,8 +103,34 @@ public abstract class SubscriptionFixture {
   }
 
   public void applyTo(String query, String... events) {
+    applyBatch(query, "", events);
+  }
+
+  /** The same, with {@link #TIME} and {@link #TRACE} beside each event. */
+  public void applyWithContext(String query, String... events) {
+    var members =
+        ",\"committed_at\":%s,\"traceparents\":%s"
+            .formatted(
+                nCopies(events.length, '"' + TIME + '"'),
+                nCopies(events.length, '"' + TRACE + '"'));
+    applyBatch(query, members, events);
+  }
+
+  /**
+   * Restarts the consumer two days later, and waits until it has archived all but the last event.
+   */
+  public void archive() {
+    consumer.close();
+    settings.put("CONSUMER_KEEP_DAYS", "1");
+    start(() -> Instant.now().plus(Duration.ofDays(2)));
+    eventually(() -> assertThat(consumer.tables().inbox()).hasSize(1));
+  }
+
+  private void applyBatch(String query, String members, String... events) {
     var reply =
-        consumer.post("/inbox/batch" + query, "{\"events\":[" + String.join(",", events) + "]}");
+        consumer.post(
+            "/inbox/batch" + query,
+            "{\"events\":[" + String.join(",", events) + "]" + members + "}");
     assertThat(reply.items("results", "result")).as("%s", reply.body()).containsOnly("accepted");
     eventually(() ->
         assertThat(consumer.get("/overview" + query).body().at("/events/to_apply").asInt(-1))

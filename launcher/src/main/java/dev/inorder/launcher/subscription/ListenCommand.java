@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     header = "Receive webhooks and print them until Ctrl-C.",
     description = {
       "Start a receiver on loopback, subscribe it temporarily, and print the flow, seq, kind and"
-          + " payload of each event delivered. With --json, print each request body.",
+          + " payload of each event delivered. With --json, print each request body, which also has committed_at, traceparent and attempt.",
       "The consumer must run on this machine and outside a container. Exit code 1 if it cannot"
           + " reach the receiver."
     },

@@ -1,14 +1,33 @@
 package dev.inorder.client;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The SQL that a worker runs for one subscription. */
-record Inbox(SchemaName schema, String subscription) {
+final class Inbox {
   private static final String TAKE =
-      "SELECT source, flow_id, seq, event_id, kind, schema, payload, pg_catalog.txid_current() FROM %s.take(?, ?)";
+      """
+      SELECT source, flow_id, seq, event_id, kind, schema, payload, committed_at, traceparent, attempt,
+        pg_catalog.txid_current() FROM %s.take_with_context(?, ?)\
+      """;
+  private static final String TAKE_WITHOUT_CONTEXT =
+      """
+      SELECT source, flow_id, seq, event_id, kind, schema, payload, NULL::pg_catalog.timestamptz, NULL, 0,
+        pg_catalog.txid_current() FROM %s.take(?, ?)\
+      """;
+
+  /** Asks the catalog, because a failed call would end the transaction. */
+  private static final String HAS_CONTEXT =
+      """
+      SELECT 1 FROM pg_catalog.pg_proc AS p JOIN pg_catalog.pg_namespace AS n ON n.oid = pronamespace
+      WHERE nspname = ?::pg_catalog.name AND proname = 'take_with_context'
+      AND pg_catalog.has_function_privilege(p.oid, 'EXECUTE')\
+      """;
+
   private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
   private static final String TRY_LOCK =
       "SELECT pg_catalog.pg_try_advisory_xact_lock(pg_catalog.hashtextextended(?, 0))";
@@ -16,6 +35,17 @@ record Inbox(SchemaName schema, String subscription) {
 
   /** As many as the consumer stores. */
   private static final int ERROR_CHARACTERS = 1000;
+
+  private final SchemaName schema;
+  private final String subscription;
+
+  /** Checked before each take until it is true, and again after an error. */
+  private volatile boolean hasContext;
+
+  Inbox(SchemaName schema, String subscription) {
+    this.schema = schema;
+    this.subscription = subscription;
+  }
 
   /** Events, and the ID of the transaction that took them. */
   record Taken(List<ReceivedEvent> events, long transaction) {}
@@ -26,29 +56,54 @@ record Inbox(SchemaName schema, String subscription) {
           "The worker's connection is in autocommit mode, so events would count as handled before their handler ran. Give it the connection of an open transaction",
           "25P01");
     }
-    try (var statement = connection.prepareStatement(schema.in(TAKE))) {
+    try (var statement =
+        connection.prepareStatement(
+            schema.in(hasContext(connection) ? TAKE : TAKE_WITHOUT_CONTEXT))) {
       statement.setString(1, subscription);
       statement.setInt(2, limit);
       List<ReceivedEvent> events = new ArrayList<>();
       long transaction = 0;
       try (var row = statement.executeQuery()) {
         while (row.next()) {
-          events.add(
-              new ReceivedEvent(
-                  row.getString(1),
-                  row.getString(2),
-                  row.getLong(3),
-                  row.getString(4),
-                  row.getString(5),
-                  row.getInt(6),
-                  row.getString(7)));
-          transaction = row.getLong(8);
+          events.add(event(row));
+          transaction = row.getLong(11);
         }
       }
       return new Taken(List.copyOf(events), transaction);
     } catch (SQLException e) {
+      hasContext = false;
       throw explain(e);
     }
+  }
+
+  /** A consumer of an earlier release offers only {@code take}. */
+  private boolean hasContext(Connection connection) throws SQLException {
+    if (hasContext) {
+      return true;
+    }
+    try (var statement = connection.prepareStatement(HAS_CONTEXT)) {
+      statement.setString(1, schema.value());
+      try (var row = statement.executeQuery()) {
+        boolean isFound = row.next();
+        hasContext = isFound;
+        return isFound;
+      }
+    }
+  }
+
+  private static ReceivedEvent event(ResultSet row) throws SQLException {
+    var committedAt = row.getObject(8, OffsetDateTime.class);
+    return new ReceivedEvent(
+        row.getString(1),
+        row.getString(2),
+        row.getLong(3),
+        row.getString(4),
+        row.getString(5),
+        row.getInt(6),
+        row.getString(7),
+        committedAt == null ? null : committedAt.toInstant(),
+        row.getString(9),
+        row.getInt(10));
   }
 
   /**

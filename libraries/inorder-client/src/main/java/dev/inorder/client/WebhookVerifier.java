@@ -6,6 +6,7 @@ import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -86,8 +87,19 @@ public final class WebhookVerifier {
             event.path("event_id").asText(),
             event.path("kind").asText(),
             event.path("schema").asInt(),
-            payload.get());
+            payload.get(),
+            time(body.path("committed_at").asText()),
+            body.path("traceparent").textValue(),
+            body.path("attempt").asInt());
     return new Webhook(
         id, received, body.path("state").asText(), body.path("previous_seq").asLong());
+  }
+
+  private static @Nullable Instant time(String text) {
+    try {
+      return text.isEmpty() ? null : Instant.parse(text);
+    } catch (DateTimeParseException e) {
+      return null;
+    }
   }
 }

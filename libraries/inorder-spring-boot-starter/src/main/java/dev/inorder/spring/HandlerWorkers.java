@@ -1,9 +1,11 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.Worker;
+import io.micrometer.observation.ObservationRegistry;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 
@@ -15,6 +17,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   private final SpringTransactions transactions;
   private final InorderProperties properties;
   private final Metrics metrics;
+  private final ObjectProvider<ObservationRegistry> observations;
   private final Map<String, Worker.Builder> builders = new TreeMap<>();
   private volatile Map<String, Worker> workers = Map.of();
 
@@ -22,22 +25,28 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
       HandlerScanner scanner,
       SpringTransactions transactions,
       InorderProperties properties,
-      Metrics metrics) {
+      Metrics metrics,
+      ObjectProvider<ObservationRegistry> observations) {
     this.scanner = scanner;
     this.transactions = transactions;
     this.properties = properties;
     this.metrics = metrics;
+    this.observations = observations;
   }
 
   /** Validates all handlers and settings before any worker starts, also if they are disabled. */
   @Override
   public void afterSingletonsInstantiated() {
     var settings = properties.handlers();
+    var registry = observations.getIfUnique(() -> ObservationRegistry.NOOP);
     (settings.enabled() ? scanner.scanAll() : scanner.scanDeclared())
         .forEach((name, subscription) ->
             builders.put(
                 name,
-                Worker.builder(transactions, name, transactions.isolate(subscription))
+                Worker.builder(
+                        transactions,
+                        name,
+                        new TracedHandler(name, transactions.isolate(subscription), registry))
                     .schema(properties.inbox().schema())
                     .concurrency(settings.concurrency())
                     .batchSize(settings.batchSize())

@@ -1,6 +1,7 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.Outbox;
+import io.micrometer.observation.ObservationRegistry;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -62,7 +63,11 @@ public final class InorderAutoConfiguration {
   @Bean
   HandlerWorkers inorderWorkers(ConfigurableListableBeanFactory beans) {
     return new HandlerWorkers(
-        new HandlerScanner(beans, transactions), transactions, properties, metrics(beans));
+        new HandlerScanner(beans, transactions),
+        transactions,
+        properties,
+        metrics(beans),
+        beans.getBeanProvider(ObservationRegistry.class));
   }
 
   private static Metrics metrics(BeanFactory beans) {

@@ -27,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -195,7 +196,8 @@ class HttpIT {
             .formatted(flow, url, SECRET));
     var payload =
         "{\"event\":{\"payload\":{}},\"n\":[12.50,0.1234567890123456789012345],\"é\":\"😀}\"}";
-    producer.advance(NewEvent.of(flow, "log." + flow, payload).withEventId(flow));
+    producer.advance(
+        NewEvent.of(flow, "log." + flow, payload).withEventId(flow).withTraceparent(Stack.TRACE));
     var headers = received.get(90, TimeUnit.SECONDS).getKey();
     var body = received.get().getValue();
 
@@ -206,6 +208,12 @@ class HttpIT {
     assertThat(webhook)
         .extracting("id", "state", "previousSeq")
         .containsExactly(headers.getFirst("webhook-id"), "open", 0L);
+
+    var committedAt =
+        Stack.request(Stack.PRODUCER, "GET", "/outbox/" + flow, "").path("committed_at");
+    assertThat(webhook.event())
+        .extracting("committedAt", "traceparent", "attempt")
+        .containsExactly(Instant.parse(committedAt.asText()), Stack.TRACE, 1);
 
     var verifier = new WebhookVerifier(SECRET);
     var altered = new String(body, UTF_8).replace("12.50", "12.51").getBytes(UTF_8);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inorder.client.NewEvent;
 import dev.inorder.client.Outbox;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
@@ -36,6 +37,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class Stack {
   static final String NEEDED = "dev.inorder.fixtures.PostgresServer#isInstalled";
   static final String TOKEN = "the-token-of-the-tests";
+  static final String TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
   static final Path HOME = Path.of(System.getProperty("inorder.home", "../../.."));
   static final URI PRODUCER = URI.create("http://127.0.0.1:" + FreePort.find());
   static final URI CONSUMER = URI.create("http://127.0.0.1:" + FreePort.find());
@@ -192,6 +194,13 @@ final class Stack {
       for (var flow : flows) {
         outbox.append(connection, flow, kind, "{\"total\":12.50}");
       }
+      connection.commit();
+    }
+  }
+
+  static void appendTraced(String flow, String kind) throws SQLException {
+    try (var connection = transaction()) {
+      new Outbox().append(connection, NewEvent.of(flow, kind, "{}").withTraceparent(TRACE));
       connection.commit();
     }
   }

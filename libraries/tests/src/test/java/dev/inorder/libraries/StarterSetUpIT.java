@@ -11,10 +11,14 @@ import dev.inorder.spring.InorderHandler;
 import dev.inorder.spring.InorderOutbox;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.ReceiverContext;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -115,6 +119,34 @@ class StarterSetUpIT {
       }
     }
     assertThat(Stack.committed(name)).hasSize(2);
+  }
+
+  @Test
+  void handlerRunsInAnObservationThatOffersTheEventsTrace() throws SQLException {
+    var registry = ObservationRegistry.create();
+    registry.observationConfig().observationHandler(observed -> true);
+    context.registerBean(ObservationRegistry.class, () -> registry);
+    List<String> parents = new CopyOnWriteArrayList<>();
+    start(
+        context,
+        new JdbcTransactionManager(Stack.POOL),
+        event -> {
+          var current = registry.getCurrentObservation();
+          parents.add(
+              current != null && current.getContext() instanceof ReceiverContext<?> received
+                  ? parent(received)
+                  : "none");
+        });
+
+    Stack.appendTraced(name, "log." + name);
+    Stack.append("log." + name, List.of(name));
+
+    Stack.eventually(() -> assertThat(parents).containsExactly(Stack.TRACE, "none"));
+  }
+
+  private static <C> String parent(ReceiverContext<C> received) {
+    return String.valueOf(
+        received.getGetter().get(Objects.requireNonNull(received.getCarrier()), "traceparent"));
   }
 
   @Test

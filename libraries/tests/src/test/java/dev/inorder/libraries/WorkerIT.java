@@ -8,6 +8,7 @@ import dev.inorder.client.Worker;
 import dev.inorder.fixtures.PgBouncer;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,6 +37,43 @@ class WorkerIT extends WorkerFixture {
     assertThat(first)
         .extracting("kind", "schema", "payload")
         .containsExactly("log." + name, 1, "{\"total\":12.50}");
+  }
+
+  @Test
+  void handlerGetsTheCommitTimeTheTraceAndTheAttempt() throws SQLException {
+    Stack.appendTraced(name + ":A", "log." + name);
+    List<ReceivedEvent> events = new CopyOnWriteArrayList<>();
+    start(
+        worker((connection, event) -> {
+          events.add(event);
+          assertThat(event.attempt()).isGreaterThan(1);
+        }));
+
+    Stack.eventually(() -> assertThat(batches).hasSize(1));
+    var stored = Stack.request(Stack.PRODUCER, "GET", "/outbox/" + events.get(0).eventId(), "");
+    assertThat(events).extracting(ReceivedEvent::attempt).containsExactly(1, 2);
+    assertThat(events).extracting(ReceivedEvent::traceparent).containsOnly(Stack.TRACE);
+    assertThat(events)
+        .extracting(ReceivedEvent::committedAt)
+        .containsOnly(Instant.parse(stored.path("committed_at").asText()));
+    assertThat(events.get(0)).isEqualTo(events.get(1)).hasSameHashCodeAs(events.get(1));
+  }
+
+  @Test
+  void databaseWithOnlyTakeWorksAndItsUpgradeIsNoticed() throws SQLException {
+    List<Integer> attempts = new CopyOnWriteArrayList<>();
+    Stack.POSTGRES.query("ALTER FUNCTION inbox.take_with_context RENAME TO hidden");
+    try {
+      queue("A");
+      start(worker((connection, event) -> attempts.add(event.attempt())));
+      Stack.awaitLag(name, 0);
+    } finally {
+      Stack.POSTGRES.query("ALTER FUNCTION inbox.hidden RENAME TO take_with_context");
+    }
+    Stack.append("log." + name, List.of(name + ":A"));
+
+    Stack.eventually(() -> assertThat(attempts).containsExactly(0, 1));
+    assertThat(retries).isEmpty();
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.inorder.consumer.subscription.queue;
 import static java.util.Comparator.comparing;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.event.SourceId;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -29,7 +28,7 @@ public record Backlog(
 
   /** A flow's next event, which has failed. */
   public record Failure(
-      Optional<SourceId> source,
+      Optional<String> source,
       FlowId flow,
       long seq,
       long attempts,

@@ -1,8 +1,8 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.TraceParent;
 import java.util.Optional;
 
 /**
@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param state the flow's state after the event
  * @param previousSeq the last event of the flow that the subscription has handled, or 0
  * @param attempts how many have failed
+ * @param sourceName that of its upstream, if it has one
  */
 public record QueuedEvent(
     FlowId flow,
@@ -20,7 +21,8 @@ public record QueuedEvent(
     String state,
     long previousSeq,
     int attempts,
-    Optional<TraceParent> trace) {
+    EventContext context,
+    Optional<String> sourceName) {
 
   /** Events up to this size are limited by their number alone. */
   public static final int SMALL_BYTES = 4_096;

@@ -123,7 +123,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
   }
 
   private List<Failure> failures(String sql, Object... arguments) {
-    var source = SourceTable.find(view);
+    var source = SourceTable.label(view);
     return view.list(
         sql,
         row ->

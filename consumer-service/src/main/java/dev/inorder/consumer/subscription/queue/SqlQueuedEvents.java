@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.subscription.queue.SourceQueue.Wanted;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
@@ -35,7 +36,9 @@ public final class SqlQueuedEvents {
           WHERE flow_id = own.flow_id AND seq = own.seq),
         (SELECT traceparent FROM inbox WHERE flow_id = own.flow_id AND seq = own.seq),
         (SELECT moved_to FROM effect WHERE position = own.position),
-        (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = own.flow_id)
+        (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = own.flow_id),
+        (SELECT committed_at FROM inbox WHERE flow_id = own.flow_id AND seq = own.seq),
+        (SELECT name FROM source WHERE one = 1)
       FROM subscription_event AS own
       WHERE subscription = ?1 AND %s AND flow_id NOT IN (SELECT value FROM json_each(?2)) AND %s
       ORDER BY %s LIMIT (SELECT ?3)\
@@ -45,35 +48,46 @@ public final class SqlQueuedEvents {
   private static final String NEWEST = NEXT.formatted("ready = 1", IS_FIRST, "position DESC");
   private static final String RETRIES = NEXT.formatted("retry_at <= ?4", IS_FIRST, "retry_at");
 
-  private static final String BODY =
+  private static final String STORED =
       """
-      SELECT coalesce(
-        (SELECT body FROM inbox WHERE flow_id = ?1 AND seq = ?2),
-        (SELECT body FROM archived WHERE flow_id = ?1 AND seq = ?2), '')\
+      SELECT body, traceparent, committed_at FROM inbox WHERE flow_id = ?1 AND seq = ?2
+      UNION ALL SELECT body, traceparent, committed_at FROM typed_archive WHERE flow_id = ?1 AND seq = ?2
+      UNION ALL SELECT body, traceparent, committed_at FROM builtin_archived WHERE flow_id = ?1 AND seq = ?2
+      LIMIT 1\
       """;
   private static final String KINDS =
       "SELECT kind FROM effect WHERE flow_id = ? AND seq <= ? ORDER BY seq";
 
   private final FlowTypeTable types = new FlowTypeTable();
 
+  private record Stored(String body, EventContext context) {
+    static Stored of(String body, Optional<String> trace, Optional<Instant> committedAt) {
+      return new Stored(body, new EventContext(trace.flatMap(TraceParent::parse), committedAt));
+    }
+
+    static Stored read(Row row) {
+      return of(row.text(1), row.optionalText(2), row.time(3));
+    }
+  }
+
   private record Found(
       FlowId flow,
       long seq,
       int attempts,
-      Optional<String> body,
-      Optional<TraceParent> trace,
+      Optional<Stored> small,
       Optional<String> state,
-      long previousSeq) {
+      long previousSeq,
+      Optional<String> sourceName) {
 
     static Found read(Row row) {
       return new Found(
           new FlowId(row.text(1)),
           row.integer(2),
           (int) row.integer(3),
-          row.optionalText(4),
-          row.optionalText(5).flatMap(TraceParent::parse),
+          row.optionalText(4).map(body -> Stored.of(body, row.optionalText(5), row.time(8))),
           row.optionalText(6),
-          row.integer(7));
+          row.integer(7),
+          row.optionalText(9));
     }
   }
 
@@ -88,7 +102,7 @@ public final class SqlQueuedEvents {
     List<QueuedEvent> events = new ArrayList<>();
     long bytes = 0;
     for (var found : view.list(sql, Found::read, id, busy, wanted.limit(), now.toEpochMilli())) {
-      if (found.body.isPresent() || bytes < wanted.bytes()) {
+      if (found.small.isPresent() || bytes < wanted.bytes()) {
         events.add(load(view, found));
         bytes += events.getLast().largeBytes();
       }
@@ -97,15 +111,24 @@ public final class SqlQueuedEvents {
   }
 
   private QueuedEvent load(Snapshot view, Found found) {
-    var event =
+    var stored =
         found
-            .body
-            .or(() -> view.find(BODY, row -> row.text(1), found.flow.value(), found.seq))
-            .flatMap(StoredBody::parse)
+            .small
+            .or(() -> view.find(STORED, Stored::read, found.flow.value(), found.seq))
+            .orElseGet(() -> new Stored("", EventContext.UNKNOWN));
+    var event =
+        StoredBody.parse(stored.body)
             .filter(parsed -> parsed.flowId().equals(found.flow) && parsed.seq() == found.seq);
     var state = found.state.or(() -> event.map(intact -> stateAfter(view, intact))).orElse("");
     return new QueuedEvent(
-        found.flow, found.seq, event, state, found.previousSeq, found.attempts, found.trace);
+        found.flow,
+        found.seq,
+        event,
+        state,
+        found.previousSeq,
+        found.attempts,
+        stored.context,
+        found.sourceName);
   }
 
   /** For an effect without {@code moved_to}. */

@@ -33,7 +33,7 @@ public record Webhooks(
       return Response.of(
           Result.FAILURE, "the stored body is damaged; evict the event to replace it");
     }
-    var parent = queued.trace().map(TraceParent::value);
+    var parent = queued.context().trace().map(TraceParent::value);
     var span =
         parent
             .flatMap(_ -> tracing)

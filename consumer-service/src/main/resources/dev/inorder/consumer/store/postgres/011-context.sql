@@ -27,8 +27,15 @@ CREATE TABLE named_source (
   name text COLLATE "C" NOT NULL PRIMARY KEY
 );
 
+-- Its body is in functions/. Every role may call it, and fails unless it may execute take.
+CREATE FUNCTION take_with_context(subscription text, max_events integer DEFAULT 100)
+RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json,
+  committed_at timestamptz, traceparent text, attempt integer)
+LANGUAGE plpgsql AS 'BEGIN END';
+GRANT EXECUTE ON FUNCTION take_with_context TO PUBLIC;
+
 -- take runs as the owner of the older tables, whichever role runs this migration.
 DO $$ BEGIN
-  EXECUTE format('ALTER TABLE named_source OWNER TO %s',
+  EXECUTE format('ALTER TABLE named_source OWNER TO %s; ALTER FUNCTION take_with_context OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
 END $$;

@@ -51,7 +51,7 @@ class WebhookTest extends SubscriptionFixture {
     var request = receiver.received().getFirst();
     assertThat(request.text())
         .isEqualTo(
-            "{\"source\":\"%s\",\"event\":%s,\"state\":\"open\",\"previous_seq\":0}",
+            "{\"source\":\"%s\",\"event\":%s,\"state\":\"open\",\"previous_seq\":0,\"attempt\":1}",
             SOURCE, event);
     new Webhook(Receiver.SECRET).verify(request.text(), request.headers().map());
     new Webhook(OTHER_SECRET).verify(request.text(), request.headers().map());
@@ -100,10 +100,7 @@ class WebhookTest extends SubscriptionFixture {
         event("B", 3, "released", amount),
         logged("C", 1));
     consumer.tables().change("UPDATE effect SET moved_to = NULL");
-    consumer.close();
-    settings.put("CONSUMER_KEEP_DAYS", "1");
-    start(() -> Instant.now().plus(Duration.ofDays(2)));
-    eventually(() -> assertThat(consumer.tables().inbox()).hasSize(1));
+    archive();
 
     subscribe("mail", "\"from\":\"beginning\"," + receiver.webhook(""));
     awaitHandled("mail");

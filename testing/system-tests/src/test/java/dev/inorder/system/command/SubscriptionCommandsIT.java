@@ -186,7 +186,7 @@ class SubscriptionCommandsIT extends StackTest {
           return !pipe.isAlive();
         });
     assertThat(pipe.exitValue()).isZero();
-    assertThat(output()).contains("\"previous_seq\":0}").hasLineCount(2);
+    assertThat(output()).contains("\"previous_seq\":0,\"committed_at\":").hasLineCount(2);
     assertThat(subscriptions()).isEmpty();
   }
 

@@ -88,6 +88,9 @@ class ReleasedSqlIT extends StackTest {
             "kind text",
             "schema int4",
             "payload json");
+    assertThat(columnsOf(app, "SELECT * FROM inbox.take_with_context('lines')"))
+        .hasSize(10)
+        .endsWith("payload json", "committed_at timestamptz", "traceparent text", "attempt int4");
     var source = producer().get("/epoch").body().path("source").asText();
     var fails =
         """

@@ -6,7 +6,7 @@ DECLARE
   taker pg_catalog.xid;
 BEGIN
   SELECT xmax INTO taker FROM subscription_event WHERE subscription = own AND flow_id = flow AND seq = number
-  AND (origin IS NULL OR origin = (SELECT source FROM source WHERE one = 1));
+  AND (origin IS NULL OR (SELECT origin IN (name, source) FROM source WHERE one = 1));
   IF FOUND AND may_write THEN
     -- The rest of the batch is not to blame for the rollback. Rewriting its rows clears their xmax.
     UPDATE subscription_event SET ready = 1 WHERE taker <> '0' AND ctid = ANY (ARRAY(

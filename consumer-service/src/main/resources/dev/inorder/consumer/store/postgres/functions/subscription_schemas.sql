@@ -5,5 +5,6 @@ CREATE OR REPLACE FUNCTION subscription_schemas() RETURNS SETOF name LANGUAGE sq
   WHERE proname = 'subscription_take' AND proowner = to_regrole(quote_ident(current_user))
   AND EXISTS (SELECT FROM pg_class WHERE relname = 'subscription_bound' AND relnamespace = pronamespace)
   AND starts_with(nspname, current_schema())
-  AND substr(nspname, length(current_schema()) + 1) ~ '^(_[0-9a-f]{8}(_[0-9a-f]{4}){3}_[0-9a-f]{12})?$'
+  AND (substr(nspname, length(current_schema()) + 1) ~ '^(_[0-9a-f]{8}(_[0-9a-f]{4}){3}_[0-9a-f]{12})?$'
+    OR substr(nspname, length(current_schema()) + 1) IN (SELECT '_' || replace(name, '-', '_') FROM named_source))
 $$;

@@ -12,11 +12,15 @@ DECLARE
   queued pg_catalog.record;
   damage pg_catalog.text;
   taken integer := 0;
+  -- See take_with_context.
+  wants_context constant boolean := current_setting('inorder.context', true) = 'wanted';
+  contexts pg_catalog.text[];
+  context pg_catalog.record;
   may_retake boolean := (
     SELECT held_until > subscription_now() FROM subscription_bound WHERE subscription = own ORDER BY version DESC LIMIT 1
   ) IS NOT TRUE;
 BEGIN
-  source := (SELECT origin.source FROM source AS origin WHERE one = 1);
+  source := (SELECT coalesce(origin.name, origin.source) FROM source AS origin WHERE one = 1);
   -- A failed event is taken alone, so that it cannot roll back others. It goes first in one call of four, which
   -- random() cannot decide, because the caller can set its seed.
   <<turns>>
@@ -37,7 +41,8 @@ BEGIN
       EXIT WHEN NOT FOUND;
       last := NULL;
       FOR queued IN
-        SELECT e.seq, e.position, e.retry_at IS NOT NULL OR e.attempts > 1 AS has_failed FROM subscription_event AS e
+        SELECT e.seq, e.position, e.attempts, e.retry_at IS NOT NULL OR e.attempts > 1 AS has_failed
+        FROM subscription_event AS e
         WHERE e.subscription = own AND e.flow_id = subscription_take.flow_id COLLATE "C" AND e.seq >= first
         ORDER BY e.seq LIMIT (CASE WHEN turn = 1 THEN wanted - taken ELSE 1 END)
       LOOP
@@ -48,6 +53,16 @@ BEGIN
           damage := subscription_damage(flow_id, seq);
           PERFORM subscription_fail(own, flow_id, seq, damage, NULL, true);
           EXIT;
+        END IF;
+        IF wants_context THEN
+          SELECT committed_at, traceparent INTO context FROM (
+            SELECT e.flow_id, e.seq, committed_at, traceparent FROM inbox_log AS e
+            UNION ALL SELECT e.flow_id, e.seq, committed_at, traceparent FROM typed_archive AS e
+            UNION ALL SELECT e.flow_id, e.seq, committed_at, traceparent FROM archive AS e
+          ) AS stored WHERE stored.flow_id = subscription_take.flow_id COLLATE "C" AND stored.seq = queued.seq LIMIT 1;
+          contexts[3 * taken + 1] := context.committed_at;
+          contexts[3 * taken + 2] := context.traceparent;
+          contexts[3 * taken + 3] := queued.attempts + 1;
         END IF;
         last := seq;
         taken := taken + 1;
@@ -62,5 +77,7 @@ BEGIN
   END LOOP;
   IF damage IS NOT NULL AND taken = 0 THEN
     RAISE USING MESSAGE = damage, ERRCODE = 'data_corrupted';
+  ELSIF contexts IS NOT NULL THEN
+    PERFORM set_config('inorder.context', contexts::text, true);
   END IF;
 END $$;
