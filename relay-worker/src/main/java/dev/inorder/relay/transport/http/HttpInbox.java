@@ -32,7 +32,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   private final ServiceClient consumer;
   private final Optional<Supplier<SealingSecret>> secret;
   private final Fence fence;
-  private final CommitTimes commitTimes = new CommitTimes(InstantSource.system());
+  private final HttpCommitTimes commitTimes = new HttpCommitTimes(InstantSource.system());
 
   public HttpInbox(Contact consumer, Fence fence) {
     this.fence = fence;

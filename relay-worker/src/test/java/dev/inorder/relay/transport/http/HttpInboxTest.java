@@ -168,12 +168,12 @@ class HttpInboxTest {
   @Test
   void commitTimesAreOfferedAgainSoonAfterARefusal() {
     var now = new AtomicReference<>(Instant.now());
-    var times = new CommitTimes(now::get);
+    var times = new HttpCommitTimes(now::get);
     var refusal = Answer.problem(400, "{\"code\":\"invalid_request\",\"detail\":\"committed_at\"}");
     List<Boolean> offered = new ArrayList<>();
     try (var server = new ScriptedServer(_ -> refusal);
         var client = new ServiceClient(contact(server.url()))) {
-      for (var later : List.of(Duration.ZERO, Duration.ofSeconds(1), CommitTimes.OMITTED_FOR)) {
+      for (var later : List.of(Duration.ZERO, Duration.ofSeconds(1), HttpCommitTimes.OMITTED_FOR)) {
         now.updateAndGet(time -> time.plus(later));
         times.send(
             List.of(EVENTS.getFirst().committed(TIME)),

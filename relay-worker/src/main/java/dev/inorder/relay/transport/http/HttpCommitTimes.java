@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
  * Sends events with their commit times, unless the consumer is too old for them. Such a consumer
  * refuses the whole request before it writes anything, so the request is repeated without them.
  */
-final class CommitTimes {
+final class HttpCommitTimes {
   /**
    * How long they are left out then. The consumer may be upgraded, or be one replica of several.
    */
@@ -22,7 +22,7 @@ final class CommitTimes {
   private final InstantSource clock;
   private volatile Instant refusedAt = Instant.EPOCH;
 
-  CommitTimes(InstantSource clock) {
+  HttpCommitTimes(InstantSource clock) {
     this.clock = clock;
   }
 
