@@ -24,7 +24,8 @@ public record SqlOutbox(Database database) implements Outbox {
       """
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
-        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0, NULL, NULL
+        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0,
+        CASE WHEN octet_length(body) <= ?1 THEN committed_at END, NULL
       FROM unsent WHERE position > ?2 ORDER BY position LIMIT ?3\
       """;
 
@@ -32,7 +33,8 @@ public record SqlOutbox(Database database) implements Outbox {
       """
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
-        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0, NULL, NULL
+        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0,
+        CASE WHEN octet_length(body) <= ?1 THEN committed_at END, NULL
       FROM unsent WHERE flow_id = ?2 ORDER BY seq LIMIT ?3\
       """;
   private static final String SKIP =

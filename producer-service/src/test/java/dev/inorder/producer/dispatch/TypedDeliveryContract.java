@@ -101,6 +101,19 @@ abstract class TypedDeliveryContract {
     assertThat(append("large", "")).isEqualTo(409);
   }
 
+  @Test
+  void claimHasTheCommitTimesOfSmallAndLargeEvents() {
+    progress("", CAPABLE);
+    append("small", "");
+    append("large", "x".repeat(5_000));
+
+    var claim = producer.post("/outbox/claims", "{\"max\":10,\"wait_ms\":5000}").json();
+
+    assertThat(claim.findValuesAsText("committed_at"))
+        .hasSize(2)
+        .isEqualTo(producer.get("/outbox").json().findValuesAsText("committed_at"));
+  }
+
   int append(String event, String text) {
     return producer
         .post(

@@ -89,6 +89,12 @@ class SubscriptionDataIT extends StackTest {
     awaitBacklog("mail", 0, 0);
     assertThat(acknowledged().stream().skip(6).map(SubscriptionDataIT::step))
         .containsExactlyInAnyOrder("B1<0", "B2<1", "B3<2", "C1<0", "C2<1", "C3<2");
+    for (var entry : acknowledged()) {
+      var committed = producer().get("/outbox/" + entry.body().at("/event/event_id").asText());
+      assertThat(entry.body().path("committed_at").asText())
+          .isNotEmpty()
+          .isEqualTo(committed.body().path("committed_at").asText());
+    }
     assertThat(faults()).isEmpty();
   }
 
