@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>service-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>node-file</artifactId>
     </dependency>
     <dependency>

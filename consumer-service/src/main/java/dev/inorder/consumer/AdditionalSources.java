@@ -1,5 +1,6 @@
 package dev.inorder.consumer;
 
+import dev.inorder.consumer.source.NamedSourceTable;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.storage.service.Storage;
@@ -16,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Opens the pipelines beside the first, and keeps trying those that it cannot open. */
+/**
+ * Opens the pipelines beside the first, and keeps trying those that it cannot open. A source's key
+ * is its ID or, if it is an upstream's, its name.
+ */
 final class AdditionalSources implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -26,10 +30,10 @@ final class AdditionalSources implements AutoCloseable {
   private final Map<String, SourcePipeline> pipelines = new ConcurrentSkipListMap<>();
 
   /** The sources that are not open, or may lack one of the first pipeline's flow types. */
-  private final Set<SourceId> incomplete = ConcurrentHashMap.newKeySet();
+  private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
 
   /** The sources that the settings name, which get a database if they have none. */
-  private final Set<SourceId> configured = new HashSet<>();
+  private final Set<String> configured = new HashSet<>();
 
   private final AtomicInteger openings = new AtomicInteger();
   private final Consumer<Throwable> errors;
@@ -53,19 +57,18 @@ final class AdditionalSources implements AutoCloseable {
   }
 
   /** Whether the source has a pipeline here, even one that cannot be opened. */
-  boolean has(SourceId source) {
-    return pipelines.containsKey(source.value()) || incomplete.contains(source);
+  boolean has(String source) {
+    return pipelines.containsKey(source) || incomplete.contains(source);
   }
 
   /** Opens those that there are by now: another process may have added one to a shared database. */
   synchronized void discover() {
     var known = new HashSet<>(configured);
-    first.engine.database().others().forEach(name -> SourceId.parse(name).ifPresent(known::add));
+    first.engine.database().others().stream().filter(name -> !isNamed(name)).forEach(known::add);
+    known.addAll(new NamedSourceTable(first.engine.database()).list());
     incomplete.retainAll(known);
-    known.stream()
-        .filter(source -> !pipelines.containsKey(source.value()))
-        .forEach(incomplete::add);
-    incomplete.forEach(source -> faults.attempt(source.value(), () -> open(source)));
+    known.stream().filter(source -> !pipelines.containsKey(source)).forEach(incomplete::add);
+    incomplete.forEach(source -> faults.attempt(source, () -> open(source)));
   }
 
   /** The same for background work, which must not wait for a source that is slow to open. */
@@ -75,13 +78,13 @@ final class AdditionalSources implements AutoCloseable {
     }
   }
 
-  synchronized void configure(SourceId source) {
+  synchronized void configure(String source) {
     configured.add(source);
     discover();
   }
 
   /** Creates the source's database if it has none. */
-  synchronized SourcePipeline open(SourceId source) {
+  synchronized SourcePipeline open(String source) {
     openings.incrementAndGet();
     try {
       return complete(source);
@@ -90,12 +93,28 @@ final class AdditionalSources implements AutoCloseable {
     }
   }
 
-  private SourcePipeline complete(SourceId source) {
+  private SourcePipeline complete(String source) {
     var pipeline =
-        Optional.ofNullable(pipelines.get(source.value()))
-            .orElseGet(() -> opening.apply(first.engine.storage().beside(source.value())));
+        Optional.ofNullable(pipelines.get(source))
+            .orElseGet(() -> opening.apply(first.engine.storage().beside(source)));
     incomplete.add(source);
-    pipelines.put(source.value(), pipeline);
+    pipelines.put(source, pipeline);
+    if (isNamed(source)) {
+      new NamedSourceTable(pipeline.engine.database()).name(source);
+      new NamedSourceTable(first.engine.database()).add(source);
+    } else {
+      copyTypes(new SourceId(source), pipeline);
+    }
+    incomplete.remove(source);
+    return pipeline;
+  }
+
+  /** A named source gets its flow types from its upstream alone. */
+  static boolean isNamed(String source) {
+    return SourceId.parse(source).isEmpty();
+  }
+
+  private void copyTypes(SourceId source, SourcePipeline pipeline) {
     var _ = pipeline.origin.settle(source);
     // Also completes a registration that a crash interrupted.
     first.types.list().stream()
@@ -105,8 +124,6 @@ final class AdditionalSources implements AutoCloseable {
             errors.accept(
                 new IllegalStateException(
                     "source %s keeps an older flow type: %s".formatted(source, refusal.detail()))));
-    incomplete.remove(source);
-    return pipeline;
   }
 
   /**
@@ -115,11 +132,12 @@ final class AdditionalSources implements AutoCloseable {
   synchronized <T> T changeTypes(Function<Collection<SourcePipeline>, T> change) {
     discover();
     var usable = new ConcurrentSkipListMap<>(pipelines);
+    usable.keySet().removeIf(AdditionalSources::isNamed);
     for (var source : faults.current().keySet()) {
       var pipeline = usable.get(source);
       if (pipeline != null && !responds(pipeline)) {
         usable.remove(source);
-        incomplete.add(new SourceId(source));
+        incomplete.add(source);
       }
     }
     return change.apply(usable.values());

@@ -1,6 +1,5 @@
 package dev.inorder.consumer;
 
-import dev.inorder.consumer.inbox.Inbox;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.source.SqlConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
@@ -29,7 +28,7 @@ import java.util.function.Supplier;
 record ConsumerEngine(
     Storage storage,
     Database database,
-    Inbox inbox,
+    SqlInbox inbox,
     Supplier<String> id,
     Subscriptions.Policy policy,
     WebhookLeases leases,

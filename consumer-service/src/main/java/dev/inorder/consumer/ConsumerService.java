@@ -10,6 +10,7 @@ import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.consumer.subscription.queue.Runners;
 import dev.inorder.consumer.subscription.webhook.WebhookTargets;
 import dev.inorder.consumer.subscription.webhook.Webhooks;
+import dev.inorder.consumer.upstream.HttpOwnFeed;
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowTypeRoutes;
@@ -23,14 +24,18 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The wiring of the consumer: a pipeline for each source, and what they share. */
 public final class ConsumerService implements AutoCloseable {
   private final SourcePipelines pipelines;
   private final Runners runners;
+  private final UpstreamReaders upstreams;
   private final HttpServer server;
 
-  private ConsumerService(SourcePipelines pipelines, Runners runners, HttpServer server) {
+  private ConsumerService(
+      SourcePipelines pipelines, Runners runners, UpstreamReaders upstreams, HttpServer server) {
+    this.upstreams = upstreams;
     this.runners = runners;
     this.pipelines = pipelines;
     this.server = server;
@@ -45,6 +50,18 @@ public final class ConsumerService implements AutoCloseable {
    */
   public static ConsumerService start(
       ConsumerSettings settings, InstantSource clock, KitTelemetry kit) {
+    return start(
+        settings,
+        clock,
+        kit,
+        (_, _) -> {
+          throw new IllegalStateException("only a node can read an upstream without a URL");
+        });
+  }
+
+  /** Starts the consumer of a node, which can read its own producer. */
+  public static ConsumerService start(
+      ConsumerSettings settings, InstantSource clock, KitTelemetry kit, HttpOwnFeed own) {
     var runners = new Runners();
     var shared =
         new SourcePipeline.Shared(settings, clock, kit, new ConsumerTelemetry(kit), runners);
@@ -55,21 +72,26 @@ public final class ConsumerService implements AutoCloseable {
       new ConsumerGauges(kit.registry(), clock)
           .show(pipelines::totals, () -> pipelines.unusable().size());
       DatabaseGauges.register(kit, pipelines::databases);
+      var upstreams = new UpstreamReaders(pipelines, subscriptions, shared);
       var routes =
           Route.join(
                   pipelines.routes(subscriptions),
                   new SubscriptionRoutes(subscriptions).routes(),
-                  new FlowTypeRoutes(pipelines).routes(),
+                  pipelines.typeRoutes(),
+                  upstreams.routes(),
                   new SourceRoutes(pipelines::listed, pipelines::add).routes(),
                   new ApiRoutes(ConsumerService.class, Event.class, FlowTypeRoutes.class).routes(),
                   new OperationsRoutes(
-                          kit.registry(), pipelines::fault, () -> healthDetails(pipelines))
+                          kit.registry(),
+                          pipelines::fault,
+                          () -> healthDetails(pipelines, upstreams))
                       .routes())
               .stream()
               .map(new SignedRoutes(settings.secrets(), clock)::protect)
               .toList();
-      return new ConsumerService(
-          pipelines, runners, HttpServer.start(settings.entrance(), routes, kit::on));
+      var server = HttpServer.start(settings.entrance(), routes, kit::on);
+      upstreams.start(server.port(), own);
+      return new ConsumerService(pipelines, runners, upstreams, server);
     } catch (RuntimeException e) {
       runners.close();
       pipelines.close();
@@ -77,9 +99,12 @@ public final class ConsumerService implements AutoCloseable {
     }
   }
 
-  private static Map<String, Integer> healthDetails(SourcePipelines pipelines) {
-    int unusable = pipelines.unusable().size();
-    return unusable == 0 ? Map.of() : Map.of("unusable_sources", unusable);
+  private static Map<String, Integer> healthDetails(
+      SourcePipelines pipelines, UpstreamReaders upstreams) {
+    Map<String, Integer> details = new TreeMap<>(upstreams.details());
+    details.put("unusable_sources", pipelines.unusable().size());
+    details.values().removeIf(count -> count == 0);
+    return details;
   }
 
   private static Subscriptions startSubscriptions(
@@ -120,6 +145,7 @@ public final class ConsumerService implements AutoCloseable {
 
   @Override
   public void close() {
+    upstreams.close();
     pipelines.release();
     server.close();
     runners.close();

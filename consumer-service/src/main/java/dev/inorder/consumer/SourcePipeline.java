@@ -34,6 +34,10 @@ import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.Runners;
 import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.subscription.queue.SqlSourceQueue;
+import dev.inorder.consumer.upstream.SqlUpstreamInbox;
+import dev.inorder.consumer.upstream.UpstreamInbox;
+import dev.inorder.consumer.upstream.parking.ParkingRoutes;
+import dev.inorder.consumer.upstream.parking.SqlParking;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -45,6 +49,7 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archiving;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.Registration;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,6 +60,8 @@ import java.util.function.Consumer;
 
 /** What belongs to one source, from its file up to its routes. */
 final class SourcePipeline implements AutoCloseable {
+  private static final Duration LONGEST_APPLY = Duration.ofSeconds(2);
+
   final ConsumerEngine engine;
   final Origin origin;
   final SqlFlowTypes types;
@@ -136,24 +143,40 @@ final class SourcePipeline implements AutoCloseable {
             new SchemaRoutes(schemas, clock, () -> loop.ifPresent(ApplyLoop::lookAgain)).routes(),
             new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
             changeRoutes(subscriptions),
+            new ParkingRoutes(new SqlParking(database, clock)).routes(),
             flows.routes());
     return new IdentityRoutes(engine.id()).around(routes.stream());
   }
 
   private List<Route> changeRoutes(Subscriptions subscriptions) {
     var changes = new SqlChanges(database);
-    var unhandledFlows = new SqlUnhandled(database, shared.clock);
-    var unhandled = new UnhandledFeed(() -> unhandledFlows.list(subscriptions.list()));
+
     Consumer<String> unknownPosition =
         position -> {
           if (changes.lacks(position)) {
             subscriptions.refillBegins(queue);
           }
         };
-    return new ChangeRoutes(feed, unhandled, origin, unknownPosition).routes();
+    return new ChangeRoutes(feed, unhandled(subscriptions), origin, unknownPosition).routes();
   }
 
-  private void received(
+  private UnhandledFeed unhandled(Subscriptions subscriptions) {
+    var flows = new SqlUnhandled(database, shared.clock);
+    return new UnhandledFeed(() -> flows.list(subscriptions.list()));
+  }
+
+  UpstreamInbox upstreamInbox(Subscriptions subscriptions) {
+    return new SqlUpstreamInbox(
+        engine.inbox(), engine.storage().toString(), unhandled(subscriptions)::flows);
+  }
+
+  void awaitApplied() throws InterruptedException {
+    if (loop.isPresent()) {
+      loop.get().awaitIdle(LONGEST_APPLY);
+    }
+  }
+
+  void received(
       List<ReceiveOutcome> outcomes, Map<EventId, EventContext> contexts, Set<Event> voided) {
     shared.telemetry.on(outcomes, contexts);
     loop.ifPresent(apply -> apply.received(toApply(outcomes, voided)));

@@ -8,12 +8,16 @@ import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.subscription.queue.Sources;
+import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.FlowTypeRoutes;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.service.ServiceName;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.service.Storage;
@@ -65,6 +69,13 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
           .settings()
           .sources()
           .forEach(source -> pipelines.add(source, pipelines.others::configure));
+      for (var upstream : shared.settings().upstreams().all()) {
+        upstream
+            .source()
+            .ifPresentOrElse(
+                source -> pipelines.add(source, pipelines.others::configure),
+                () -> pipelines.others.configure(upstream.name()));
+      }
       return pipelines;
     } catch (RuntimeException e) {
       pipelines.close();
@@ -81,14 +92,41 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
     try {
       add(source, others::open);
     } catch (DatabaseUnusable e) {
-      throw SourceRoutes.unusable(source, String.valueOf(e.getMessage()));
+      throw SourceRoutes.unusable(source.value(), String.valueOf(e.getMessage()));
     }
   }
 
-  private void add(SourceId source, Consumer<SourceId> asAdditional) {
-    if (others.has(source) || !first.origin.settle(source)) {
-      asAdditional.accept(source);
+  private void add(SourceId source, Consumer<String> asAdditional) {
+    if (others.has(source.value()) || (named(source).isEmpty() && !first.origin.settle(source))) {
+      asAdditional.accept(source.value());
     }
+  }
+
+  /**
+   * The pipeline that an upstream is read into.
+   *
+   * @throws Refused if it cannot be opened
+   */
+  SourcePipeline of(Upstream upstream) {
+    return upstream.source().map(this::pipeline).orElseGet(() -> open(upstream.name()));
+  }
+
+  /** The key of another pipeline that has a producer's events. */
+  Optional<String> otherWith(SourceId source, SourcePipeline own) {
+    return findPipeline(source)
+        .filter(pipeline -> !pipeline.equals(own))
+        .map(pipeline -> additionalSource(pipeline.queue).orElse(source.value()));
+  }
+
+  /** The flow types of the source that a request names. Those of a named one can only be read. */
+  List<Route> typeRoutes() {
+    var shared = new FlowTypeRoutes(this).routes();
+    return IntStream.range(0, shared.size())
+        .mapToObj(at ->
+            shared.get(at).role() == Role.READ
+                ? route(pipeline -> new FlowTypeRoutes(pipeline.types).routes(), at)
+                : shared.get(at))
+        .toList();
   }
 
   @Override
@@ -168,12 +206,12 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
 
   /** The usable sources, then the others. */
   List<SourceRoutes.Listed> listed() {
-    var usable = each(pipeline -> SourceRoutes.Listed.of(pipeline.origin)).toList();
+    var usable =
+        each(pipeline -> SourceRoutes.Listed.of(additionalSource(pipeline.queue), pipeline.origin))
+            .toList();
     var causes = unusable();
     return Stream.concat(
-            usable.stream()
-                .filter(each ->
-                    each.source().map(SourceId::value).filter(causes::containsKey).isEmpty()),
+            usable.stream().filter(each -> each.key().filter(causes::containsKey).isEmpty()),
             causes.entrySet().stream()
                 .map(each -> SourceRoutes.Listed.unusable(each.getKey(), each.getValue())))
         .toList();
@@ -262,7 +300,30 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
   }
 
   private SourcePipeline pipeline(Request request) {
-    return SourceRoutes.source(request).map(this::pipeline).orElse(first);
+    var key = request.query().get(SOURCE);
+    if (key == null) {
+      return first;
+    }
+    return SourceId.parse(key).map(this::pipeline).orElseGet(() -> open(key));
+  }
+
+  /** The pipeline of a name, which another replica may have added. */
+  private SourcePipeline open(String name) {
+    if (!others.has(name) && ServiceName.isValid(name)) {
+      others.discover();
+    }
+    if (!others.has(name)) {
+      var names = others.bySource().keySet().stream().filter(AdditionalSources::isNamed).toList();
+      throw Request.invalid(
+          SOURCE,
+          SourceId.RULE
+              + (names.isEmpty() ? "" : ", or one of the upstreams " + String.join(", ", names)));
+    }
+    return Optional.ofNullable(others.bySource().get(name)).orElseThrow(() -> unusable(name));
+  }
+
+  private Refused unusable(String source) {
+    return SourceRoutes.unusable(source, unusable().getOrDefault(source, "see the log"));
   }
 
   private SourcePipeline pipeline(SourceId source) {
@@ -271,8 +332,8 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
 
   private SourcePipeline discover(SourceId source) {
     others.discover();
-    if (others.has(source) && !others.bySource().containsKey(source.value())) {
-      throw SourceRoutes.unusable(source, unusable().getOrDefault(source.value(), "see the log"));
+    if (others.has(source.value()) && !others.bySource().containsKey(source.value())) {
+      throw unusable(source.value());
     }
     // Until the first pipeline has a name, it serves every source that has no pipeline at any
     // replica.
@@ -287,6 +348,19 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
     return Optional.ofNullable(others.bySource().get(source.value()))
         .or(() ->
             Optional.of(first)
-                .filter(pipeline -> pipeline.origin.source().equals(Optional.of(source))));
+                .filter(pipeline -> pipeline.origin.source().equals(Optional.of(source))))
+        .or(() -> named(source));
+  }
+
+  /** The named pipeline that is pinned to a producer. */
+  private Optional<SourcePipeline> named(SourceId source) {
+    return others.bySource().entrySet().stream()
+        .filter(each -> AdditionalSources.isNamed(each.getKey()))
+        .filter(each ->
+            faults
+                .attempt(each.getKey(), each.getValue().origin::source)
+                .equals(Optional.of(Optional.of(source))))
+        .map(Map.Entry::getValue)
+        .findFirst();
   }
 }

@@ -43,7 +43,8 @@ public final class Node implements AutoCloseable {
     try {
       var producer = ProducerService.start(settings.producer(), clock, kit);
       stops.push(producer::close);
-      var consumer = ConsumerService.start(settings.consumer(), clock, kit.sibling());
+      var consumer =
+          ConsumerService.start(settings.consumer(), clock, kit.sibling(), producer::fetch);
       stops.push(consumer::close);
       int port = startConsole(settings.console(), producer, consumer, kit.sibling());
       producerUrl = url(settings.producer().entrance(), producer.port());

@@ -7,6 +7,7 @@ import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Backlog;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.Reported;
+import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.outbox.Outbox;
 import dev.inorder.producer.progress.AppliedLedger;
 import dev.inorder.producer.progress.Watches;
@@ -15,7 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /** Who is to know of what happened, once it is on disk. */
-record AfterCommit(ProducerTelemetry telemetry, Backlog backlog, Dispatch dispatch, Watches watches)
+record AfterCommit(
+    ProducerTelemetry telemetry, Backlog backlog, Dispatch dispatch, Watches watches, FeedHead feed)
     implements AutoCloseable {
   /** The advances of one request were answered. */
   void advanced(List<AdvanceOutcome> outcomes) {
@@ -28,6 +30,7 @@ record AfterCommit(ProducerTelemetry telemetry, Backlog backlog, Dispatch dispat
     }
     if (!moved.isEmpty()) {
       dispatch.committed();
+      feed.committed();
       watches.changed(moved);
     }
   }
@@ -71,5 +74,6 @@ record AfterCommit(ProducerTelemetry telemetry, Backlog backlog, Dispatch dispat
   public void close() {
     dispatch.close();
     watches.close();
+    feed.close();
   }
 }

@@ -3,8 +3,6 @@ package dev.inorder.producer;
 import dev.inorder.kit.service.IdleBackoff;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.service.Rest;
-import dev.inorder.producer.append.Backlog;
-import dev.inorder.producer.outbox.Outbox;
 import dev.inorder.producer.progress.Watches;
 import dev.inorder.producer.recovery.Recovery;
 import dev.inorder.producer.store.SqlActivity;
@@ -23,8 +21,7 @@ final class OtherProcesses implements AutoCloseable {
 
   private final IdleBackoff polling = new IdleBackoff(LOOK, Duration.ofSeconds(1));
   private final SqlActivity activity;
-  private final Outbox outbox;
-  private final Backlog backlog;
+  private final Runnable recount;
   private final Recovery recovery;
   private final Watches watches;
   private final Loop loop;
@@ -36,14 +33,12 @@ final class OtherProcesses implements AutoCloseable {
 
   OtherProcesses(
       SqlActivity activity,
-      Outbox outbox,
-      Backlog backlog,
+      Runnable recount,
       Recovery recovery,
       Watches watches,
       Consumer<Throwable> failures) {
     this.activity = activity;
-    this.outbox = outbox;
-    this.backlog = backlog;
+    this.recount = recount;
     this.recovery = recovery;
     this.watches = watches;
     this.loop = Loop.start("other processes", this::look, failures);
@@ -77,7 +72,7 @@ final class OtherProcesses implements AutoCloseable {
     }
     if (!seen.equals(counted)) {
       counting.workAfter(() -> {
-        backlog.recount(outbox.countToSend());
+        recount.run();
         // A count during activity may cross with requests, so another one follows.
         counted = isQuiet ? seen : "";
       });

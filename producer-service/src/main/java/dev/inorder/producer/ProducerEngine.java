@@ -7,6 +7,8 @@ import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.postgres.ServerClock;
 import dev.inorder.producer.dispatch.postgres.SharedDispatch;
 import dev.inorder.producer.dispatch.sqlite.LocalDispatch;
+import dev.inorder.producer.feed.Numbering;
+import dev.inorder.producer.feed.postgres.SharedNumbering;
 import dev.inorder.producer.outbox.Outbox;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.producer.store.SqlActivity;
@@ -26,6 +28,7 @@ import java.util.random.RandomGenerator;
  *
  * @param sharedClock the clock that all processes on the database go by
  * @param dispatch makes the dispatcher from the outbox and the duration of a lease
+ * @param numbering numbers the feed; on SQLite the positions do that
  * @param activity shows what other processes write; a SQLite file has none
  */
 record ProducerEngine(
@@ -33,6 +36,7 @@ record ProducerEngine(
     Flows flows,
     InstantSource sharedClock,
     BiFunction<Outbox, Duration, Dispatch> dispatch,
+    Optional<Numbering> numbering,
     Optional<SqlActivity> activity) {
 
   static ProducerEngine open(Storage storage, InstantSource clock, Consumer<DatabaseEvent> events) {
@@ -45,6 +49,7 @@ record ProducerEngine(
             clock,
             (outbox, lease) ->
                 new LocalDispatch(outbox, clock, RandomGenerator.getDefault(), lease),
+            Optional.empty(),
             Optional.empty());
       }
       case Storage.Server(var url, var pools) -> {
@@ -55,6 +60,7 @@ record ProducerEngine(
             SqlFlows.onPostgres(database, clock),
             serverClock,
             (_, lease) -> new SharedDispatch(database, serverClock, lease),
+            Optional.of(new SharedNumbering(database)),
             Optional.of(new SqlActivity(database)));
       }
     };

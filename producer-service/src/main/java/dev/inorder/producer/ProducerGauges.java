@@ -52,6 +52,11 @@ record ProducerGauges(MeterRegistry registry, InstantSource clock) {
             _ -> backlog.limit());
   }
 
+  void showSlowestReader(Overview overview) {
+    new Gauges<>(registry, overview::totals)
+        .show("inorder.outbox.backlog", "Committed events not yet accepted", Totals::toSend);
+  }
+
   void show(Recovery recovery) {
     new Gauges<>(registry, recovery::isRestored)
         .show(

@@ -1,11 +1,14 @@
 package dev.inorder.producer;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.inorder.event.Event;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowTypeRoutes;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
+import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.ApiRoutes;
@@ -19,8 +22,14 @@ import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.PairingRoutes;
 import dev.inorder.producer.dispatch.RelayRoutes;
 import dev.inorder.producer.dispatch.SqlPairings;
+import dev.inorder.producer.feed.FeedHead;
+import dev.inorder.producer.feed.FeedRoutes;
+import dev.inorder.producer.feed.Fetching;
+import dev.inorder.producer.feed.SqlFeed;
 import dev.inorder.producer.inspect.FlowRoutes;
+import dev.inorder.producer.inspect.Overview;
 import dev.inorder.producer.inspect.OverviewRoutes;
+import dev.inorder.producer.inspect.ReadersOnly;
 import dev.inorder.producer.inspect.SqlOverview;
 import dev.inorder.producer.inspect.Timeline;
 import dev.inorder.producer.inspect.TimelineRoutes;
@@ -31,6 +40,10 @@ import dev.inorder.producer.outbox.SqlOutboxArchive;
 import dev.inorder.producer.progress.ProgressRoutes;
 import dev.inorder.producer.progress.SqlAppliedLedger;
 import dev.inorder.producer.progress.Watches;
+import dev.inorder.producer.reader.Reader;
+import dev.inorder.producer.reader.ReaderRoutes;
+import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.reader.SqlReaders;
 import dev.inorder.producer.recovery.EpochRoutes;
 import dev.inorder.producer.recovery.InterventionRoutes;
 import dev.inorder.producer.recovery.Recovery;
@@ -56,6 +69,9 @@ public final class ProducerService implements AutoCloseable {
   private final Timeline timeline;
   private final Recovery recovery;
   private final AfterCommit afterCommit;
+  private final boolean hasRelay;
+  private final Readers readers;
+  private final FeedRoutes feed;
   private final HttpServer server;
   private final Optional<Archiving> archiving;
   private final Optional<OtherProcesses> others;
@@ -88,18 +104,50 @@ public final class ProducerService implements AutoCloseable {
     FlowFiles.register(settings.flowTypes(), types);
 
     outbox = new SqlOutbox(database);
-    backlog = new Backlog(settings.backlogLimit(), outbox.countToSend());
+    hasRelay = settings.hasRelay();
+    // The outbox's own backlog is the relay's. No reader holds the application back.
+    backlog =
+        hasRelay
+            ? new Backlog(settings.backlogLimit(), outbox.countToSend())
+            : new Backlog(Long.MAX_VALUE, 0);
     dispatch = engine.dispatch().apply(outbox, settings.lease());
-    watches = new Watches(engine.flows());
+
     timeline = new Timeline(clock);
     var telemetry = new ProducerTelemetry(kit, timeline);
     recovery = new Recovery(new SqlEpochs(database), clock, telemetry::on);
-    afterCommit = new AfterCommit(telemetry, backlog, dispatch, watches);
-
-    var routes =
-        Route.join(
-            flowRoutes(engine.flows(), kit), deliveryRoutes(engine.sharedClock()), monitoring(kit));
-    server = HttpServer.start(settings.entrance(), routes, kit::on);
+    var head = new FeedHead(engine.numbering(), telemetry::numberingFailed);
+    readers = new SqlReaders(database, head);
+    var overview = new SqlOverview(database);
+    var readersOnly =
+        new ReadersOnly(engine.flows(), overview, () -> readers.list(Optional.empty(), 0));
+    var flows = hasRelay ? engine.flows() : readersOnly;
+    watches = new Watches(flows);
+    afterCommit = new AfterCommit(telemetry, backlog, dispatch, watches, head);
+    var self = new Fetching.Producer(settings.name(), new SourceId(database.identity()), hasRelay);
+    var fetching =
+        new Fetching(
+            self,
+            new SqlFeed(database),
+            head,
+            readers,
+            recovery,
+            watches,
+            engine.sharedClock(),
+            telemetry::rewound);
+    feed = new FeedRoutes(fetching);
+    try {
+      fetching.confirmUpgrade();
+      var routes =
+          Route.join(
+              flowRoutes(flows, kit),
+              deliveryRoutes(engine.sharedClock()),
+              feedRoutes(fetching, kit),
+              monitoring(hasRelay ? overview : readersOnly, kit));
+      server = HttpServer.start(settings.entrance(), routes, kit::on);
+    } catch (RuntimeException e) {
+      head.close();
+      throw e;
+    }
     archiving =
         settings
             .age()
@@ -108,8 +156,7 @@ public final class ProducerService implements AutoCloseable {
         engine
             .activity()
             .map(activity ->
-                new OtherProcesses(
-                    activity, outbox, backlog, recovery, watches, telemetry::failed));
+                new OtherProcesses(activity, this::recount, recovery, watches, telemetry::failed));
   }
 
   /** For applications: appending events and reading flows. */
@@ -118,9 +165,9 @@ public final class ProducerService implements AutoCloseable {
     var advancing =
         new Advancing(traced.orElse(flows::advance), backlog, recovery, afterCommit::advanced);
     return Route.join(
-        new AdvanceRoutes(advancing, types, watches, clock).routes(),
+        new AdvanceRoutes(advancing, types, watches, readers, clock).routes(),
         new FlowTypeRoutes(types).routes(),
-        new FlowRoutes(flows, types, dispatch, recovery, watches).routes());
+        new FlowRoutes(flows, types, dispatch, recovery, watches, readers).routes());
   }
 
   /** For relays, and for operators who intervene in delivery. */
@@ -130,27 +177,55 @@ public final class ProducerService implements AutoCloseable {
     var ledger = new SqlAppliedLedger(database);
 
     var interventions = new SqlOutboxInterventions(database, clock, afterCommit::released);
+    var ofRelay =
+        Route.join(
+            new RelayRoutes(dispatch, interventions, recovery, source, afterCommit::reported)
+                .routes(pairing),
+            new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard).routes(pairing),
+            pairing.routes());
     return Route.join(
-        new RelayRoutes(dispatch, interventions, recovery, source, afterCommit::reported)
-            .routes(pairing),
-        new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard).routes(pairing),
-        pairing.routes(),
+        hasRelay ? ofRelay : ofRelay.stream().map(RelayRoutes::switchedOff).toList(),
         new EpochRoutes(recovery, source).routes(),
         new OutboxRoutes(outbox, watches, clock, afterCommit::released).routes(),
         new InterventionRoutes(interventions).routes());
   }
 
+  /** For readers, and for operators who look after them. */
+  private List<Route> feedRoutes(Fetching fetching, KitTelemetry kit) {
+    var gauges =
+        new ReaderGauges(kit.registry(), fetching.clock(), () -> readers.list(Optional.empty(), 0));
+    gauges.show(readers.all().stream().map(Reader::name).collect(toSet()));
+    Runnable deleted =
+        () -> {
+          watches.allChanged();
+          fetching.confirmUpgrade();
+        };
+    return Route.join(
+        feed.routes(),
+        new ReaderRoutes(readers, fetching.producer(), recovery, fetching.clock(), deleted)
+            .routes());
+  }
+
+  private void recount() {
+    if (hasRelay) {
+      backlog.recount(outbox.countToSend());
+    }
+  }
+
   /** Registers the gauges, and returns the routes for the console, metrics and health. */
-  private List<Route> monitoring(KitTelemetry kit) {
-    var overview = new SqlOverview(database);
+  private List<Route> monitoring(Overview overview, KitTelemetry kit) {
     var gauges = new ProducerGauges(kit.registry(), clock);
     gauges.show(overview);
-    gauges.show(backlog);
-    gauges.show(dispatch);
+    if (hasRelay) {
+      gauges.show(backlog);
+      gauges.show(dispatch);
+    } else {
+      gauges.showSlowestReader(overview);
+    }
     gauges.show(recovery);
     DatabaseGauges.register(kit, () -> List.of(database));
     return Route.join(
-        new OverviewRoutes(overview, dispatch, recovery, clock).routes(),
+        new OverviewRoutes(overview, dispatch, recovery, clock, hasRelay).routes(),
         new TimelineRoutes(timeline).routes(),
         new ApiRoutes(ProducerService.class, Event.class, FlowTypeRoutes.class).routes(),
         new OperationsRoutes(kit.registry(), database::fault, this::details).routes());
@@ -165,6 +240,11 @@ public final class ProducerService implements AutoCloseable {
   /** Why it is not ready, if it is not. */
   public Optional<String> fault() {
     return database.fault();
+  }
+
+  /** {@code POST /readers/{name}/fetch} for a consumer in the same process. */
+  public Response fetch(String reader, byte[] body) throws InterruptedException {
+    return feed.fetchLocally(reader, body);
   }
 
   public int port() {

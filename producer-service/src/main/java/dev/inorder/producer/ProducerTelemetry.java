@@ -102,9 +102,21 @@ final class ProducerTelemetry {
     log.warn("failed to poll for changes from other instances", cause);
   }
 
+  void numberingFailed(Throwable cause) {
+    log.error("failed to number the feed; will retry", cause);
+  }
+
+  void rewound(String reader) {
+    log.warn(
+        "the cursor of reader {} is not of this feed, so it reads again; events that only it has may conflict with new ones",
+        reader);
+  }
+
   void on(Epoch epoch) {
     if (epoch.awaitsConfirmation()) {
-      log.warn("{}; writes resume once a relay has queried the consumer", Epoch.Restored.UPGRADED);
+      log.warn(
+          "{}; writes resume once a relay has queried the consumer or, without a relay, once every reader has fetched",
+          Epoch.Restored.UPGRADED);
       return;
     }
     epoch

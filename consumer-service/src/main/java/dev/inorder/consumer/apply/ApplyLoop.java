@@ -4,6 +4,7 @@ import dev.inorder.consumer.inbox.Inbox;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.Loop;
+import dev.inorder.kit.service.Signal;
 import dev.inorder.kit.service.SteadyClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +50,8 @@ public final class ApplyLoop implements AutoCloseable {
   /** Flows in the next round. */
   private int most = FLOWS_IN_A_ROUND;
 
+  private final Signal rounds = new Signal();
+  private volatile boolean isInRound;
   private final Loop loop;
 
   private ApplyLoop(
@@ -77,6 +80,20 @@ public final class ApplyLoop implements AutoCloseable {
     loop.wake();
   }
 
+  /** Waits until every flow that was announced has gone as far as it can, at most so long. */
+  public void awaitIdle(Duration longest) throws InterruptedException {
+    long end = System.nanoTime() + longest.toNanos();
+    for (long seen = rounds.last();
+        !isIdle() && end - System.nanoTime() > 0;
+        seen = rounds.last()) {
+      rounds.awaitAfter(seen, Duration.ofNanos(end - System.nanoTime()));
+    }
+  }
+
+  private synchronized boolean isIdle() {
+    return woken.isEmpty() && !isInRound;
+  }
+
   /** Has every flow with something to apply looked at again. */
   public void lookAgain() {
     synchronized (this) {
@@ -93,10 +110,13 @@ public final class ApplyLoop implements AutoCloseable {
   private Duration round() {
     // First what can fail: a flow that was taken from the woken must get its turn.
     addWoken(takeSwept());
+    isInRound = true;
     var flows = takeWoken();
     if (!flows.isEmpty()) {
       takeTurns(flows);
     }
+    isInRound = false;
+    rounds.raise();
     // Alone: it would fail the others each time they meet.
     takeFailed().ifPresent(this::retry);
     return untilNextRound();

@@ -98,7 +98,7 @@ WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
   }
 
   /** Where those of the flows stand that have a step. */
-  static Map<FlowId, Projection> findAll(Snapshot view, Collection<FlowId> flows) {
+  public static Map<FlowId, Projection> findAll(Snapshot view, Collection<FlowId> flows) {
     if (flows.isEmpty()) {
       return Map.of();
     }

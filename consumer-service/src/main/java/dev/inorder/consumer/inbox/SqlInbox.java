@@ -1,5 +1,6 @@
 package dev.inorder.consumer.inbox;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.consumer.apply.ProjectionTable;
 import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
@@ -19,9 +20,11 @@ import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongBiFunction;
 
@@ -56,39 +59,62 @@ public record SqlInbox(
   @Override
   public List<ReceiveOutcome> receive(
       List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
-    return database.write(tx -> {
-      tx.reusePlans();
-      boolean isSourceKnown = SourceTable.require(tx, from);
-      var now = clock.instant();
-      var batch = new SqlReceiveBatch(tx, events);
-      List<ReceiveOutcome> outcomes = new ArrayList<>();
-      long waiting = countWaiting.applyAsLong(tx, events.size());
-      for (var event : events) {
-        var capacity = capacity(tx, batch, event.flowId(), waiting);
-        var recorded = batch.recorded(tx, event);
-        var outcome = Receiving.decide(event, recorded, batch.holder(event), capacity);
-        if (outcome instanceof ReceiveOutcome.IdConflict
-            && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
-          outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
-        }
-        if (outcome instanceof Accepted(var accepted)) {
-          batch.add(accepted, contexts.getOrDefault(accepted.eventId(), EventContext.UNKNOWN), now);
-          waiting++;
-        }
-        outcomes.add(outcome);
+    return database.write(tx -> receive(tx, events, contexts, from, Optional.empty()));
+  }
+
+  /**
+   * Receives in the caller's transaction. After a refusal, the later events of the same flow find
+   * the inbox full.
+   */
+  public List<ReceiveOutcome> receiveInOrder(
+      Transaction tx, List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
+    return receive(tx, events, contexts, from, Optional.of(new HashSet<>()));
+  }
+
+  private List<ReceiveOutcome> receive(
+      Transaction tx,
+      List<Event> events,
+      Map<EventId, EventContext> contexts,
+      Provenance from,
+      Optional<Set<FlowId>> stopped) {
+    tx.reusePlans();
+    boolean isSourceKnown = SourceTable.require(tx, from);
+    var now = clock.instant();
+    var batch = new SqlReceiveBatch(tx, events);
+    List<ReceiveOutcome> outcomes = new ArrayList<>();
+    long waiting = countWaiting.applyAsLong(tx, events.size());
+    for (var event : events) {
+      if (stopped.filter(flows -> flows.contains(event.flowId())).isPresent()) {
+        outcomes.add(new ReceiveOutcome.InboxFull(event.eventId()));
+        continue;
       }
-      insert.accept(tx, batch.added());
-      from.voided().forEach((event, by) -> markVoided(tx, event, by, now));
-      if (!isSourceKnown) {
-        if (outcomes.stream().noneMatch(SqlInbox::isHere)) {
-          // The inbox stays unnamed, so any other source would take this mark for its own.
-          return outcomes;
-        }
-        from.source().ifPresent(source -> SqlOrigin.settle(tx, source, now));
+      var capacity = capacity(tx, batch, event.flowId(), waiting);
+      var recorded = batch.recorded(tx, event);
+      var outcome = Receiving.decide(event, recorded, batch.holder(event), capacity);
+      if (outcome instanceof ReceiveOutcome.IdConflict
+          && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
+        outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
       }
-      from.mark().ifPresent(mark -> SourceTable.keep(tx, mark));
-      return outcomes;
-    });
+      if (outcome instanceof Accepted(var accepted)) {
+        batch.add(accepted, contexts.getOrDefault(accepted.eventId(), EventContext.UNKNOWN), now);
+        waiting++;
+      }
+      if (!isHere(outcome)) {
+        stopped.ifPresent(flows -> flows.add(event.flowId()));
+      }
+      outcomes.add(outcome);
+    }
+    insert.accept(tx, batch.added());
+    from.voided().forEach((event, by) -> markVoided(tx, event, by, now));
+    if (!isSourceKnown) {
+      if (outcomes.stream().noneMatch(SqlInbox::isHere)) {
+        // The inbox stays unnamed, so any other source would take this mark for its own.
+        return outcomes;
+      }
+      from.source().ifPresent(source -> SqlOrigin.settle(tx, source, now));
+    }
+    from.mark().ifPresent(mark -> SourceTable.keep(tx, mark));
+    return outcomes;
   }
 
   @Override
@@ -123,7 +149,7 @@ public record SqlInbox(
     }
   }
 
-  private static boolean isHere(ReceiveOutcome outcome) {
+  public static boolean isHere(ReceiveOutcome outcome) {
     return outcome instanceof Accepted || outcome instanceof Duplicate;
   }
 

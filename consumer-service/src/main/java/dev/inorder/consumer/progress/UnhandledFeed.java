@@ -57,6 +57,11 @@ public final class UnhandledFeed {
         .filter(listed -> !listed.digest.equals(digest(position)));
   }
 
+  /** The whole list; empty if it cannot be read. */
+  public List<Unhandled> flows() {
+    return current().map(Listed::flows).orElse(List.of());
+  }
+
   private Optional<Listed> current() {
     long start = System.nanoTime();
     if (start - cached.until >= 0) {

@@ -98,7 +98,7 @@ public final class OperatorActionTable {
         tx, now, new Entry(what.word(), "event " + event.eventId(), by.actor(), by.reason()));
   }
 
-  /** Voids and evictions from a position on, the oldest first. */
+  /** Voids, evictions and acknowledgements from a position on, the oldest first. */
   public static List<Action> onEvents(Snapshot view, long from, int limit) {
     return view.list(ON_EVENTS, OperatorActionTable::act, from, limit);
   }

@@ -41,7 +41,9 @@ public interface OperatorActions {
   /** The subscription that was acted on, and the seq of the event that was retried or skipped. */
   record Handler(String subscription, Optional<Long> seq) {}
 
-  /** The event that was voided or evicted, and the digest of its stored body. */
+  /**
+   * The event that was voided, evicted or kept in a conflict, and the digest of its stored body.
+   */
   record Target(EventId eventId, long seq, Digest digest) {}
 
   /** What can be done by hand. */
@@ -54,6 +56,7 @@ public interface OperatorActions {
     PAUSE,
     RESUME,
     RETRY,
-    SKIP
+    SKIP,
+    ACKNOWLEDGE
   }
 }

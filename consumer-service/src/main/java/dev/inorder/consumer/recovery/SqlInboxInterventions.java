@@ -7,6 +7,7 @@ import dev.inorder.consumer.apply.StallTable;
 import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxTable;
 import dev.inorder.consumer.inbox.SqlUnappliedEvents;
+import dev.inorder.consumer.upstream.parking.ParkedTable;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
@@ -122,6 +123,7 @@ public final class SqlInboxInterventions implements InboxInterventions {
 
   private void remove(Transaction tx, InboxEntry entry, Signature by) {
     EvictedTable.evict(tx, entry, by, clock.instant());
+    ParkedTable.refetch(tx, entry.flowId(), entry.seq(), clock.instant());
     if (entry.state() == InboxState.BLOCKED
         || SqlUnappliedEvents.toApply(
                 tx, entry.flowId(), ProjectionTable.get(tx, entry.flowId()).lastSeq(), 1)

@@ -29,15 +29,21 @@ public record SourceRoutes(Supplier<List<Listed>> origins, Consumer<SourceId> ad
   /**
    * A source in the list.
    *
+   * @param key its name or ID, if it has a database beside the first
    * @param error why its database cannot be used
    */
-  public record Listed(Optional<SourceId> source, Optional<Mark> mark, Optional<String> error) {
-    public static Listed of(Origin origin) {
-      return new Listed(origin.source(), origin.latest(), Optional.empty());
+  public record Listed(
+      Optional<String> key,
+      Optional<SourceId> source,
+      Optional<Mark> mark,
+      Optional<String> error) {
+    public static Listed of(Optional<String> key, Origin origin) {
+      return new Listed(key, origin.source(), origin.latest(), Optional.empty());
     }
 
     public static Listed unusable(String source, String cause) {
-      return new Listed(Optional.of(new SourceId(source)), Optional.empty(), Optional.of(cause));
+      return new Listed(
+          Optional.of(source), SourceId.parse(source), Optional.empty(), Optional.of(cause));
     }
   }
 
@@ -54,15 +60,15 @@ public record SourceRoutes(Supplier<List<Listed>> origins, Consumer<SourceId> ad
   }
 
   /** The refusal of a request for a source whose database cannot be opened or created. */
-  public static Refused unusable(SourceId source, String cause) {
+  public static Refused unusable(String source, String cause) {
     return new Refused(
         ProblemCode.STORAGE_UNAVAILABLE.problem(
             "source %s is unusable: %s".formatted(source, cause)));
   }
 
-  /** The source that the request's parameter names, if it has one. */
+  /** The source that the request's parameter names by its ID, if it does. */
   public static Optional<SourceId> source(Request request) {
-    return Optional.ofNullable(request.query().get(SOURCE)).map(SourceRoutes::parse);
+    return Optional.ofNullable(request.query().get(SOURCE)).flatMap(SourceId::parse);
   }
 
   private static SourceId parse(String text) {
@@ -84,6 +90,10 @@ public record SourceRoutes(Supplier<List<Listed>> origins, Consumer<SourceId> ad
 
   private static ObjectNode item(Listed origin) {
     var item = ConsumerJson.object();
+    origin
+        .key
+        .filter(key -> SourceId.parse(key).isEmpty())
+        .ifPresent(name -> item.put("name", name));
     origin.source().ifPresent(source -> item.put("source", source.value()));
     origin.mark.ifPresent(mark -> item.put("mark", mark.toString()));
     origin.error.ifPresent(cause -> item.put("error", cause));

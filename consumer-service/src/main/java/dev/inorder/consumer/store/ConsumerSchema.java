@@ -27,7 +27,8 @@ public final class ConsumerSchema {
               "sqlite/011-typed-archive.sql",
               "sqlite/012-interventions.sql",
               "sqlite/013-subscriptions.sql",
-              "sqlite/014-context.sql"));
+              "sqlite/014-context.sql",
+              "sqlite/015-upstream.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -44,7 +45,8 @@ public final class ConsumerSchema {
               "postgres/008-take-and-fail.sql",
               "postgres/009-cheaper-take.sql",
               "postgres/010-functions.sql",
-              "postgres/011-context.sql"),
+              "postgres/011-context.sql",
+              "postgres/012-upstream.sql"),
           List.of(
               "inbox_insert",
               "inbox_delete",

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.event.SourceId;
 import dev.inorder.kit.tls.Authorities;
 import java.net.URI;
 import java.util.Optional;
@@ -22,6 +23,11 @@ public record Upstream(
 
   /** Types in one filter. */
   public static final int TYPES_LIMIT = 100;
+
+  /** The source ID, if that is its key. */
+  public Optional<SourceId> source() {
+    return SourceId.parse(name);
+  }
 
   /**
    * Where a producer is, and what to show it.

@@ -11,6 +11,7 @@ import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What the routes for an operator's intervention have in common in both services. */
@@ -40,9 +41,19 @@ public final class HttpInterventions {
   }
 
   public static Response answer(EventId id, Intervention request, Intervention.Outcome outcome) {
+    return answer(
+        request,
+        outcome,
+        () ->
+            ProblemCode.NOT_FOUND
+                .problem("event " + id + " does not exist or is archived")
+                .answer());
+  }
+
+  public static Response answer(
+      Intervention request, Intervention.Outcome outcome, Supplier<Response> notFound) {
     return switch (outcome) {
-      case Intervention.NotFound _ ->
-          ProblemCode.NOT_FOUND.problem("event " + id + " does not exist or is archived").answer();
+      case Intervention.NotFound _ -> notFound.get();
       case Intervention.NotApplicable(var code, var detail) ->
           new Problem(409, code, "The action does not apply to this event", detail).answer();
       case Intervention.Done(var result, var event, var detail) ->

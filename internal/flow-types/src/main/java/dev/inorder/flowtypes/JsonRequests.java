@@ -9,9 +9,11 @@ import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Bodies of requests, and their refusal as {@code invalid_request} with every fault. */
@@ -45,6 +47,24 @@ public final class JsonRequests {
   public static Optional<String> optionalText(
       Fields fields, String name, String rule, Predicate<String> isValid) {
     return fields.has(name) ? text(fields, name, rule, isValid) : Optional.empty();
+  }
+
+  /**
+   * The objects of an array that may be left out. They may have members that are not known here.
+   */
+  public static <T> List<T> objects(
+      Fields fields, String name, int limit, Function<Fields, Optional<T>> read) {
+    List<T> objects = new ArrayList<>();
+    var elements =
+        fields.has(name) ? fields.elements(name, 0, limit).orElse(List.of()) : List.<Json>of();
+    for (int i = 0; i < elements.size(); i++) {
+      var each = Fields.ofAnswer(elements.get(i));
+      read.apply(each).ifPresent(objects::add);
+      for (var fault : each.faults()) {
+        fields.fault(fault.within("/" + name + "/" + i));
+      }
+    }
+    return objects;
   }
 
   /** What was read from the fields. Refuses the request if any of them is at fault. */

@@ -16,6 +16,7 @@ import dev.inorder.producer.outbox.OutboxEntry;
 import dev.inorder.producer.progress.Ledgers;
 import dev.inorder.producer.progress.Stall;
 import dev.inorder.producer.progress.Unhandled;
+import dev.inorder.producer.reader.ReaderProgress;
 
 /** The producer's answers as JSON (protocol.md, Producer). */
 public final class ProducerJson {
@@ -43,6 +44,19 @@ public final class ProducerJson {
         .exceptions()
         .acknowledged()
         .forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
+    report.readers().forEach(reader -> body.withArrayProperty("readers").add(reader(reader)));
+    return body;
+  }
+
+  private static ObjectNode reader(ReaderProgress reader) {
+    var body =
+        object()
+            .put("name", reader.name())
+            .put("accepted", reader.accepted())
+            .put("applied", reader.applied());
+    reader.stalled().ifPresent(flow -> body.set("stalled", flow.json()));
+    reader.voided().forEach(seq -> body.withArrayProperty("voided_seqs").add(seq));
+    reader.acknowledged().forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
     return body;
   }
 
@@ -74,6 +88,7 @@ public final class ProducerJson {
           remedy.event().ifPresent(event -> body.put("event_id", event.value()));
         });
     explanation.unhandled().ifPresent(event -> body.set("unhandled", unhandled(event)));
+    explanation.reader().ifPresent(name -> body.put("reader", name));
     explanation.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
     return body.put("why", explanation.why())
         .put("moved_by", explanation.movedBy())

@@ -18,6 +18,7 @@ import dev.inorder.producer.append.AdvanceRequests.Schemas;
 import dev.inorder.producer.append.AdvanceResponses.Reached;
 import dev.inorder.producer.progress.HttpWait;
 import dev.inorder.producer.progress.Watches;
+import dev.inorder.producer.reader.Readers;
 import dev.inorder.types.FlowTypes;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,9 +31,9 @@ import java.util.stream.Stream;
 
 /** Advancing: one flow by one step, or any flows by many. */
 public record AdvanceRoutes(
-    Advancing advancing, FlowTypes types, Watches watches, InstantSource clock) {
+    Advancing advancing, FlowTypes types, Watches watches, Readers readers, InstantSource clock) {
   private static final Set<String> PARAMETERS =
-      Set.of(HttpWait.WAIT, HttpWait.TIMEOUT_MS, HttpAdvanceFields.EVENT_ID);
+      Set.of(HttpWait.WAIT, HttpWait.TIMEOUT_MS, HttpWait.READER, HttpAdvanceFields.EVENT_ID);
 
   /** Says that the steps come back from the consumer, for a producer that was restored. */
   private static final String RECOVERED = "recovered";
@@ -47,6 +48,7 @@ public record AdvanceRoutes(
   private Response advance(Request request) throws InterruptedException {
     var awaited = HttpWait.ledger(request.query());
     var longest = HttpWait.longest(request);
+    var view = HttpWait.view(request, readers);
     var beside = HttpAdvanceFields.of(request, clock);
     var flow = HttpQueries.flowInPath(request);
     var reader = new AdvanceRequests(types, Schemas.ENFORCE);
@@ -57,20 +59,27 @@ public record AdvanceRoutes(
     var event = outcome.onDisk();
     var reached =
         awaited.isPresent() && event.isPresent()
-            ? Optional.of(await(event.get(), awaited.get(), longest))
+            ? Optional.of(
+                await(
+                    event.get(),
+                    new Watches.Awaited(awaited.get(), event.get().seq(), view),
+                    longest))
             : Optional.<Reached>empty();
     return AdvanceResponses.single(advance, outcome, reached);
   }
 
   /** How far a committed step has come, once that is as far as is waited for or time is over. */
-  private Reached await(Event event, Ledger awaited, Duration longest) throws InterruptedException {
+  private Reached await(Event event, Watches.Awaited awaited, Duration longest)
+      throws InterruptedException {
     try {
-      var report = watches.await(event.flowId(), awaited, event.seq(), longest);
+      var report = watches.await(event.flowId(), awaited, longest);
       return new Reached(
-          report.reached(event.seq()), awaited, ProducerJson.exception(report, event.seq()));
+          report.reached(event.seq()),
+          awaited.ledger(),
+          ProducerJson.exception(report, event.seq()));
     } catch (RuntimeException e) {
       // The step is committed, whatever fails from here on.
-      return new Reached(Ledger.COMMITTED, awaited, ProducerJson.object());
+      return new Reached(Ledger.COMMITTED, awaited.ledger(), ProducerJson.object());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.inorder.producer.append;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.event.Progress;
@@ -15,6 +16,7 @@ import dev.inorder.producer.progress.DivergedTable;
 import dev.inorder.producer.progress.StallTable;
 import dev.inorder.producer.progress.UnhandledTable;
 import dev.inorder.producer.progress.VoidedTable;
+import dev.inorder.producer.reader.SqlReaderProgress;
 import dev.inorder.producer.recovery.AcknowledgedTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -115,6 +117,8 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
         new FlowReport.Exceptions(
             VoidedTable.seqs(view, flow.id()),
             AcknowledgedTable.seqs(view, flow.id()),
-            consumerSeq));
+            consumerSeq),
+        SqlReaderProgress.of(view, flow),
+        true);
   }
 }

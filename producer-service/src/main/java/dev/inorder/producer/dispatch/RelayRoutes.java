@@ -11,6 +11,8 @@ import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.JsonRequests;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
@@ -56,6 +58,18 @@ public record RelayRoutes(
     return List.of(
         Route.post(Role.RELAY, "/outbox/claims", this::claim),
         pairing.fenced(Route.post(Role.RELAY, "/outbox/receipts", this::report)));
+  }
+
+  /** A route for relays as a producer without one serves it. */
+  public static Route switchedOff(Route route) {
+    var off =
+        ProblemCode.FORBIDDEN.problem(
+            "this producer serves only readers, because it is a node or PRODUCER_RELAY is off");
+    return route.role() == Role.RELAY
+        ? route.onlyAfter(_ -> {
+          throw new Refused(off);
+        })
+        : route;
   }
 
   private Response claim(Request request) throws InterruptedException {

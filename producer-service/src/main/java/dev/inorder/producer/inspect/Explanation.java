@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param then what happens then
  * @param remedy the operator action that fits, if one does
  * @param unhandled an applied event that a subscription is not handling
+ * @param reader the reader that it is about
  */
 public record Explanation(
     Holder holder,
@@ -34,7 +35,8 @@ public record Explanation(
     String movedBy,
     String then,
     Optional<Remedy> remedy,
-    Optional<Unhandled> unhandled) {
+    Optional<Unhandled> unhandled,
+    Optional<String> reader) {
 
   private static final String OTHER_EVENT =
       " It has a different event with this event_id or seq, which may already be applied.";
@@ -42,7 +44,16 @@ public record Explanation(
 
   private Explanation(
       Holder holder, long seq, Optional<Instant> since, String why, String movedBy, String then) {
-    this(holder, seq, since, why, movedBy, then, Optional.empty(), Optional.empty());
+    this(
+        holder,
+        seq,
+        since,
+        why,
+        movedBy,
+        then,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static Explanation stalled(long seq, Optional<Instant> since, String why, Remedy remedy) {
@@ -64,6 +75,7 @@ public record Explanation(
         remedy.advice(),
         then,
         Optional.of(remedy),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -74,8 +86,17 @@ public record Explanation(
    */
   public static Explanation of(
       Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
+    var report = situation.report();
+    if (!report.isOfRelay()) {
+      return report.readers().isEmpty()
+          ? ReaderExplanation.unread(report.flow())
+          : ReaderExplanation.of(report, restored)
+              .orElseGet(() -> ofCaller(situation, report.flow().seq() + 1, restored));
+    }
     var upToApplied = upToApplied(situation, delivery, restored);
-    return situation.unhandled().map(upToApplied::with).orElse(upToApplied);
+    var ofRelay = situation.unhandled().map(upToApplied::with).orElse(upToApplied);
+    boolean isDelivered = ofRelay.holder == Holder.CALLER || ofRelay.holder == Holder.NOBODY;
+    return ReaderExplanation.of(report, restored).filter(_ -> isDelivered).orElse(ofRelay);
   }
 
   /** If a later event is waiting too, its explanation comes first. */
@@ -90,7 +111,8 @@ public record Explanation(
               event.advice(),
               "The subscription continues with this flow's events, in order.",
               Optional.empty(),
-              Optional.of(event));
+              Optional.of(event),
+              reader);
       case RELAY, CONSUMER, OPERATOR ->
           new Explanation(
               holder,
@@ -100,7 +122,8 @@ public record Explanation(
               movedBy,
               then,
               remedy,
-              Optional.of(event));
+              Optional.of(event),
+              reader);
     };
   }
 
@@ -214,7 +237,9 @@ public record Explanation(
                 kinds.isEmpty()
                     ? "any event of its type"
                     : kinds.stream().map(Kind::value).collect(joining(" or ", "kind ", ""))),
-        "The event is committed, and a relay delivers it.");
+        situation.report().isOfRelay()
+            ? "The event is committed, and a relay delivers it."
+            : "The event is committed, and the readers fetch it.");
   }
 
   private static Explanation refused(FlowReport report, Quarantined refused, long seq) {

@@ -1,15 +1,21 @@
 package dev.inorder.producer.inspect;
 
+import static java.util.Comparator.comparingLong;
+
 import dev.inorder.event.EventId;
 import dev.inorder.event.GapCause;
 import dev.inorder.event.Ledger;
 import dev.inorder.event.Progress;
+import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.producer.append.Flow;
 import dev.inorder.producer.progress.Ledgers;
 import dev.inorder.producer.progress.Stall;
+import dev.inorder.producer.reader.ReaderProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A flow and how far its steps have come.
@@ -23,6 +29,8 @@ import java.util.Optional;
  * @param stall why the consumer cannot go on, if it cannot
  * @param diverged that the consumer has applied other steps, if it has
  * @param exceptions the steps that {@code accepted} and {@code applied} pass over
+ * @param readers those that read the flow
+ * @param isOfRelay whether the ledgers are those of the relay's consumer, and not of readers
  */
 public record FlowReport(
     Flow flow,
@@ -33,7 +41,9 @@ public record FlowReport(
     Optional<Quarantined> quarantined,
     Optional<Stall> stall,
     Optional<Diverged> diverged,
-    Exceptions exceptions) {
+    Exceptions exceptions,
+    List<ReaderProgress> readers,
+    boolean isOfRelay) {
   /**
    * The steps that did not take effect as committed.
    *
@@ -68,7 +78,47 @@ public record FlowReport(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        new Exceptions(List.of(), List.of(), 0));
+        new Exceptions(List.of(), List.of(), 0),
+        List.of(),
+        true);
+  }
+
+  /** The flow as far as all of some readers have come. Nothing is accepted if there is none. */
+  public FlowReport atReaders(Predicate<String> names) {
+    var some = readers.stream().filter(reader -> names.test(reader.name())).toList();
+    long slowest = some.stream().mapToLong(ReaderProgress::applied).min().orElse(0);
+    Function<Function<ReaderProgress, List<Long>>, List<Long>> seqs =
+        part ->
+            some.stream()
+                .flatMap(reader -> part.apply(reader).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    return new FlowReport(
+        flow,
+        some.stream().mapToLong(ReaderProgress::accepted).min().orElse(0),
+        slowest,
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        some.stream()
+            .flatMap(reader -> reader.stalled().flatMap(FlowReport::stall).stream())
+            .min(comparingLong(Stall::seq)),
+        Optional.empty(),
+        new Exceptions(
+            seqs.apply(ReaderProgress::voided), seqs.apply(ReaderProgress::acknowledged), slowest),
+        readers,
+        false);
+  }
+
+  private static Optional<Stall> stall(BehindFlow flow) {
+    return switch (flow.cause()) {
+      case GAP -> Optional.of(new Stall.Gap(flow.seq(), flow.since(), false));
+      case BLOCKED, PARKED ->
+          flow.event()
+              .map(event -> new Stall.Blocked(flow.seq(), flow.since(), event, flow.reason()));
+      case APPLYING, UNHANDLED -> Optional.empty();
+    };
   }
 
   /** Whether either side has a step of it, as far as is known. */

@@ -15,6 +15,7 @@ import dev.inorder.producer.append.HttpSeqTag;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.progress.HttpWait;
 import dev.inorder.producer.progress.Watches;
+import dev.inorder.producer.reader.Readers;
 import dev.inorder.producer.recovery.Recovery;
 import dev.inorder.types.FlowTypes;
 import java.time.Duration;
@@ -23,7 +24,12 @@ import java.util.Set;
 
 /** Flows: look at one, wait for it, list them. */
 public record FlowRoutes(
-    Flows flows, FlowTypes types, Dispatch dispatch, Recovery recovery, Watches watches) {
+    Flows flows,
+    FlowTypes types,
+    Dispatch dispatch,
+    Recovery recovery,
+    Watches watches,
+    Readers readers) {
   private static final Set<String> LIST_PARAMETERS =
       Set.of("state", "type", Paging.LIMIT, Paging.CURSOR);
 
@@ -38,16 +44,20 @@ public record FlowRoutes(
   private Response show(Request request) throws InterruptedException {
     var flow = HttpQueries.flowInPath(request);
     var target = HttpWait.target(request.query());
+    var view = HttpWait.view(request, readers);
     if (target.isPresent()) {
-      return await(flow, target.get(), HttpWait.longest(request));
+      return await(
+          flow,
+          new Watches.Awaited(target.get().ledger(), target.get().seq(), view),
+          HttpWait.longest(request));
     }
-    var report = flows.find(flow).orElseThrow(() -> notFound(flow));
+    var report = flows.find(flow).map(view).orElseThrow(() -> notFound(flow));
     return HttpSeqTag.on(Response.json(200, ProducerJson.report(report)), report.flow().seq());
   }
 
-  private Response await(FlowId flow, HttpWait.Target target, Duration longest)
+  private Response await(FlowId flow, Watches.Awaited target, Duration longest)
       throws InterruptedException {
-    var report = watches.await(flow, target.ledger(), target.seq(), longest);
+    var report = watches.await(flow, target, longest);
     int status = report.has(target.ledger(), target.seq()) ? 200 : 202;
     var body = ProducerJson.report(report);
     body.setAll(ProducerJson.exception(report, target.seq()));

@@ -21,7 +21,11 @@ import java.util.Set;
 
 /** The producer at a glance. */
 public record OverviewRoutes(
-    Overview overview, Dispatch dispatch, Recovery recovery, InstantSource clock) {
+    Overview overview,
+    Dispatch dispatch,
+    Recovery recovery,
+    InstantSource clock,
+    boolean hasRelay) {
   private static final Set<String> PARAMETERS = Set.of("show", "starts_with", "limit", "type");
   private static final int DEFAULT_LIMIT = 50;
   private static final int LARGEST_LIMIT = 200;
@@ -36,8 +40,12 @@ public record OverviewRoutes(
     var seen = overview.look(selection);
     put(seen.totals(), body);
     var relay = body.putObject("relay");
-    dispatch.silentSince().ifPresent(since -> relay.put("silent_since", Timestamp.of(since)));
-    dispatch.failure().ifPresent(why -> relay.put("failure", why));
+    if (hasRelay) {
+      dispatch.silentSince().ifPresent(since -> relay.put("silent_since", Timestamp.of(since)));
+      dispatch.failure().ifPresent(why -> relay.put("failure", why));
+    } else {
+      relay.put("off", true);
+    }
     recovery
         .epoch()
         .restored()

@@ -35,7 +35,10 @@ public final class SqlOverview implements Overview {
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NULL LIMIT ?1) AS gap),
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NOT NULL LIMIT ?1) AS blocked),
         (SELECT count(*) FROM (SELECT 1 FROM diverged LIMIT ?1) AS diverging),
-        (SELECT count(*) FROM unhandled)\
+        (SELECT count(*) FROM unhandled),
+        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause = 'gap'),
+        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause IN ('blocked', 'parked')),
+        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause = 'unhandled')\
       """;
 
   /** Of several refused events of a flow the first counts, which is the one that is shown. */
@@ -87,6 +90,17 @@ public final class SqlOverview implements Overview {
         AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = unhandled.flow_id))
       ORDER BY since, flow_id LIMIT ?3\
       """;
+
+  private static final String AT_READERS =
+      """
+      SELECT flow_id FROM reader_flow
+      WHERE cause IN (%s) AND flow_id >= ?1 AND flow_id < ?2
+        AND (?4 = '' OR ?4 = (SELECT type FROM flow WHERE flow.flow_id = reader_flow.flow_id))
+      GROUP BY flow_id ORDER BY min(since), flow_id LIMIT ?3\
+      """;
+
+  private static final String STALLED_AT_READERS =
+      AT_READERS.formatted("'parked', 'blocked', 'gap', 'unhandled'");
 
   private static final String AHEAD =
       """
@@ -189,10 +203,10 @@ ORDER BY flow_id LIMIT ?3\
         row.integer(3),
         row.time(4),
         quarantined,
-        row.integer(5),
-        row.integer(6),
+        row.integer(5) + row.integer(9),
+        row.integer(6) + row.integer(10),
         row.integer(7),
-        row.integer(8));
+        row.integer(8) + row.integer(11));
   }
 
   private static ReceiveWord reason(Row row) {
@@ -210,6 +224,7 @@ ORDER BY flow_id LIMIT ?3\
               inTurn(
                   view,
                   selection,
+                  STALLED_AT_READERS,
                   AHEAD,
                   DIVERGED,
                   RECENT,
@@ -217,16 +232,23 @@ ORDER BY flow_id LIMIT ?3\
       case ATTENTION ->
           Stream.concat(
               stuck(view, selection, QUARANTINED, BLOCKED, GAPS, UNHANDLED),
-              inTurn(view, selection, AHEAD, DIVERGED));
+              inTurn(view, selection, STALLED_AT_READERS, AHEAD, DIVERGED));
       case QUARANTINED -> stuck(view, selection, QUARANTINED);
-      case BLOCKED -> stuck(view, selection, BLOCKED);
-      case GAP -> stuck(view, selection, GAPS);
-      case UNHANDLED -> stuck(view, selection, UNHANDLED);
+      case BLOCKED -> stuckAnywhere(view, selection, BLOCKED, "'blocked', 'parked'");
+      case GAP -> stuckAnywhere(view, selection, GAPS, "'gap'");
+      case UNHANDLED -> stuckAnywhere(view, selection, UNHANDLED, "'unhandled'");
       case TO_SEND -> inTurn(view, selection, LONGEST_TO_SEND, TO_SEND_BY_ID);
       case TO_APPLY ->
           Stream.concat(
               stuck(view, selection, BLOCKED, GAPS), inTurn(view, selection, RECENT_TO_APPLY));
     };
+  }
+
+  private static Stream<FlowId> stuckAnywhere(
+      Snapshot view, Selection selection, String atRelay, String causesAtReaders) {
+    return Stream.concat(
+        stuck(view, selection, atRelay),
+        inTurn(view, selection, AT_READERS.formatted(causesAtReaders)));
   }
 
   private static Stream<FlowId> stuck(Snapshot view, Selection selection, String... queries) {

@@ -5,16 +5,21 @@ import dev.inorder.event.Limits;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.kit.http.Request;
+import dev.inorder.producer.inspect.FlowReport;
+import dev.inorder.producer.reader.Reader;
+import dev.inorder.producer.reader.Readers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** What a query says of waiting: for which ledger, and how long. */
 public final class HttpWait {
   public static final String WAIT = "wait";
   public static final String TIMEOUT_MS = "timeout_ms";
-  public static final Set<String> PARAMETERS = Set.of(WAIT, TIMEOUT_MS);
+  public static final String READER = "reader";
+  public static final Set<String> PARAMETERS = Set.of(WAIT, TIMEOUT_MS, READER);
 
   private static final int LONGEST_MS = 30_000;
   private static final int DEFAULT_MS = 10_000;
@@ -41,6 +46,20 @@ public final class HttpWait {
                         WAIT,
                         Word.rule(Ledger.class)
                             + ", followed by a colon and a seq, like applied:3")));
+  }
+
+  /** Turns a flow's report into that of the reader that the query names, if it names one. */
+  public static UnaryOperator<FlowReport> view(Request request, Readers readers) {
+    var name = request.query().get(READER);
+    if (name == null) {
+      return UnaryOperator.identity();
+    }
+    var names = readers.all().stream().map(Reader::name).toList();
+    if (!names.contains(name)) {
+      throw Request.invalid(
+          READER, "must name a reader that has fetched from this producer: " + names);
+    }
+    return report -> report.atReaders(name::equals);
   }
 
   public static Duration longest(Request request) {

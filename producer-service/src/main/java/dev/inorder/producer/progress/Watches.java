@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Lets those who watch a flow know that something of it changed. However many watch the same flow,
@@ -63,16 +64,18 @@ public final class Watches implements AutoCloseable {
             }));
   }
 
+  /** A step in a ledger, as a view of the flow's report shows it. */
+  public record Awaited(Ledger ledger, long seq, UnaryOperator<FlowReport> view) {}
+
   /**
    * Waits until a ledger of a flow has come to a step, at most so long, and answers how the flow
    * stands then.
    */
-  public FlowReport await(FlowId flow, Ledger ledger, long seq, Duration longest)
-      throws InterruptedException {
+  public FlowReport await(FlowId flow, Awaited step, Duration longest) throws InterruptedException {
     return await(
         flow,
-        Watch::report,
-        report -> report.has(ledger, seq) || report.isAcknowledged(seq),
+        watch -> step.view.apply(watch.report()),
+        report -> report.has(step.ledger, step.seq) || report.isAcknowledged(step.seq),
         longest);
   }
 

@@ -22,11 +22,11 @@ public interface Epochs {
   boolean holds(Mark mark);
 
   /**
-   * Notes that the outbox is older than a mark of its own, if the present epoch is still that one.
+   * Notes that the outbox has lost events that it gave out, if the present epoch is still that one.
    *
    * @return the present epoch
    */
-  Epoch restored(Epoch present, Mark later, Instant now);
+  Epoch restored(Epoch present, String why, Instant now);
 
   /** Begins an epoch that is later than the present one. */
   Epoch open(long number, Signature by, Instant now);

@@ -78,17 +78,28 @@ public final class Recovery {
       takeUp(
           latest
               .filter(this::isBeyond)
-              .map(mark -> epochs.restored(epoch, mark, clock.instant()))
+              .map(mark -> epochs.restored(epoch, why(mark), clock.instant()))
               .orElseGet(() -> epochs.confirm(clock.instant())));
     } else if (!isRestored() && latest.filter(this::isBeyond).isPresent()) {
       // Another process may have gone on in a new epoch, which the mark is from.
       lookAgain();
       if (!isRestored() && isBeyond(latest.get())) {
-        epoch = epochs.restored(epoch, latest.get(), clock.instant());
+        epoch = epochs.restored(epoch, why(latest.get()), clock.instant());
         news.accept(epoch);
       }
     }
     compared = true;
+  }
+
+  /** Notes that a reader has a signed cursor of some epoch whose event is not here. */
+  public synchronized void lost(long inEpoch, String reader) {
+    lookAgain();
+    latestEpoch = Math.max(latestEpoch, inEpoch);
+    if (inEpoch == epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
+      takeUp(
+          epochs.restored(
+              epoch, reader + " has read events that are no longer in the feed", clock.instant()));
+    }
   }
 
   /**
@@ -106,6 +117,11 @@ public final class Recovery {
     epoch = epochs.open(next, by, clock.instant());
     news.accept(epoch);
     return Optional.of(epoch);
+  }
+
+  private static String why(Mark mark) {
+    return "the consumer received event %s from this producer, but it is not in the outbox"
+        .formatted(mark.event());
   }
 
   private boolean isBeyond(Mark mark) {

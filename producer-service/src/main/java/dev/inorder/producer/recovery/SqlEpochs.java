@@ -2,6 +2,7 @@ package dev.inorder.producer.recovery;
 
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
+import dev.inorder.producer.feed.SqlFeed;
 import dev.inorder.producer.recovery.Epoch.Restored;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
@@ -142,10 +143,7 @@ public record SqlEpochs(Database database) implements Epochs {
   }
 
   @Override
-  public Epoch restored(Epoch present, Mark later, Instant now) {
-    var why =
-        "the consumer received event %s from this producer, but it is not in the outbox"
-            .formatted(later.event());
+  public Epoch restored(Epoch present, String why, Instant now) {
     return database.write(tx -> {
       tx.change(RESTORE, now.toEpochMilli(), why, present.number());
       return stamp(tx);
@@ -157,6 +155,7 @@ public record SqlEpochs(Database database) implements Epochs {
     return database.write(tx -> {
       tx.changeOne(
           OPEN, number, database.incarnation(), now.toEpochMilli(), by.actor(), by.reason());
+      SqlFeed.openEpoch(tx, number);
       var subject = "epoch " + number;
       AuditTable.add(tx, now, new Entry("go_on", subject, by.actor(), by.reason()));
       return stamp(tx);

@@ -28,7 +28,8 @@ public final class ProducerSchema {
               "sqlite/012-typed-archive.sql",
               "sqlite/013-interventions.sql",
               "sqlite/014-pairing.sql",
-              "sqlite/015-unhandled.sql"));
+              "sqlite/015-unhandled.sql",
+              "sqlite/016-feed.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -46,7 +47,8 @@ public final class ProducerSchema {
               "postgres/009-append.sql",
               "postgres/010-functions.sql",
               "postgres/011-pairing.sql",
-              "postgres/012-unhandled.sql"),
+              "postgres/012-unhandled.sql",
+              "postgres/013-feed.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",

@@ -2,6 +2,7 @@ package dev.inorder.producer.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Ledger;
 import dev.inorder.kit.database.StorageUnavailable;
@@ -33,7 +34,11 @@ class WatchesTest {
           IntStream.range(0, MANY)
               .mapToObj(i -> new FlowId("F" + i))
               .map(flow ->
-                  waiters.submit(() -> watches.await(flow, Ledger.APPLIED, 1, Duration.ZERO)))
+                  waiters.submit(() ->
+                      watches.await(
+                          flow,
+                          new Watches.Awaited(Ledger.APPLIED, 1, report -> report),
+                          Duration.ZERO)))
               .toList();
       for (Future<FlowReport> wait : waits) {
         assertThat(wait.get().applied()).isZero();

@@ -57,19 +57,22 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
   private static final String NOT_QUEUED =
       """
       SELECT count(*), min(at), kind FROM (
-        SELECT kind, at, voided_to FROM effect WHERE position > ?1 %s LIMIT (SELECT ?2)
-      ) AS applied WHERE voided_to IS NULL GROUP BY kind\
+        SELECT kind, at, flow_id, seq, voided_to FROM effect WHERE position > ?1 %s LIMIT (SELECT ?2)
+      ) AS effect WHERE %s GROUP BY kind\
       """;
 
-  private static final String ALL_NOT_QUEUED = NOT_QUEUED.formatted("ORDER BY position");
+  private static final String ALL_NOT_QUEUED =
+      NOT_QUEUED.formatted("ORDER BY position", SubscriptionFeedTable.IS_HANDED_ON);
 
   /** A flow has no more effects past a position than all flows together, which bounds its seqs. */
   private static final String FLOW_NOT_QUEUED =
       NOT_QUEUED.formatted(
           """
           AND flow_id = ?3 AND seq > (SELECT last_seq FROM projection WHERE flow_id = ?3)
-            - ((SELECT max(position) FROM effect) - ?1) ORDER BY seq\
-          """);
+            - ((SELECT max(position) FROM effect) - ?1)
+          ORDER BY seq\
+          """,
+          SubscriptionFeedTable.IS_HANDED_ON);
 
   private static final String HANDLED =
       "SELECT seq FROM subscription_cursor WHERE subscription = ? AND flow_id = ?";

@@ -31,11 +31,17 @@ final class SubscriptionFeedTable {
       "UPDATE subscription_feed SET position = ? WHERE subscription = ?";
   private static final String SET_INCARNATION =
       "UPDATE subscription_feed SET incarnation = ? WHERE subscription = ?";
+
+  /** Whether a row of {@code effect} can reach a subscription. */
+  static final String IS_HANDED_ON =
+      "voided_to IS NULL AND seq > coalesce((SELECT seq FROM flow_start WHERE flow_start.flow_id = effect.flow_id), 0)";
+
   private static final String EFFECTS =
       """
-      SELECT flow_id, seq, position, CASE WHEN voided_to IS NULL THEN kind END FROM effect
+      SELECT flow_id, seq, position, CASE WHEN %s THEN kind END FROM effect
       WHERE position > ? AND position <= ? ORDER BY position LIMIT (SELECT ?)\
-      """;
+      """
+          .formatted(IS_HANDED_ON);
   private static final String IDS = "SELECT subscription FROM subscription_feed";
   private static final Sql DELETE =
       new Sql(
@@ -54,7 +60,7 @@ final class SubscriptionFeedTable {
     }
   }
 
-  /** An applied event; a voided one has no kind. */
+  /** An applied event; one that reaches no subscription has no kind. */
   record Applied(String flow, long seq, long position, Optional<String> kind) {}
 
   static Optional<Feed> peek(Database database, long id) {

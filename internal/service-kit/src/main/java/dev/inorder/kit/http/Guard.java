@@ -27,14 +27,14 @@ record Guard(Supplier<Tokens> tokens) {
   }
 
   private void require(Role needed, Request request) {
-    var roles =
-        tokens.get().roles(request.header("Authorization").flatMap(Guard::token).orElse(""));
-    if (roles.isEmpty()) {
+    var grants =
+        tokens.get().grants(request.header("Authorization").flatMap(Guard::token).orElse(""));
+    if (grants.isEmpty()) {
       var detail =
           "the token is missing or unknown; send Authorization: Bearer with a token configured for this service";
       throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail));
     }
-    request.restrictTo(roles);
+    request.restrictTo(grants);
     if (!request.hasRole(needed)) {
       var detail = "this route requires a token with the role " + needed.word();
       throw new Refused(ProblemCode.FORBIDDEN.problem(detail));

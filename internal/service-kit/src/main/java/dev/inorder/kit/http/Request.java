@@ -6,14 +6,13 @@ import dev.inorder.kit.http.server.BodyReader;
 import dev.inorder.kit.http.server.Proxied;
 import io.javalin.http.Context;
 import java.net.URLDecoder;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.QuotedQualityCSV;
 
 /** What was asked, read strictly. */
@@ -25,7 +24,7 @@ public final class Request {
   private final BodyReader body;
   private final Map<String, String> query;
   private Optional<byte[]> read = Optional.empty();
-  private Predicate<Role> isAllowed = _ -> true;
+  private Optional<List<Tokens.Grant>> grants = Optional.empty();
 
   /**
    * Reads all but the body.
@@ -97,11 +96,33 @@ public final class Request {
 
   /** Whether the client's token has a role. Without access control everybody has every role. */
   public boolean hasRole(Role role) {
-    return isAllowed.test(role);
+    return grants.map(all -> all.stream().anyMatch(grant -> grant.role().mayDo(role))).orElse(true);
   }
 
-  void restrictTo(Collection<Role> roles) {
-    isAllowed = needed -> roles.stream().anyMatch(role -> role.mayDo(needed));
+  /**
+   * The types that the client may fetch as a reader, none standing for all; empty if it is not that
+   * reader.
+   */
+  public Optional<List<String>> feedTypes(String reader) {
+    return grants
+        .map(all ->
+            all.stream()
+                .filter(grant -> grant.reader().equals(reader))
+                .map(Tokens.Grant::types)
+                .reduce((one, other) ->
+                    one.isEmpty() || other.isEmpty()
+                        ? List.of()
+                        : Stream.concat(one.stream(), other.stream()).toList()))
+        .orElse(Optional.of(List.of()));
+  }
+
+  /** The address of the client, or of the last proxy. */
+  public String address() {
+    return context.req().getRemoteAddr();
+  }
+
+  void restrictTo(List<Tokens.Grant> permitted) {
+    grants = Optional.of(permitted);
   }
 
   public boolean isProxiedJson() {

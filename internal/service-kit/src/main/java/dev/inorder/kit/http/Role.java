@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What somebody may do (security.md, Access control). Whoever may do anything may read, too. */
+/**
+ * What somebody may do (security.md, Access control). Every role but {@code FEED} may read, too.
+ */
 public enum Role {
   /** No role at all: what whoever reaches the port may ask. */
   ANYBODY,
@@ -18,6 +20,8 @@ public enum Role {
   /** Carry events, and what was applied. */
   RELAY,
 
+  /** Fetch the feed as one reader, and nothing else. */
+  FEED,
   /** Intervene: send again, apply, decide on schemas and sources, go on after a restore. */
   OPERATE;
 
@@ -29,7 +33,7 @@ public enum Role {
   }
 
   boolean mayDo(Role needed) {
-    return this == needed || needed == READ;
+    return this == needed || (needed == READ && this != FEED);
   }
 
   String word() {

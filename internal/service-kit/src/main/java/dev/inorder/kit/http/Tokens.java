@@ -3,13 +3,13 @@ package dev.inorder.kit.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.inorder.kit.database.Sha256;
+import dev.inorder.kit.service.ServiceName;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Who is known: tokens, kept as digests, and the role of each. */
@@ -17,7 +17,7 @@ public final class Tokens {
   /** How a list of them is written. */
   public static final String RULE =
       "role:token, or several separated by commas or lines, with the roles read, write, relay and"
-          + " operate, and tokens of 16 to 256 characters (A-Z a-z 0-9 - . _ ~ + / =)";
+          + " operate, or feed:READER:token or feed:READER:TYPE+TYPE:token, and tokens of 16 to 256 characters (A-Z a-z 0-9 - . _ ~ + / =)";
 
   /** How one by itself is written. */
   public static final String ONE = "a token of 16 to 256 characters (A-Z a-z 0-9 - . _ ~ + / =)";
@@ -30,7 +30,19 @@ public final class Tokens {
 
   private final List<Known> known;
 
-  private record Known(Role role, String digest) {}
+  private static final Pattern ENTRY =
+      Pattern.compile(
+          "(?:(?i:feed):(?<reader>[^:]+)(?::(?<types>[^:+]+(?:\\+[^:+]+)*))?|(?<role>[^:]*)):(?<token>[^:]*)");
+
+  /**
+   * What a token permits.
+   *
+   * @param reader of a feed token; otherwise empty
+   * @param types those that a feed token is limited to; empty for all
+   */
+  record Grant(Role role, String reader, List<String> types) {}
+
+  private record Known(Grant grant, String digest) {}
 
   private Tokens(List<Known> known) {
     this.known = List.copyOf(known);
@@ -40,15 +52,31 @@ public final class Tokens {
   public static Optional<Tokens> parse(String text) {
     List<Known> known = new ArrayList<>();
     for (var entry : text.strip().split("[,\\s]+", -1)) {
-      var parts = entry.split(":", 2);
-      var role = Role.parse(parts[0].toLowerCase(Locale.ROOT));
-      var token = Optional.of(parts[parts.length - 1]).flatMap(Tokens::token);
-      if (role.isEmpty() || token.isEmpty()) {
+      var parts = Optional.of(ENTRY.matcher(entry)).filter(Matcher::matches);
+      var grant = parts.flatMap(Tokens::grant);
+      var token = parts.flatMap(found -> token(found.group("token")));
+      if (grant.isEmpty() || token.isEmpty()) {
         return Optional.empty();
       }
-      known.add(new Known(role.get(), Sha256.of(token.get())));
+      known.add(new Known(grant.get(), Sha256.of(token.get())));
     }
     return Optional.of(new Tokens(known));
+  }
+
+  private static Optional<Grant> grant(Matcher entry) {
+    if (entry.group("role") != null) {
+      return Role.parse(entry.group("role").toLowerCase(Locale.ROOT))
+          .filter(role -> role != Role.FEED)
+          .map(role -> new Grant(role, "", List.of()));
+    }
+    var types =
+        Optional.ofNullable(entry.group("types"))
+            .map(all -> List.of(all.split("\\+", -1)))
+            .orElse(List.of());
+    return Optional.of(entry.group("reader"))
+        .filter(ServiceName::isValid)
+        .filter(_ -> types.stream().allMatch(type -> type.matches("[a-z][a-z0-9_-]*")))
+        .map(reader -> new Grant(Role.FEED, reader, types));
   }
 
   /** A token by itself. */
@@ -56,15 +84,17 @@ public final class Tokens {
     return Optional.of(text.strip()).filter(token -> TOKEN.matcher(token).matches());
   }
 
-  /** The roles of a token; none where it is not known. How long it takes does not depend on it. */
-  Set<Role> roles(String token) {
+  /**
+   * What a token permits; nothing where it is not known. How long it takes does not depend on it.
+   */
+  List<Grant> grants(String token) {
     byte[] digest = Sha256.of(token).getBytes(US_ASCII);
-    Set<Role> roles = EnumSet.noneOf(Role.class);
+    List<Grant> grants = new ArrayList<>();
     for (var one : known) {
       if (MessageDigest.isEqual(digest, one.digest().getBytes(US_ASCII))) {
-        roles.add(one.role());
+        grants.add(one.grant());
       }
     }
-    return roles;
+    return grants;
   }
 }

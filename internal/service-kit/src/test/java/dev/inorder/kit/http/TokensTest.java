@@ -13,14 +13,20 @@ class TokensTest {
   @Test
   void aRoleMayHaveSeveralTokensAndATokenSeveralRoles() {
     var tokens = Tokens.parse("relay:%s,\nrelay:%s\nOperate:%s\n".formatted(OLD, NEW, NEW));
-    assertThat(tokens.orElseThrow().roles(OLD)).containsExactly(Role.RELAY);
-    assertThat(tokens.orElseThrow().roles(NEW)).containsExactly(Role.RELAY, Role.OPERATE);
+    assertThat(tokens.orElseThrow().grants(OLD))
+        .map(Tokens.Grant::role)
+        .containsExactly(Role.RELAY);
+    assertThat(tokens.orElseThrow().grants(NEW))
+        .map(Tokens.Grant::role)
+        .containsExactly(Role.RELAY, Role.OPERATE);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "0123456789abcde", "0123456789abcdef ", "0123456789ABCDEF"})
   void anotherTokenHasNoRole(String other) {
-    assertThat(Tokens.parse("write:" + OLD).orElseThrow().roles(other)).isEmpty();
+    assertThat(Tokens.parse("write:" + OLD).orElseThrow().grants(other))
+        .map(Tokens.Grant::role)
+        .isEmpty();
   }
 
   /** An empty list above all: it would let in everybody. */

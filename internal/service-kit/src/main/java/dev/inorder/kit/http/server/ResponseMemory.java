@@ -18,17 +18,21 @@ final class ResponseMemory {
   /** A large batch wakes a relay, whose claim must not displace the batch's response. */
   private final Semaphore toRelays;
 
+  /** A reader that hangs must not displace a claim. */
+  private final Semaphore toFeeds;
+
   /**
    * Divides memory.
    *
-   * @param bytes that all long answers to those who read may have, and as many each for relays and
-   *     for all others
+   * @param bytes that all long answers to those who read may have, and as many each for relays, for
+   *     feeds and for all others
    */
   ResponseMemory(int bytes) {
     this.size = bytes;
     this.toReaders = new Semaphore(bytes);
     this.toOthers = new Semaphore(bytes);
     this.toRelays = new Semaphore(bytes);
+    this.toFeeds = new Semaphore(bytes);
   }
 
   /** A sixteenth of the heap for each share. */
@@ -50,6 +54,7 @@ final class ResponseMemory {
         switch (role) {
           case ANYBODY, READ -> toReaders;
           case RELAY -> toRelays;
+          case FEED -> toFeeds;
           case WRITE, OPERATE -> toOthers;
         };
     int needed = bytes > SHORT ? Math.min(bytes, size) : 0;

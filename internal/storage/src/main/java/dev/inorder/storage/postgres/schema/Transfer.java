@@ -42,6 +42,8 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
   private static final String HAS_COLUMN = "SELECT 1 FROM pragma_table_info(?) WHERE name = ?";
   private static final String KEYS =
       "SELECT name, type FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk";
+  private static final String IS_VIEW =
+      "SELECT 1 FROM sqlite_schema WHERE type = 'view' AND name = ?";
   private static final String COUNT = "SELECT count(*) FROM ";
   private static final String PAGE = "SELECT json_group_array(json_object(%s)) FROM (%s)";
   private static final String WRITE =
@@ -108,7 +110,8 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
   /**
    * Copies every table of the server's schema that the file also has, in order of creation, so that
    * referenced rows come first. Each needs a primary key; a key named {@code one} marks a
-   * single-row table. A table that was replaced by a view is filled through the view.
+   * single-row table. A table that was replaced by a view is filled through the view. A view in the
+   * file is copied by its first column, which must be a number.
    */
   public void copy(Schema ofServer) {
     for (var names : Requirements.tablesByFirstName(ofServer).entrySet()) {
@@ -122,6 +125,8 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
         copy(table, keys.getFirst());
       } else if (keys.size() > 1) {
         bring(Table.byColumns(table, keys.stream().map(Key::name).toList()));
+      } else if (from.read(view -> view.exists(IS_VIEW, table))) {
+        copy(table, new Key(columns(table, table).getFirst(), "INTEGER"));
       } else if (!columns(table, table).isEmpty()) {
         throw new IllegalStateException(table + " has no primary key");
       }

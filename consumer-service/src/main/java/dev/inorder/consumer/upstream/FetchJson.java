@@ -1,0 +1,143 @@
+package dev.inorder.consumer.upstream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.event.DeliveredEvent;
+import dev.inorder.event.Fields;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Limits;
+import dev.inorder.event.SourceId;
+import dev.inorder.event.TraceParent;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.flowtypes.JsonRequests;
+import dev.inorder.kit.http.Timestamp;
+import dev.inorder.peer.PeerFailed;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes a fetch and reads its page (network.md, The fetch). */
+final class FetchJson {
+  private FetchJson() {}
+
+  static ObjectNode write(HttpFeed.Caller caller, Feed.Fetch request) {
+    var upstream = caller.upstream();
+    var state = request.state();
+    var body = ConsumerJson.object().put("consumer", state.consumer());
+    upstream.source().or(state::source).ifPresent(source -> body.put("source", source.value()));
+    if (upstream.source().isEmpty()) {
+      body.put("producer", upstream.name());
+    }
+    body.put("port", caller.port()).put("tls", caller.hasTls());
+    body.put("from", state.from().orElse(upstream.from()).word()).put("cursor", state.cursor());
+    body.put("wait_ms", request.longestWait().toMillis());
+    upstream.types().forEach(body.putArray("types")::add);
+    request.definitions().forEach(body.putArray("definitions")::add);
+    var flows = body.putArray("flows");
+    request
+        .flows()
+        .forEach(parked ->
+            flows
+                .addObject()
+                .put("flow_id", parked.flow().value())
+                .put("after_seq", parked.seq() - 1));
+    var report = state.report();
+    body.put("complete", report.isComplete()).put("stalled_flows", report.stalledFlows());
+    report.behind().stream().map(BehindFlow::report).forEach(body.putArray("behind")::add);
+    var decisions = body.putArray("decisions");
+    for (var action : state.actions()) {
+      var target = action.target().orElseThrow();
+      decisions
+          .addObject()
+          .put("act", action.what().word())
+          .put("flow_id", action.flow().orElseThrow().value())
+          .put("seq", target.seq())
+          .put("digest", target.digest().value())
+          .put("actor", action.by().actor())
+          .put("reason", action.by().reason());
+    }
+    return body;
+  }
+
+  /**
+   * Reads a page.
+   *
+   * @throws PeerFailed if it is none
+   */
+  static Feed.Page read(Fields fields, String from) {
+    var source = fields.spelled("source", SourceId.RULE, SourceId::parse);
+    var cursor =
+        JsonRequests.text(
+            fields, "cursor", "must be a cursor", text -> text.matches("[!-~]{1,16384}"));
+    var lag = fields.whole("lag", "must not be negative", number -> number >= 0);
+    var isRewound = fields.flag("rewound");
+    // A page without its events must not move the cursor.
+    var _ = fields.value("events");
+    var definitions =
+        JsonRequests.objects(fields, "definitions", Limits.BATCH_EVENTS, FetchJson::definition);
+    var entries = JsonRequests.objects(fields, "events", FeedLimits.PAGE_EVENTS, FetchJson::entry);
+    var ends = JsonRequests.objects(fields, "ends", FeedLimits.FLOWS_BY_SEQ, FetchJson::end);
+    if (!fields.faults().isEmpty()) {
+      var fault = fields.faults().getFirst();
+      throw new PeerFailed(
+          "the response from %s is not a page of a feed: %s %s"
+              .formatted(from, fault.pointer(), fault.detail()));
+    }
+    return new Feed.Page(
+        source.orElseThrow(),
+        cursor.orElseThrow(),
+        lag.orElseThrow(),
+        isRewound.orElseThrow(),
+        definitions,
+        entries,
+        ends.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max)));
+  }
+
+  private static Optional<Feed.Definition> definition(Fields fields) {
+    var type = text(fields, "type");
+    var digest = text(fields, "digest");
+    return text(fields, "definition")
+        .filter(_ -> fields.faults().isEmpty())
+        .map(json -> new Feed.Definition(type.orElseThrow(), digest.orElseThrow(), json));
+  }
+
+  private static Optional<Feed.Entry> entry(Fields fields) {
+    var flow = fields.flowId("flow_id");
+    var seq = fields.whole("seq", "must be an integer", _ -> true);
+    var delivered =
+        fields.has("damaged")
+            ? Optional.<DeliveredEvent>empty()
+            : text(fields, "body").map(body -> DeliveredEvent.read(body.getBytes(UTF_8)));
+    var history = History.of(fields.has("history") ? text(fields, "history") : Optional.empty());
+    var committedAt =
+        fields.has("committed_at")
+            ? text(fields, "committed_at").flatMap(Timestamp::parse)
+            : Optional.<Instant>empty();
+    return flow.flatMap(id ->
+        seq.map(at ->
+            new Feed.Entry(
+                id,
+                at,
+                delivered
+                    .flatMap(DeliveredEvent::event)
+                    .filter(event -> event.flowId().equals(id) && event.seq() == at),
+                delivered.flatMap(DeliveredEvent::voided),
+                history,
+                new EventContext(fields.trace(TraceParent.NAME), committedAt))));
+  }
+
+  private static Optional<Map.Entry<FlowId, Long>> end(Fields fields) {
+    var seq = fields.whole("seq", "must not be negative", number -> number >= 0);
+    return fields.flowId("flow_id").flatMap(flow -> seq.map(last -> Map.entry(flow, last)));
+  }
+
+  private static Optional<String> text(Fields fields, String name) {
+    return fields.spelled(name, "must be a string", Optional::of);
+  }
+}

@@ -1,0 +1,270 @@
+package dev.inorder.consumer.upstream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import dev.inorder.event.SourceId;
+import dev.inorder.kit.service.Loop;
+import dev.inorder.kit.text.Printable;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.FlowTypes;
+import dev.inorder.types.InvalidFlowType;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Reads one upstream on a thread of its own. It waits until each page is applied, which limits the
+ * inbox and lets the next fetch report it as applied.
+ */
+public final class Puller implements AutoCloseable {
+  /** A fetch waits less while much happens, so that another replica can take over sooner. */
+  private static final Duration BUSY_WAIT = Duration.ofSeconds(2);
+
+  private static final Duration IDLE_WAIT = Duration.ofSeconds(10);
+
+  /** For flows that may move without the producer, which should hear of it. */
+  private static final Duration BEHIND_WAIT = Duration.ofSeconds(1);
+
+  private static final Duration LEASE_MARGIN = Duration.ofSeconds(3);
+  private static final Duration STANDBY = Duration.ofSeconds(2);
+  private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
+  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(3);
+  private static final int MESSAGE_CHARACTERS = 1_000;
+
+  private final String owner = UUID.randomUUID().toString();
+  private final Upstream upstream;
+  private final Feed feed;
+  private final Supplier<Target> target;
+  private final InstantSource clock;
+  private final Consumer<UpstreamEvent> events;
+  private final Map<String, String> definitions = new HashMap<>();
+  private final Loop loop;
+  private volatile UpstreamInbox.Contact contact = UpstreamInbox.Contact.NONE;
+  private volatile boolean isClosed;
+
+  /** A process that starts takes the lease, which may be that of its own earlier run. */
+  private boolean isStarting = true;
+
+  private long leasedUntil = System.nanoTime();
+  private long version = -1;
+  private boolean isBusy = true;
+  private boolean wasBySeq;
+  private Duration backoff = FIRST_BACKOFF;
+
+  /** The pipeline that an upstream's events go into. */
+  public interface Target {
+    UpstreamInbox inbox();
+
+    FlowTypes types();
+
+    /** Throws {@link PeerFailed} if another pipeline has the events of this producer. */
+    void requireOnly(SourceId source);
+
+    /** Announces stored events, and returns when they are applied or after a timeout. */
+    void apply(UpstreamInbox.Kept kept) throws InterruptedException;
+  }
+
+  /**
+   * Starts to read.
+   *
+   * @param target throws while the source's database is unusable
+   */
+  public Puller(
+      Upstream upstream,
+      Feed feed,
+      Supplier<Target> target,
+      InstantSource clock,
+      Consumer<UpstreamEvent> events) {
+    this.upstream = upstream;
+    this.feed = feed;
+    this.target = target;
+    this.clock = clock;
+    this.events = events;
+    this.loop = Loop.start("upstream " + upstream.name(), this::step, this::fail);
+  }
+
+  public Upstream upstream() {
+    return upstream;
+  }
+
+  /** As the fetching replica has published it, unless this one cannot read that. */
+  public UpstreamInbox.Status status() {
+    try {
+      return target.get().inbox().status();
+    } catch (RuntimeException e) {
+      var failure =
+          contact.failure().orElseGet(() -> new UpstreamInbox.Failure(message(e), clock.instant()));
+      return new UpstreamInbox.Status(
+          Optional.empty(),
+          Optional.empty(),
+          new UpstreamInbox.Contact(contact.at(), contact.lag(), Optional.of(failure)),
+          0);
+    }
+  }
+
+  /** Ends the fetch, without waiting for the thread. */
+  public void stop() {
+    isClosed = true;
+    feed.close();
+  }
+
+  @Override
+  public void close() {
+    stop();
+    loop.close();
+    if (System.nanoTime() - leasedUntil < 0) {
+      release();
+    }
+  }
+
+  private Duration step() throws InterruptedException {
+    try {
+      return isClosed ? STANDBY : read(target.get());
+    } catch (RuntimeException e) {
+      fail(e);
+      var wait = backoff;
+      backoff = Collections.min(List.of(backoff.multipliedBy(2), LONGEST_BACKOFF));
+      return wait;
+    }
+  }
+
+  private Duration read(Target into) throws InterruptedException {
+    var inbox = into.inbox();
+    var longest = isBusy ? BUSY_WAIT : IDLE_WAIT;
+    if (!hold(inbox, longest)) {
+      return STANDBY;
+    }
+    var request = request(inbox.state(), longest);
+    var page = feed.fetch(request);
+    var state = request.state();
+    if (state.source().isEmpty()) {
+      into.requireOnly(page.source());
+    }
+    page.definitions().forEach(definition -> register(into.types(), definition));
+    isBusy =
+        !page.cursor().equals(state.cursor())
+            || !request.flows().isEmpty()
+            || !state.actions().isEmpty();
+    if (isBusy || page.isRewound() || !page.entries().isEmpty()) {
+      keep(into, request, page);
+    }
+    boolean isNews = contact.at().isEmpty() || contact.failure().isPresent();
+    contact = new UpstreamInbox.Contact(Optional.of(clock.instant()), page.lag(), Optional.empty());
+    backoff = FIRST_BACKOFF;
+    if (isNews) {
+      events.accept(new UpstreamEvent.Reading());
+      leasedUntil = System.nanoTime();
+    }
+    return Duration.ZERO;
+  }
+
+  /** Parked flows and the feed take turns, so that neither starves. */
+  private Feed.Fetch request(UpstreamInbox.State state, Duration longest) {
+    if (state.version() != version) {
+      // The database may have been restored to a state without them.
+      definitions.clear();
+      version = state.version();
+    }
+    wasBySeq = !wasBySeq && !state.due().isEmpty();
+    boolean isUrgent =
+        !state.due().isEmpty()
+            || !state.actions().isEmpty()
+            || contact.at().isEmpty()
+            || contact.failure().isPresent();
+    boolean isBehind = !state.report().behind().isEmpty() || !state.report().isComplete();
+    return new Feed.Fetch(
+        state,
+        wasBySeq ? state.due() : List.of(),
+        List.copyOf(definitions.values()),
+        isUrgent ? Duration.ZERO : isBehind ? BEHIND_WAIT : longest);
+  }
+
+  private void keep(Target into, Feed.Fetch request, Feed.Page page) throws InterruptedException {
+    var kept = into.inbox().keep(request, page, upstream.from());
+    if (kept.isPresent()) {
+      version++;
+      if (page.isRewound()) {
+        events.accept(new UpstreamEvent.Rewound());
+      }
+      kept.get().parked().forEach(flow -> events.accept(new UpstreamEvent.FlowParked(flow)));
+      into.apply(kept.get());
+    }
+  }
+
+  /** The events of a type that is refused are stored and blocked, so the other types go on. */
+  private void register(FlowTypes types, Feed.Definition definition) {
+    try {
+      var outcome = types.register(FlowType.parse(definition.json().getBytes(UTF_8)));
+      if (outcome.isRefused()) {
+        events.accept(new UpstreamEvent.DefinitionRefused(definition.type(), outcome.detail()));
+      }
+    } catch (InvalidFlowType e) {
+      events.accept(new UpstreamEvent.DefinitionRefused(definition.type(), message(e)));
+    }
+    definitions.put(definition.type(), definition.digest());
+  }
+
+  /** Whether this replica holds the lease for a fetch that waits so long. */
+  private boolean hold(UpstreamInbox inbox, Duration wait) {
+    long now = System.nanoTime();
+    if (leasedUntil - now > wait.plusSeconds(1).toNanos()) {
+      return true;
+    }
+    if (!isStarting && leasedUntil - now <= 0 && inbox.isLeased(owner)) {
+      contact = UpstreamInbox.Contact.NONE;
+      return false;
+    }
+    var duration = wait.plus(LEASE_MARGIN);
+    boolean isHeld = inbox.lease(new UpstreamInbox.Lease(owner, duration, isStarting), contact);
+    isStarting = false;
+    leasedUntil = isHeld ? now + duration.toNanos() : now;
+    return isHeld;
+  }
+
+  /** Releases the lease, since another replica may reach the producer. */
+  private void fail(Throwable cause) {
+    if (isClosed) {
+      return;
+    }
+    var message = message(cause);
+    if (contact.failure().filter(earlier -> earlier.message().equals(message)).isEmpty()) {
+      events.accept(new UpstreamEvent.Failing(message));
+    }
+    var since = contact.failure().map(UpstreamInbox.Failure::since).orElseGet(clock::instant);
+    contact =
+        new UpstreamInbox.Contact(
+            contact.at(), contact.lag(), Optional.of(new UpstreamInbox.Failure(message, since)));
+    release();
+  }
+
+  private void release() {
+    leasedUntil = System.nanoTime();
+    try {
+      var _ =
+          target
+              .get()
+              .inbox()
+              .lease(new UpstreamInbox.Lease(owner, Duration.ZERO, /* isForced= */ false), contact);
+    } catch (RuntimeException _) {
+      // The lease expires by itself, and status() reports a database that fails.
+    }
+  }
+
+  /** It may quote what a proxy sent. */
+  private static String message(Throwable cause) {
+    var text = Printable.escape(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+    return text.codePoints()
+        .limit(MESSAGE_CHARACTERS)
+        .mapToObj(Character::toString)
+        .collect(joining());
+  }
+}

@@ -1,0 +1,219 @@
+package dev.inorder.consumer.upstream;
+
+import static java.util.stream.Collectors.toMap;
+
+import dev.inorder.consumer.apply.Projection;
+import dev.inorder.consumer.apply.ProjectionTable;
+import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.consumer.inbox.ReceiveOutcome;
+import dev.inorder.consumer.inbox.SqlInbox;
+import dev.inorder.consumer.inbox.SqlUnappliedEvents;
+import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.upstream.Chains.Link;
+import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.consumer.upstream.parking.Parked.Reason;
+import dev.inorder.consumer.upstream.parking.ParkedTable;
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Signature;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Stores one page. Each event either enters the inbox, is there already, or belongs to a flow that
+ * is parked at or before it, so the cursor can always move on.
+ */
+final class SqlIntake {
+  private static final int FOLDED_AT_ONCE = 500;
+
+  private static final String ACKNOWLEDGED =
+      "SELECT flow_id, max(seq) FROM act WHERE flow_id IN (?) AND act = 'acknowledge' GROUP BY flow_id";
+
+  private static final Sql START =
+      new Sql(
+          "INSERT INTO flow_start (flow_id, seq) VALUES (?, ?) ON CONFLICT DO NOTHING",
+          "INSERT INTO flow_start (flow_id, seq) SELECT * FROM unnest(?1::text[], ?2::bigint[]) ON CONFLICT DO NOTHING");
+
+  private final Transaction tx;
+  private final Chains chains;
+  private final Definition.From from;
+  private final Instant now;
+  private final Map<FlowId, Link> links = new HashMap<>();
+  private final Map<FlowId, Parked> stopped = new HashMap<>();
+  private final List<List<?>> starts = new ArrayList<>();
+  private final List<Event> events = new ArrayList<>();
+  private final Map<EventId, EventContext> contexts = new HashMap<>();
+  private final Map<Event, Signature> voided = new LinkedHashMap<>();
+  private List<ReceiveOutcome> outcomes = List.of();
+
+  SqlIntake(Transaction tx, Chains chains, Definition.From from, Instant now) {
+    this.tx = tx;
+    this.chains = chains;
+    this.from = from;
+    this.now = now;
+  }
+
+  /**
+   * Stores a page.
+   *
+   * @param requested the parked flows that it was fetched for; empty if it is from the feed
+   */
+  void store(List<Parked> requested, Feed.Page page, SqlInbox inbox) {
+    if (!page.entries().isEmpty()) {
+      tx.reusePlans();
+      check(page.entries(), requested.isEmpty());
+    }
+    if (!events.isEmpty()) {
+      var origin = new Provenance(Optional.of(page.source()), Optional.empty(), voided);
+      outcomes = inbox.receiveInOrder(tx, events, contexts, origin);
+      IntStream.range(0, events.size()).forEach(i -> parkIfRefused(events.get(i), outcomes.get(i)));
+    }
+    links.keySet().removeAll(stopped.keySet());
+    var lastSeqs =
+        page.entries().stream().collect(toMap(Feed.Entry::flow, Feed.Entry::seq, Math::max));
+    List<FlowId> caughtUp = new ArrayList<>();
+    for (var flow :
+        requested.stream().filter(each -> page.ends().containsKey(each.flow())).toList()) {
+      long next = lastSeqs.getOrDefault(flow.flow(), flow.seq() - 1) + 1;
+      if (next <= page.ends().getOrDefault(flow.flow(), 0L)) {
+        park(flow.flow(), next, Optional.empty(), Reason.MISSING);
+      }
+      if (stopped.computeIfPresent(flow.flow(), (_, again) -> again.after(flow, now)) == null) {
+        caughtUp.add(flow.flow());
+      }
+    }
+    tx.changeEach(START, starts);
+    ParkedTable.put(tx, stopped.values());
+    ParkedTable.remove(tx, caughtUp);
+  }
+
+  Map<FlowId, Link> links() {
+    return links;
+  }
+
+  UpstreamInbox.Kept kept() {
+    var news =
+        stopped.values().stream()
+            .filter(flow ->
+                flow.isStalled() && flow.tries() == (flow.reason() == Reason.MISSING ? 1 : 0));
+    return new UpstreamInbox.Kept(
+        outcomes.stream().filter(SqlInbox::isHere).toList(),
+        contexts,
+        voided.keySet(),
+        news.toList());
+  }
+
+  private void check(List<Feed.Entry> entries, boolean isFromFeed) {
+    var flows = entries.stream().map(Feed.Entry::flow).distinct().toList();
+    var parked = isFromFeed ? ParkedTable.findAll(tx, flows).keySet() : Set.<FlowId>of();
+    var acknowledged =
+        tx.map(
+            ACKNOWLEDGED,
+            row -> new FlowId(row.text(1)),
+            row -> row.integer(2),
+            flows.stream().map(FlowId::value).toList());
+    var projections = ProjectionTable.findAll(tx, flows);
+    for (var entry : entries) {
+      var flow = entry.flow();
+      long kept = acknowledged.getOrDefault(flow, 0L);
+      if (parked.contains(flow) || stopped.containsKey(flow) || (kept > 0 && entry.seq() <= kept)) {
+        continue;
+      }
+      var link =
+          links.computeIfAbsent(
+              flow, _ -> start(projections.getOrDefault(flow, Projection.unknown(flow))));
+      link = fold(flow, link, entry.seq() - 1);
+      if (link.seq() == 0 && entry.seq() > 1 && isFromFeed && from == Definition.From.NOW) {
+        starts.add(List.of(flow.value(), entry.seq() - 1));
+      }
+      check(entry, kept > 0 ? new Link(link.seq(), History.UNKNOWN) : link);
+    }
+  }
+
+  private void check(Feed.Entry entry, Link link) {
+    var flow = entry.flow();
+    boolean isNext = entry.seq() == link.seq() + 1;
+    if (entry.seq() > link.seq() + 1) {
+      park(flow, link.seq() + 1, Optional.empty(), Reason.MISSING);
+    } else if (entry.event().isEmpty()) {
+      // Also where the seq is behind: it may be the part that is damaged.
+      park(flow, link.seq() + 1, Optional.empty(), Reason.DAMAGED);
+    } else {
+      var event = entry.event().get();
+      var next = isNext ? link.then(event) : link;
+      if (isNext && differ(next.history(), entry.history())) {
+        park(flow, event.seq(), Optional.of(event.eventId()), Reason.DIVERGED);
+        return;
+      }
+      links.put(flow, next);
+      events.add(event);
+      contexts.put(event.eventId(), entry.context());
+      entry.voided().ifPresent(by -> voided.put(event, by));
+    }
+  }
+
+  private static boolean differ(History own, History producers) {
+    return own.digest().isPresent() && producers.digest().isPresent() && !own.equals(producers);
+  }
+
+  private Link start(Projection applied) {
+    return chains
+        .find(applied.flowId())
+        .filter(link -> link.seq() > applied.lastSeq())
+        .orElseGet(() -> new Link(applied.lastSeq(), applied.history()));
+  }
+
+  /** Continues a history with the flow's unapplied events, up to a seq or a gap. */
+  private Link fold(FlowId flow, Link start, long lastSeq) {
+    var link = start;
+    while (link.seq() < lastSeq) {
+      var waiting =
+          SqlUnappliedEvents.toApply(
+              tx, flow, link.seq(), (int) Math.min(FOLDED_AT_ONCE, lastSeq - link.seq()));
+      if (waiting.isEmpty()) {
+        return link;
+      }
+      for (var each : waiting) {
+        long seq = each.header().seq();
+        if (seq != link.seq() + 1) {
+          return link;
+        }
+        link =
+            each.load(tx).intact().map(link::then).orElseGet(() -> new Link(seq, History.UNKNOWN));
+      }
+    }
+    return link;
+  }
+
+  private void parkIfRefused(Event event, ReceiveOutcome outcome) {
+    Optional<Reason> reason =
+        switch (outcome) {
+          case ReceiveOutcome.Accepted _, ReceiveOutcome.Duplicate _ -> Optional.empty();
+          case ReceiveOutcome.IdConflict _ -> Optional.of(Reason.ID_CONFLICT);
+          case ReceiveOutcome.SequenceConflict _ -> Optional.of(Reason.SEQUENCE_CONFLICT);
+          case ReceiveOutcome.InboxFull _ -> Optional.of(Reason.INBOX_FULL);
+          case ReceiveOutcome.InvalidEvent _ -> Optional.of(Reason.DAMAGED);
+        };
+    reason.ifPresent(why -> park(event.flowId(), event.seq(), Optional.of(event.eventId()), why));
+  }
+
+  /** The lowest seq counts. */
+  private void park(FlowId flow, long seq, Optional<EventId> event, Reason reason) {
+    stopped.merge(
+        flow,
+        Parked.at(flow, seq, event, reason, now),
+        (one, other) -> other.seq() < one.seq() ? other : one);
+  }
+}

@@ -1,0 +1,152 @@
+package dev.inorder.consumer.upstream;
+
+import dev.inorder.consumer.apply.Projection;
+import dev.inorder.consumer.apply.ProjectionTable;
+import dev.inorder.consumer.apply.Stall;
+import dev.inorder.consumer.apply.StallTable;
+import dev.inorder.consumer.apply.StepOutcome;
+import dev.inorder.consumer.inbox.SqlUnappliedEvents;
+import dev.inorder.consumer.progress.Unhandled;
+import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.consumer.upstream.parking.ParkedTable;
+import dev.inorder.event.FlowId;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.storage.Snapshot;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Lists the flows that are behind the cursor, which lets the producer derive every flow's progress.
+ */
+final class SqlReport {
+  private static final int LIMIT = FeedLimits.REPORTED_FLOWS;
+
+  private static final String STALLED =
+      "SELECT (SELECT count(*) FROM (SELECT 1 FROM stall LIMIT 10000) AS stalls) + "
+          + ParkedTable.STALLED;
+
+  private SqlReport() {}
+
+  /**
+   * Reads the report.
+   *
+   * @param parked the first parked flows, one more than the limit if there are so many
+   */
+  static UpstreamInbox.Report of(Snapshot view, List<Parked> parked, List<Unhandled> unhandled) {
+    Map<FlowId, BehindFlow> behind = new LinkedHashMap<>();
+    var unapplied = SqlUnappliedEvents.flowsToApply(view, Optional.empty(), LIMIT + 1);
+    if (!unapplied.isEmpty()) {
+      var projections = ProjectionTable.findAll(view, unapplied);
+      StallTable.list(view, 0, LIMIT + 1).forEach(stall -> behind.put(stall.flowId(), of(stall)));
+      unapplied.forEach(flow ->
+          behind.computeIfAbsent(
+              flow, _ -> applying(projections.getOrDefault(flow, Projection.unknown(flow)))));
+    }
+    parked.forEach(flow -> behind.merge(flow.flow(), of(flow), SqlReport::both));
+    boolean isComplete = behind.size() <= LIMIT;
+    long stalled =
+        isComplete
+            ? behind.values().stream().filter(BehindFlow::isStalled).count()
+            : view.one(STALLED, row -> row.integer(1));
+    for (var event : unhandled) {
+      var known = behind.get(event.flow());
+      if (known == null || !known.isStalled()) {
+        behind.merge(event.flow(), of(event), SqlReport::both);
+        stalled++;
+      }
+    }
+    // An unhandled flow bounds no ledger, so those at the end can be left out.
+    var listed =
+        isComplete
+            ? behind.values().stream()
+            : behind.values().stream().filter(BehindFlow::isStalled);
+    return new UpstreamInbox.Report(listed.limit(LIMIT).toList(), isComplete, stalled);
+  }
+
+  /** The first stall is shown, and the lower bounds count. */
+  private static BehindFlow both(BehindFlow one, BehindFlow other) {
+    var shown = one.isStalled() ? one : other;
+    return new BehindFlow(
+        shown.flow(),
+        shown.seq(),
+        Math.min(one.accepted(), other.accepted()),
+        Math.min(one.applied(), other.applied()),
+        shown.cause(),
+        shown.reason(),
+        shown.event(),
+        shown.detail(),
+        shown.since());
+  }
+
+  private static BehindFlow applying(Projection flow) {
+    return new BehindFlow(
+        flow.flowId(),
+        flow.nextSeq(),
+        BehindFlow.UNBOUNDED,
+        flow.lastSeq(),
+        BehindFlow.Cause.APPLYING,
+        "ready",
+        Optional.empty(),
+        Optional.empty(),
+        Instant.EPOCH);
+  }
+
+  private static BehindFlow of(Stall stall) {
+    return switch (stall.step()) {
+      case StepOutcome.Gap(long seq) ->
+          new BehindFlow(
+              stall.flowId(),
+              seq,
+              seq - 1,
+              seq - 1,
+              BehindFlow.Cause.GAP,
+              "missing",
+              Optional.empty(),
+              Optional.empty(),
+              stall.since());
+      case StepOutcome.Blocked(var event, long seq, var reason) ->
+          new BehindFlow(
+              stall.flowId(),
+              seq,
+              BehindFlow.UNBOUNDED,
+              seq - 1,
+              BehindFlow.Cause.BLOCKED,
+              reason.word(),
+              Optional.of(event),
+              Optional.empty(),
+              stall.since());
+    };
+  }
+
+  private static BehindFlow of(Parked flow) {
+    return new BehindFlow(
+        flow.flow(),
+        flow.seq(),
+        flow.seq() - 1,
+        flow.seq() - 1,
+        flow.isStalled() ? BehindFlow.Cause.PARKED : BehindFlow.Cause.APPLYING,
+        flow.reason().word(),
+        flow.event(),
+        Optional.of(flow.detail()),
+        flow.since());
+  }
+
+  private static BehindFlow of(Unhandled event) {
+    var detail =
+        "Subscription " + event.subscription() + event.reason().map(": "::concat).orElse(".");
+    return new BehindFlow(
+        event.flow(),
+        event.seq(),
+        BehindFlow.UNBOUNDED,
+        BehindFlow.UNBOUNDED,
+        BehindFlow.Cause.UNHANDLED,
+        event.cause().word(),
+        Optional.empty(),
+        Optional.of(detail),
+        event.since());
+  }
+}

@@ -1,0 +1,91 @@
+package dev.inorder.consumer.upstream;
+
+import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.consumer.inbox.ReceiveOutcome;
+import dev.inorder.consumer.recovery.OperatorActions;
+import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
+import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.BehindFlow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The inbox of one upstream, as one store keeps it. Each method is one whole transaction. */
+public interface UpstreamInbox {
+  /** What the next fetch starts from. */
+  State state();
+
+  /**
+   * Stores a page's events together with its cursor, or nothing if another process or an operator
+   * has changed the state since.
+   */
+  Optional<Kept> keep(Feed.Fetch request, Feed.Page page, Definition.From from);
+
+  /**
+   * Takes or renews the lease, and publishes how fetching goes. The lease only saves work.
+   *
+   * @return false if another replica holds it
+   */
+  boolean lease(Lease lease, Contact contact);
+
+  /** Whether another replica holds the lease. */
+  boolean isLeased(String owner);
+
+  Status status();
+
+  /**
+   * One snapshot of the inbox.
+   *
+   * @param consumer the identity of its database
+   * @param place its schema or file
+   * @param from empty until the first page is stored
+   * @param actions the operator actions that the producer has yet to hear of
+   * @param due the parked flows whose backoff is over
+   */
+  record State(
+      String consumer,
+      String place,
+      Optional<SourceId> source,
+      Optional<Definition.From> from,
+      String cursor,
+      long version,
+      Report report,
+      List<OperatorActions.Action> actions,
+      List<Parked> due) {}
+
+  /** The flows that are behind the cursor, and whether those are all. */
+  record Report(List<BehindFlow> behind, boolean isComplete, long stalledFlows) {}
+
+  /** What became of a page's events, and the flows that are parked for a new reason. */
+  record Kept(
+      List<ReceiveOutcome> outcomes,
+      Map<EventId, EventContext> contexts,
+      Set<Event> voided,
+      List<Parked> parked) {}
+
+  /** A lease of no duration releases it. A forced one is taken from its holder. */
+  record Lease(String owner, Duration duration, boolean isForced) {}
+
+  /**
+   * When the producer last responded, how many events were left then, and what has failed since.
+   */
+  record Contact(Optional<Instant> at, long lag, Optional<Failure> failure) {
+    public static final Contact NONE = new Contact(Optional.empty(), 0, Optional.empty());
+  }
+
+  /** Why fetching fails. */
+  record Failure(String message, Instant since) {}
+
+  /** What every replica can show. */
+  record Status(
+      Optional<SourceId> source,
+      Optional<Definition.From> from,
+      Contact contact,
+      long parkedFlows) {}
+}

@@ -1,0 +1,132 @@
+package dev.inorder.node.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The nodes of one test, each with databases of its own on one engine. */
+abstract class Network {
+  static final String SIGNED = "{'actor':'ann','reason':'a test'}";
+  static final String BEGINNING = "from: beginning";
+
+  private static final AtomicInteger DATABASES = new AtomicInteger();
+  private static Optional<String> server = Optional.empty();
+
+  @TempDir Path folder;
+
+  private final Deque<TestNode> nodes = new ArrayDeque<>();
+
+  @AfterEach
+  void closeNodes() {
+    nodes.forEach(TestNode::close);
+  }
+
+  static void eventually(ThrowingRunnable assertion) {
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .pollInterval(Duration.ofMillis(50))
+        .untilAsserted(assertion);
+  }
+
+  TestNode node(Engine engine, String name) throws IOException, SQLException {
+    return node(
+        name, engine == Engine.SQLITE ? Optional.empty() : Optional.of(newDatabase("template1")));
+  }
+
+  TestNode node(String name, Optional<String> database) throws IOException {
+    nodes.push(new TestNode(name, folder.resolve(name + nodes.size()), database));
+    return nodes.getFirst();
+  }
+
+  /** A running node {@code orders} with the types {@code order} and {@code refund}. */
+  TestNode orders(Engine engine) throws IOException, SQLException {
+    return node(engine, "orders").define("order", "").define("refund", "").start("");
+  }
+
+  /** A running node that has fetched from an upstream. */
+  TestNode reader(Engine engine, String name, TestNode upstream, String options)
+      throws IOException, SQLException {
+    var reader = node(engine, name).start(upstreams(upstream.asUpstream(options)));
+    eventually(() ->
+        assertThat(reader.upstream().path("state").asText())
+            .as("%s", reader.upstream())
+            .isEqualTo("reading"));
+    return reader;
+  }
+
+  static String upstreams(String... entries) {
+    return "upstreams: { " + String.join(", ", entries) + " }";
+  }
+
+  /** Copies the data of a node, and returns what puts the copy back. Both restart the node. */
+  Callable<TestNode> backUp(TestNode node) throws IOException, SQLException {
+    node.stop();
+    var data = node.folder.resolve("data/" + node.name);
+    var copy =
+        node.database().isPresent()
+            ? nameOf(newDatabase(nameOf(node.database().get())))
+            : copy(data, node.folder.resolve("copy"));
+    node.restart();
+    return () -> {
+      node.stop();
+      if (node.database().isPresent()) {
+        onServer("DROP DATABASE " + nameOf(node.database().get()) + " WITH (FORCE)");
+        onServer("ALTER DATABASE " + copy + " RENAME TO " + nameOf(node.database().get()));
+      } else {
+        Files.move(data, node.folder.resolve("lost"));
+        Files.move(Path.of(copy), data);
+      }
+      return node.restart();
+    };
+  }
+
+  private static String copy(Path from, Path to) throws IOException {
+    Files.createDirectory(to);
+    try (var files = Files.list(from)) {
+      for (var file : files.toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    }
+    return to.toString();
+  }
+
+  private static String newDatabase(String template) throws SQLException {
+    var name = "node" + DATABASES.incrementAndGet();
+    onServer("CREATE DATABASE " + name + " TEMPLATE " + template);
+    return server().replace("/postgres?", "/" + name + "?");
+  }
+
+  private static String nameOf(String url) {
+    return url.replaceFirst(".*/(\\w+)\\?.*", "$1");
+  }
+
+  private static void onServer(String sql) throws SQLException {
+    try (var connection = DriverManager.getConnection(server());
+        var statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static synchronized String server() {
+    server =
+        server.or(
+            () -> Optional.of(PostgresServer.newPlace().replaceFirst("&currentSchema=.*", "")));
+    return server.get();
+  }
+}

@@ -1,0 +1,122 @@
+package dev.inorder.producer.feed;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.event.TraceParent;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.kit.http.Problem;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Timestamp;
+import dev.inorder.producer.api.ProducerJson;
+import dev.inorder.producer.reader.ReaderRoutes;
+import java.util.List;
+
+/** The route by which readers fetch. */
+public record FeedRoutes(Fetching fetching) {
+  /** Enough for a full report whose texts are all escaped. */
+  private static final int REQUEST_BYTES = 8 * 1024 * 1024;
+
+  public List<Route> routes() {
+    return List.of(Route.post(Role.FEED, "/readers/{name}/fetch", this::fetch));
+  }
+
+  /** For the consumer of the same process, which needs no token. */
+  public Response fetchLocally(String name, byte[] body) throws InterruptedException {
+    try {
+      return respond(FetchRequests.read(name, "127.0.0.1", TypeFilter.parse(""), body));
+    } catch (Refused e) {
+      return e.problem().answer();
+    }
+  }
+
+  private Response fetch(Request request) throws InterruptedException {
+    var name = ReaderRoutes.name(request);
+    var allowed =
+        request
+            .feedTypes(name)
+            .orElseThrow(() ->
+                new Refused(
+                    ProblemCode.FORBIDDEN.problem(
+                        "the token belongs to another reader than %s; this one needs a token feed:%<s:TOKEN"
+                            .formatted(name))));
+    return respond(
+        FetchRequests.read(
+            name, request.address(), TypeFilter.of(allowed), request.json(REQUEST_BYTES)));
+  }
+
+  private Response respond(Fetch request) throws InterruptedException {
+    return switch (fetching.fetch(request)) {
+      case FetchOutcome.AnotherProducer(var expected, var actual) ->
+          conflict(
+              "another_producer",
+              "Another producer",
+              "this producer's name is %s, not %s; correct the upstream's URL or its name"
+                  .formatted(actual, expected));
+      case FetchOutcome.AnotherSource(var expected) ->
+          conflict(
+              "another_source",
+              "Another source",
+              "this producer's database is %s, but the reader has read from %s"
+                  .formatted(fetching.producer().source(), expected));
+      case FetchOutcome.AnotherConsumer(var known) ->
+          conflict(
+              "another_consumer",
+              "Another consumer",
+              ("the reader %s belongs to the database %s, and this request comes from %s. Give each service its own name, or"
+                      + " restore the first database. To start over, which handles all events again, run"
+                      + " ./inorder readers delete %1$s at the producer")
+                  .formatted(known.name(), known.consumer(), request.caller().consumer()));
+      case FetchOutcome.TooManyReaders _ ->
+          conflict(
+              "too_many_readers",
+              "Too many readers",
+              "this producer has %d readers, which is the limit; delete one that is no longer needed"
+                  .formatted(FeedLimits.READERS));
+      case FetchOutcome.Restored _ ->
+          new Problem(
+                  503,
+                  "restored",
+                  "The producer was restored",
+                  "the producer was restored to an older state and serves no reader until you run ./inorder resume there")
+              .answer();
+      case FetchOutcome.Served(var page, boolean isRewound) ->
+          Response.json(200, json(page).put("rewound", isRewound));
+    };
+  }
+
+  private static Response conflict(String code, String title, String detail) {
+    return new Problem(409, code, title, detail).answer();
+  }
+
+  private ObjectNode json(Page page) {
+    var body = ProducerJson.object().put("source", fetching.producer().source().value());
+    body.put("cursor", page.cursor()).put("lag", page.lag());
+    var definitions = body.putArray("definitions");
+    page.definitions()
+        .forEach(each ->
+            definitions
+                .addObject()
+                .put("type", each.type())
+                .put("digest", each.digest())
+                .put("definition", each.json()));
+    var events = body.putArray("events");
+    page.entries().forEach(entry -> events.add(json(entry)));
+    var ends = body.putArray("ends");
+    page.ends()
+        .forEach((flow, seq) -> ends.addObject().put("flow_id", flow.value()).put("seq", seq));
+    return body;
+  }
+
+  private static ObjectNode json(Page.Entry entry) {
+    var event = ProducerJson.object().put("flow_id", entry.flow().value()).put("seq", entry.seq());
+    entry.body().ifPresentOrElse(body -> event.put("body", body), () -> event.put("damaged", true));
+    entry.history().ifPresent(history -> event.put("history", history));
+    entry.committedAt().ifPresent(at -> event.put("committed_at", Timestamp.of(at)));
+    entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
+    return event;
+  }
+}

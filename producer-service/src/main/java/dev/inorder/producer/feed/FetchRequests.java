@@ -1,0 +1,177 @@
+package dev.inorder.producer.feed;
+
+import dev.inorder.event.Fault;
+import dev.inorder.event.Fields;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Json;
+import dev.inorder.event.Limits;
+import dev.inorder.event.Signature;
+import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.flowtypes.JsonRequests;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.service.ServiceName;
+import dev.inorder.producer.reader.ReaderReport;
+import dev.inorder.types.FlowType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Reads a fetch. A newer reader may send members that are not known here. */
+final class FetchRequests {
+  private static final int LONGEST_WAIT_MS = 30_000;
+  private static final int LARGEST_PORT = 65_535;
+
+  private final Fields fields;
+
+  private FetchRequests(Fields fields) {
+    this.fields = fields;
+  }
+
+  /**
+   * Reads the body of a reader's request.
+   *
+   * @param host the address that it came from
+   * @param allowed the types that its token permits
+   * @throws Refused if it has a fault, or requests another type
+   */
+  static Fetch read(String name, String host, TypeFilter allowed, byte[] body) {
+    return new FetchRequests(Fields.ofAnswer(JsonRequests.parse(body))).fetch(name, host, allowed);
+  }
+
+  private Fetch fetch(String name, String host, TypeFilter allowed) {
+    var caller = caller(name, host);
+    var from =
+        JsonRequests.text(
+            fields, "from", "must be beginning or now", text -> text.matches("beginning|now"));
+    var filter = TypeFilter.of(texts("types", FlowType.NAME_RULE, FlowType::isName));
+    var cursor =
+        JsonRequests.optionalText(
+            fields,
+            "cursor",
+            "must be a cursor of this feed",
+            text -> text.length() <= Cursor.LONGEST);
+    var request =
+        new Fetch(
+            caller,
+            from.equals(Optional.of("now")),
+            filter.types().isEmpty() ? allowed : filter,
+            cursor.orElse(""),
+            flows(),
+            whole("max", 1, FeedLimits.PAGE_EVENTS).orElse(FeedLimits.PAGE_EVENTS),
+            Duration.ofMillis(whole("wait_ms", 0, LONGEST_WAIT_MS).orElse(0)),
+            Set.copyOf(texts("definitions", "must be a digest", _ -> true)),
+            report());
+    if (request.filter().toString().length() > Cursor.LONGEST / 2) {
+      fields.fault("types", "must have at most " + Cursor.LONGEST / 2 + " characters in all");
+    }
+    JsonRequests.requireNone(fields.faults());
+    if (!allowed.covers(request.filter())) {
+      throw new Refused(
+          ProblemCode.FORBIDDEN.problem(
+              "reader %s requests the types %s, but its token permits only %s"
+                  .formatted(name, filter, allowed)));
+    }
+    return request;
+  }
+
+  private Fetch.Caller caller(String name, String host) {
+    var consumer =
+        JsonRequests.text(
+            fields,
+            "consumer",
+            "must be 1 to 64 characters of A-Z a-z 0-9 . _ -",
+            text -> text.matches("[A-Za-z0-9._-]{1,64}"));
+    var scheme = fields.has("tls") && fields.flag("tls").orElse(false) ? "https" : "http";
+    var address = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    return new Fetch.Caller(
+        name,
+        consumer.orElse(""),
+        whole("port", 1, LARGEST_PORT).map(port -> scheme + "://" + address + ":" + port),
+        JsonRequests.optionalText(
+            fields, "producer", "must be " + ServiceName.RULE, ServiceName::isValid),
+        fields.has("source")
+            ? fields.spelled("source", SourceId.RULE, SourceId::parse)
+            : Optional.empty());
+  }
+
+  private SequencedMap<FlowId, Long> flows() {
+    SequencedMap<FlowId, Long> flows = new LinkedHashMap<>();
+    JsonRequests.objects(
+            fields,
+            "flows",
+            FeedLimits.FLOWS_BY_SEQ,
+            each -> {
+              var seq =
+                  each.whole(
+                      "after_seq",
+                      "must be a seq or 0",
+                      number -> number >= 0 && number <= Limits.LARGEST_INTEGER);
+              return each.flowId("flow_id")
+                  .flatMap(flow -> seq.map(after -> Map.entry(flow, after)));
+            })
+        .forEach(flow -> flows.put(flow.getKey(), flow.getValue()));
+    return flows;
+  }
+
+  /** A request without {@code complete} proves nothing. */
+  private ReaderReport report() {
+    return new ReaderReport(
+        JsonRequests.objects(fields, "behind", FeedLimits.REPORTED_FLOWS, BehindFlow::read),
+        fields.has("complete") && fields.flag("complete").orElse(false),
+        whole("stalled_flows", 0, Integer.MAX_VALUE).orElse(0),
+        JsonRequests.objects(fields, "decisions", FeedLimits.DECISIONS, FetchRequests::decision));
+  }
+
+  private static Optional<ReaderReport.Decision> decision(Fields each) {
+    var act =
+        JsonRequests.text(each, "act", "must be an action", text -> text.matches("[a-z_]{1,64}"));
+    var flow = each.flowId("flow_id");
+    var seq = each.seq("seq");
+    var digest = each.digest("digest");
+    return Signature.read(each)
+        .filter(_ -> each.faults().isEmpty())
+        .map(by ->
+            new ReaderReport.Decision(
+                act.orElseThrow(),
+                flow.orElseThrow(),
+                seq.orElseThrow(),
+                digest.orElseThrow(),
+                by));
+  }
+
+  private Optional<Integer> whole(String name, int least, int most) {
+    return fields.has(name)
+        ? fields
+            .whole(
+                name,
+                "must be an integer from " + least + " to " + most,
+                number -> least <= number && number <= most)
+            .map(Math::toIntExact)
+        : Optional.empty();
+  }
+
+  private List<String> texts(String name, String rule, Predicate<String> isValid) {
+    List<String> texts = new ArrayList<>();
+    var elements =
+        fields.has(name)
+            ? fields.elements(name, 0, Limits.BATCH_EVENTS).orElse(List.of())
+            : List.<Json>of();
+    for (int i = 0; i < elements.size(); i++) {
+      if (elements.get(i) instanceof Json.Text text && isValid.test(text.value())) {
+        texts.add(text.value());
+      } else {
+        fields.fault(new Fault("/" + name + "/" + i, rule));
+      }
+    }
+    return texts;
+  }
+}

@@ -1,0 +1,176 @@
+package dev.inorder.producer.feed;
+
+import dev.inorder.event.SourceId;
+import dev.inorder.producer.progress.Watches;
+import dev.inorder.producer.reader.Reader;
+import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.recovery.Recovery;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Serves a fetch: admits the reader, decides where it goes on, and waits for events.
+ *
+ * @param clock the same at all replicas
+ * @param rewinds told of each reader that is sent back because its cursor is not of this feed
+ */
+public record Fetching(
+    Producer producer,
+    Feed feed,
+    FeedHead head,
+    Readers readers,
+    Recovery recovery,
+    Watches watches,
+    InstantSource clock,
+    Consumer<String> rewinds) {
+  /**
+   * Progress is written no more often unless somebody waits for it, so it costs no row per event.
+   */
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
+
+  /** This producer, as its readers know it. */
+  public record Producer(Optional<String> name, SourceId source, boolean hasRelay) {}
+
+  FetchOutcome fetch(Fetch request) throws InterruptedException {
+    var caller = request.caller();
+    if (caller.producer().isPresent()
+        && producer.name.isPresent()
+        && !caller.producer().equals(producer.name)) {
+      return new FetchOutcome.AnotherProducer(caller.producer().get(), producer.name.get());
+    }
+    if (caller.source().filter(source -> !source.equals(producer.source)).isPresent()) {
+      return new FetchOutcome.AnotherSource(caller.source().get());
+    }
+    long seen = head.begin();
+    var place = feed.locate(request);
+    var reader = place.reader().or(() -> create(request, place));
+    if (reader.isEmpty()) {
+      return new FetchOutcome.TooManyReaders();
+    }
+    if (!reader.get().consumer().equals(caller.consumer())) {
+      return new FetchOutcome.AnotherConsumer(reader.get());
+    }
+    place.lostIn().ifPresent(epoch -> recovery.lost(epoch, "reader " + caller.name()));
+    return isRestored(request, place)
+        ? new FetchOutcome.Restored()
+        : serve(request, place, reader.get(), seen);
+  }
+
+  /**
+   * After pg_upgrade, the readers stand in for the relay's consumer in saying that nothing was
+   * lost.
+   */
+  public void confirmUpgrade() {
+    var epoch = recovery.epoch();
+    if (!producer.hasRelay
+        && epoch.awaitsConfirmation()
+        && readers.all().stream()
+            .allMatch(each -> each.isAhead(epoch).equals(Optional.of(false)))) {
+      recovery.compare(Optional.empty());
+    }
+  }
+
+  private Optional<Reader> create(Fetch request, Feed.Place place) {
+    boolean isNew = request.cursor().isEmpty();
+    long start = 0;
+    if (request.isFromNow() && isNew) {
+      head.catchUp();
+      start = feed.locate(request).head();
+    } else if (request.isFromNow()) {
+      start = place.shared();
+    }
+    var caller = request.caller();
+    return readers.create(
+        new Reader(
+            caller.name(),
+            caller.consumer(),
+            request.filter(),
+            caller.url(),
+            start,
+            new Reader.Progress(isNew ? start : place.shared(), start, 0, clock.instant()),
+            Optional.empty()));
+  }
+
+  /** A restored producer serves nobody, and notes who has events that it lost. */
+  private boolean isRestored(Fetch request, Feed.Place place) {
+    recovery
+        .epoch()
+        .restored()
+        .ifPresent(restored -> {
+          boolean isAhead = !request.cursor().isEmpty() && place.held().isEmpty();
+          readers.compared(
+              request.caller().name(),
+              request.caller().url(),
+              new Reader.Comparison(restored.since(), isAhead),
+              clock.instant());
+          confirmUpgrade();
+        });
+    return recovery.isRestored();
+  }
+
+  private FetchOutcome serve(Fetch request, Feed.Place place, Reader reader, long seen)
+      throws InterruptedException {
+    boolean isWidened =
+        place.held().filter(cursor -> !cursor.filter().covers(request.filter())).isPresent();
+    boolean isLost = place.held().isEmpty() && !request.cursor().isEmpty();
+    long after =
+        place.held().isPresent() && !isWidened
+            ? place.shared()
+            : Math.max(reader.start(), isWidened ? 0 : place.shared());
+    if (isLost) {
+      rewinds.accept(reader.name());
+    }
+    var contact =
+        new Readers.Contact(
+            reader.name(),
+            request.filter(),
+            request.caller().url(),
+            after,
+            request.report(),
+            clock.instant());
+    var delay = delay(reader, contact);
+    if (!delay.isPositive()) {
+      record(contact);
+    }
+    var idle =
+        place.idle().filter(_ -> after >= place.head() && !isWidened && request.flows().isEmpty());
+    if (idle.isPresent() && !await(seen, request.longestWait(), delay, contact)) {
+      return new FetchOutcome.Served(idle.get(), false);
+    }
+    return new FetchOutcome.Served(feed.read(request, after), isLost || isWidened);
+  }
+
+  /** Waits for events, and records a contact that was put off when its time has come. */
+  private boolean await(long seen, Duration longest, Duration delay, Readers.Contact contact)
+      throws InterruptedException {
+    if (!delay.isPositive() || delay.compareTo(longest) > 0) {
+      return head.await(seen, longest);
+    }
+    if (head.await(seen, delay)) {
+      return true;
+    }
+    record(contact);
+    return head.await(seen, longest.minus(delay));
+  }
+
+  /** How long the record of a contact can wait. What takes progress back or is said once cannot. */
+  private Duration delay(Reader reader, Readers.Contact contact) {
+    var progress = reader.progress();
+    boolean isUrgent =
+        contact.fetched() < progress.fetched()
+            || !contact.filter().equals(reader.filter())
+            || !contact.report().decisions().isEmpty()
+            || contact.report().stalledFlows() != progress.stalledFlows()
+            || (watches.flows() > 0 && contact.fetched() != progress.proven());
+    var left = REPORT_INTERVAL.minus(Duration.between(progress.seenAt(), contact.at()));
+    return isUrgent || left.compareTo(REPORT_INTERVAL) > 0 ? Duration.ZERO : left;
+  }
+
+  private void record(Readers.Contact contact) {
+    if (readers.record(contact)) {
+      watches.allChanged();
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package dev.inorder.producer.feed;
+
+import static java.util.Comparator.comparingLong;
+
+import dev.inorder.event.DeliveredEvent;
+import dev.inorder.event.Digest;
+import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Signature;
+import dev.inorder.event.StoredBody;
+import dev.inorder.event.TraceParent;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.producer.append.Flow;
+import dev.inorder.producer.append.FlowTable;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects the events of one page from the outbox and its archive, within the page's limits. */
+final class SqlFeedEvents {
+  /** Longer bodies are read once it is known that they fit into the page. */
+  private static final String ROWS =
+      """
+      SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= 1024 THEN body END,
+        history, committed_at, traceparent, (SELECT coalesce(type, '') FROM flow WHERE flow.flow_id = outbox.flow_id)
+      FROM outbox WHERE %1$s
+      UNION ALL
+      SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= 1024 THEN body END,
+        history, committed_at, NULL, (SELECT type FROM flow WHERE flow.flow_id = typed_archive.flow_id)
+      FROM typed_archive WHERE %1$s\
+      """;
+
+  private static final Sql AT =
+      new Sql(
+          "position IN (SELECT value FROM json_each(?1))",
+          "position = ANY (ARRAY(SELECT CAST(value AS bigint) FROM json_each(?1)))");
+
+  private static final Sql ROWS_AT = Sql.on(ROWS, AT.sqlite(), AT.postgres());
+  private static final String ROWS_OF_FLOW =
+      ROWS.formatted("flow_id = ?1 AND seq BETWEEN ?2 AND ?3");
+
+  private static final Sql BODIES =
+      Sql.on(
+          "SELECT position, body FROM outbox WHERE %1$s UNION ALL SELECT position, body FROM typed_archive WHERE %1$s",
+          AT.sqlite(), AT.postgres());
+
+  /** The reader's own voids take precedence over those of the relay's consumer. */
+  private static final String VOIDS =
+      """
+      SELECT digest, actor, reason, 0 FROM voided WHERE flow_id IN (?1)
+      UNION ALL
+      SELECT digest, actor, reason, 1 FROM reader_decision WHERE flow_id IN (?1) AND reader = ?2 AND act = 'void'
+      ORDER BY 4\
+      """;
+
+  private final Snapshot view;
+  private final Fetch request;
+  private final List<Stored> taken = new ArrayList<>();
+  private final Map<FlowId, Long> ends = new LinkedHashMap<>();
+  private long bytes;
+
+  SqlFeedEvents(Snapshot view, Fetch request) {
+    this.view = view;
+    this.request = request;
+  }
+
+  /**
+   * A row as it is, since any column may be damaged.
+   *
+   * @param type an empty text for the built-in flow; absent if the row names no flow
+   */
+  private record Stored(
+      long position,
+      String event,
+      String flow,
+      long seq,
+      long bytes,
+      Optional<String> body,
+      Optional<String> history,
+      Optional<Instant> committedAt,
+      Optional<String> trace,
+      Optional<String> type) {
+    static Stored read(Row row) {
+      return new Stored(
+          row.integer(1),
+          row.text(2),
+          row.text(3),
+          row.integer(4),
+          row.integer(5),
+          row.optionalText(6),
+          row.optionalText(7),
+          row.time(8),
+          row.optionalText(9),
+          row.optionalText(10));
+    }
+  }
+
+  private record Framed(EventId eventId, FlowId flowId, long seq, String body)
+      implements StoredBody {}
+
+  /** Adds the feed's events after a number, and returns the last number that is covered. */
+  long addAfter(long after) {
+    var slots = FeedRunTable.slots(view, after + 1, after + request.limit());
+    var rows =
+        view.map(
+            ROWS_AT.in(view),
+            row -> row.integer(1),
+            Stored::read,
+            slots.stream().map(FeedRunTable.Slot::position).toList());
+    long last = after;
+    for (int i = 0; i < slots.size() && !isFull(); i++) {
+      Optional.ofNullable(rows.get(slots.get(i).position()))
+          .filter(row -> row.type.map(this::matches).orElse(true))
+          .ifPresent(this::add);
+      last = slots.get(i).number();
+    }
+    return last;
+  }
+
+  /** Adds a flow's share of the page. A flow that the filter excludes has no events. */
+  void addFlow(FlowId id, long afterSeq) {
+    if (isFull()) {
+      return;
+    }
+    var flow = FlowTable.find(view, id).filter(found -> matches(found.type().orElse("")));
+    ends.put(id, flow.map(Flow::seq).orElse(0L));
+    if (flow.isPresent()) {
+      long last = afterSeq + Math.max(1, request.limit() / request.flows().size());
+      view.list(ROWS_OF_FLOW, Stored::read, id.value(), afterSeq + 1, last).stream()
+          .sorted(comparingLong(Stored::seq))
+          .takeWhile(_ -> !isFull())
+          .forEachOrdered(this::add);
+    }
+  }
+
+  Map<FlowId, Long> ends() {
+    return ends;
+  }
+
+  List<Page.Entry> entries() {
+    if (taken.isEmpty()) {
+      return List.of();
+    }
+    var large = taken.stream().filter(row -> row.body.isEmpty()).map(Stored::position).toList();
+    Map<Long, String> bodies =
+        large.isEmpty()
+            ? Map.of()
+            : view.map(BODIES.in(view), row -> row.integer(1), row -> row.text(2), large);
+    var voids =
+        view.map(
+            VOIDS,
+            row -> row.text(1),
+            row -> new Signature(row.text(2), row.text(3)),
+            taken.stream().map(Stored::flow).distinct().toList(),
+            request.caller().name());
+    return taken.stream()
+        .flatMap(row ->
+            entry(row, row.body.orElseGet(() -> bodies.getOrDefault(row.position, "")), voids)
+                .stream())
+        .toList();
+  }
+
+  private Optional<Page.Entry> entry(Stored row, String body, Map<String, Signature> voids) {
+    if (row.type.isEmpty()) {
+      // The row's flow ID is damaged, so only the body can say which flow has to wait.
+      return StoredBody.parse(body)
+          .filter(event -> matches(event.kind().type().orElse("")))
+          .map(event ->
+              new Page.Entry(
+                  event.flowId(),
+                  event.seq(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty()));
+    }
+    var flow = new FlowId(row.flow);
+    var intact =
+        EventId.parse(row.event)
+            .filter(event -> new Framed(event, flow, row.seq, body).isFramed())
+            .map(_ ->
+                DeliveredEvent.write(
+                    body,
+                    voids.isEmpty()
+                        ? Optional.empty()
+                        : Optional.ofNullable(voids.get(Digest.of(body).value()))));
+    return Optional.of(
+        new Page.Entry(
+            flow,
+            row.seq,
+            intact,
+            row.history,
+            row.committedAt,
+            row.trace.flatMap(TraceParent::parse)));
+  }
+
+  private boolean matches(String type) {
+    return !type.isEmpty() && request.filter().matches(type);
+  }
+
+  private void add(Stored row) {
+    taken.add(row);
+    bytes += row.bytes;
+  }
+
+  private boolean isFull() {
+    return bytes >= FeedLimits.PAGE_BYTES || taken.size() >= request.limit();
+  }
+}

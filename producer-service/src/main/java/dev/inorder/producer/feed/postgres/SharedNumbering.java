@@ -1,0 +1,163 @@
+package dev.inorder.producer.feed.postgres;
+
+import dev.inorder.producer.feed.Numbering;
+import dev.inorder.producer.feed.postgres.OpenSpans.Run;
+import dev.inorder.producer.feed.postgres.OpenSpans.Visibility;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Numbers what one snapshot shows, in the order of the positions. That keeps each flow's order,
+ * because a flow's next event is appended only after the one before is committed. Any replica may
+ * number: of two that do so at once, one violates the primary key and runs again.
+ */
+public final class SharedNumbering implements Numbering {
+  /** Positions after the numbered ones that one transaction looks at. */
+  private static final int POSITIONS = 100_000;
+
+  private static final String STATE =
+      """
+      SELECT coalesce(first_number + length - 1, 0), coalesce(first_position + length - 1, 0), coalesce(open_spans, ''),
+        CAST(pg_current_snapshot() AS text),
+        greatest((SELECT max(position) FROM outbox_log), (SELECT max(position) FROM typed_archive))
+      FROM (SELECT) AS always LEFT JOIN (SELECT * FROM feed_run ORDER BY first_number DESC LIMIT 1) AS last ON true\
+      """;
+
+  /**
+   * The runs of positions in some ranges. Consecutive ones have the same difference to their row
+   * numbers.
+   */
+  private static final String RUNS =
+      """
+      SELECT min(position), max(position) FROM (
+        SELECT position, position - row_number() OVER (ORDER BY position) AS run
+        FROM (%s) AS range, LATERAL (
+          SELECT position FROM outbox_log WHERE position BETWEEN first AND last
+          UNION ALL
+          SELECT position FROM typed_archive WHERE position BETWEEN first AND last
+          OFFSET 0
+        ) AS found
+      ) AS numbered GROUP BY run ORDER BY 1\
+      """;
+
+  private static final String AFTER_TOP =
+      RUNS.formatted(
+          """
+          SELECT first, first + ?2 AS last FROM least(
+            (SELECT min(position) FROM outbox_log WHERE position > ?1),
+            (SELECT min(position) FROM typed_archive WHERE position > ?1)
+          ) AS first\
+          """);
+
+  /** Each hole ends where a numbered run begins. */
+  private static final String IN_HOLES =
+      RUNS.formatted(
+          """
+          SELECT greatest(lag(first_position + length) OVER (ORDER BY first_position), ?1) AS first, first_position - 1 AS last
+          FROM feed_run
+          WHERE first_position BETWEEN coalesce((SELECT max(first_position) FROM feed_run WHERE first_position <= ?1), 0) AND ?2 + 1\
+          """);
+
+  private static final String OWN_ID = "SELECT CAST(CAST(pg_current_xact_id() AS text) AS bigint)";
+
+  private static final String ADD =
+      """
+      INSERT INTO feed_run (first_number, first_position, length, token, open_spans)
+      SELECT * FROM unnest(?1::bigint[], ?2::bigint[], ?3::bigint[], ?4::text[], ?5::text[])\
+      """;
+
+  private final Database database;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /** The last state in which there was nothing to number. */
+  private volatile String searched = "";
+
+  public SharedNumbering(Database database) {
+    this.database = database;
+    database.onReconnect(_ -> searched = "");
+  }
+
+  private record State(long head, OpenSpans open, Visibility seen, long lastPosition) {
+    static State read(Row row) {
+      return new State(
+          row.integer(1),
+          OpenSpans.parse(row.text(3), row.integer(2)),
+          Visibility.parse(row.text(4)),
+          row.integer(5));
+    }
+
+    boolean mayHaveNews() {
+      return lastPosition > open.top()
+          || open.spans().stream().anyMatch(span -> span.mayHaveGrown(seen));
+    }
+
+    String fingerprint() {
+      return head
+          + " "
+          + lastPosition
+          + " "
+          + open.spans().stream().map(span -> seen.openBelow(span.bound())).toList();
+    }
+  }
+
+  /**
+   * What a transaction saw, the last number after it, and whether it left visible positions out.
+   */
+  private record Pass(State state, long head, boolean hasMore) {}
+
+  @Override
+  public long catchUp() {
+    var state = database.peek(STATE, State::read).orElseThrow();
+    if (!state.mayHaveNews() || state.fingerprint().equals(searched)) {
+      return state.head;
+    }
+    lock.lock();
+    try {
+      Pass pass;
+      do {
+        pass = database.write(SharedNumbering::number);
+      } while (pass.hasMore);
+      searched = pass.head == pass.state.head ? pass.state.fingerprint() : "";
+      return pass.head;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static Pass number(Transaction tx) {
+    tx.reusePlans();
+    var state = tx.one(STATE, State::read);
+    Row.Reader<Run> reader = row -> new Run(row.integer(1), row.integer(2));
+    List<Run> runs = new ArrayList<>();
+    state.open.spans().stream()
+        .filter(span -> span.mayHaveGrown(state.seen))
+        .forEach(span -> runs.addAll(tx.list(IN_HOLES, reader, span.first(), span.last())));
+    var tail = tx.list(AFTER_TOP, reader, state.open.top(), POSITIONS);
+    runs.addAll(tail);
+    if (runs.isEmpty()) {
+      return new Pass(state, state.head, false);
+    }
+    var open = state.open.after(tail, state.seen, tx.one(OWN_ID, row -> row.integer(1)));
+    var token = Long.toHexString(ThreadLocalRandom.current().nextLong());
+    List<List<?>> rows = new ArrayList<>();
+    long head = state.head;
+    for (var run : runs) {
+      long length = run.last() - run.first() + 1;
+      rows.add(
+          List.of(
+              head + 1,
+              run.first(),
+              length,
+              token,
+              rows.size() == runs.size() - 1 ? open.toString() : ""));
+      head += length;
+    }
+    tx.deferAll(ADD, rows);
+    return new Pass(state, head, open.top() < state.lastPosition);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.inorder.producer.inspect;
+
+import static java.util.Comparator.comparing;
+
+import dev.inorder.event.Holder;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.producer.append.Flow;
+import dev.inorder.producer.reader.ReaderProgress;
+import dev.inorder.producer.recovery.Epoch;
+import java.util.Optional;
+
+/** Explains a flow that waits for a reader. */
+final class ReaderExplanation {
+  private ReaderExplanation() {}
+
+  /** Of the first stalled reader, or else of the slowest; empty if all have applied everything. */
+  static Optional<Explanation> of(FlowReport report, Optional<Epoch.Restored> restored) {
+    return report.readers().stream()
+        .filter(reader -> reader.stalled().isPresent() || reader.applied() < report.flow().seq())
+        .min(
+            comparing((ReaderProgress reader) -> reader.stalled().isEmpty())
+                .thenComparing(ReaderProgress::applied))
+        .map(reader ->
+            reader
+                .stalled()
+                .map(flow -> stalled(reader.name(), flow))
+                .orElseGet(() -> behind(reader, restored)));
+  }
+
+  /** For a producer without a relay. */
+  static Explanation unread(Flow flow) {
+    var why =
+        flow.type()
+            .map(
+                "Seq 1 is committed, but no reader reads this flow: none reads the type %s, or all began after its last event."
+                    ::formatted)
+            .orElse("The flow has no type, so only a relay can deliver it, and the relay is off.");
+    var advice =
+        flow.type().isPresent()
+            ? "If a service needs it, add this producer to its upstreams with from: beginning."
+            : "Run the producer with a relay.";
+    return new Explanation(
+        Holder.NOBODY,
+        1,
+        Optional.empty(),
+        why,
+        advice,
+        "The flow's events are delivered in order.",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static Explanation behind(ReaderProgress reader, Optional<Epoch.Restored> restored) {
+    long seq = reader.applied() + 1;
+    var why =
+        "Seq %d is committed, but reader %s has not yet reported it as %s."
+            .formatted(seq, reader.name(), seq > reader.accepted() ? "accepted" : "applied");
+    return new Explanation(
+        restored.isPresent() ? Holder.OPERATOR : Holder.CONSUMER,
+        seq,
+        restored.map(Epoch.Restored::since),
+        why,
+        restored.isPresent()
+            ? "Run ./inorder resume: a restored producer serves no reader."
+            : "The reader fetches and applies it automatically. ./inorder readers shows its lag and last contact.",
+        "Later events follow.",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(reader.name()));
+  }
+
+  private static Explanation stalled(String reader, BehindFlow flow) {
+    var what =
+        switch (flow.cause()) {
+          case PARKED -> "Reader %s has parked the flow at seq %d: %s.";
+          case BLOCKED -> "Reader %s has accepted seq %d but cannot apply it: %s.";
+          case GAP, APPLYING -> "Reader %s waits for seq %d: %s.";
+          case UNHANDLED -> "Reader %s has applied seq %d but not handled it: %s.";
+        };
+    return new Explanation(
+        flow.cause() == BehindFlow.Cause.UNHANDLED ? Holder.CONSUMER : Holder.OPERATOR,
+        flow.seq(),
+        Optional.of(flow.since()),
+        what.formatted(reader, flow.seq(), flow.reason())
+            + flow.detail().map(" "::concat).orElse(""),
+        "Run ./inorder explain with --source at %s, which names the remedy.".formatted(reader),
+        "The reader continues with this flow's events, in order. Other readers are not affected.",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(reader));
+  }
+}

@@ -1,0 +1,102 @@
+package dev.inorder.producer.inspect;
+
+import static java.util.Comparator.comparingLong;
+
+import ch.qos.logback.core.filter.Filter;
+import dev.inorder.event.FlowId;
+import dev.inorder.producer.append.Advance;
+import dev.inorder.producer.append.AdvanceOutcome;
+import dev.inorder.producer.append.Flows;
+import dev.inorder.producer.append.TypedOnly;
+import dev.inorder.producer.reader.Readers;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The flows and the overview of a producer without a relay, where an event is accepted or applied
+ * once every reader of it says so.
+ */
+public record ReadersOnly(Flows flows, Overview overview, Supplier<List<Readers.Status>> readers)
+    implements Flows, Overview {
+  @Override
+  public List<AdvanceOutcome> advance(List<Advance> requests, int room) {
+    return new TypedOnly(flows::advance).advance(requests, room);
+  }
+
+  @Override
+  public Optional<FlowReport> find(FlowId flow) {
+    return flows.find(flow).map(ReadersOnly::atAll);
+  }
+
+  @Override
+  public Optional<Situation> situation(FlowId flow) {
+    return flows.situation(flow).map(ReadersOnly::atAll);
+  }
+
+  @Override
+  public List<FlowReport> list(Filter filter, Optional<FlowId> after, int limit) {
+    return flows.list(filter, after, limit).stream().map(ReadersOnly::atAll).toList();
+  }
+
+  /** What waits for a reader is found among the stalled and the recent flows. */
+  @Override
+  public Seen look(Selection selection) {
+    return switch (selection.show()) {
+      case TO_SEND ->
+          among(
+              selection,
+              Show.ALL,
+              report -> !report.readers().isEmpty() && report.accepted() < report.flow().seq());
+      case TO_APPLY -> among(selection, Show.ALL, report -> report.applied() < report.accepted());
+      case ALL, ATTENTION, GAP, BLOCKED, QUARANTINED, UNHANDLED ->
+          among(selection, selection.show(), _ -> true);
+    };
+  }
+
+  @Override
+  public Totals totals() {
+    return ofSlowest(overview.totals());
+  }
+
+  private Seen among(Selection selection, Show show, Predicate<FlowReport> isShown) {
+    var seen =
+        overview.look(
+            new Selection(show, selection.beginning(), selection.limit(), selection.type()));
+    var shown =
+        seen.flows().stream()
+            .map(ReadersOnly::atAll)
+            .filter(each -> isShown.test(each.report()))
+            .toList();
+    return new Seen(
+        ofSlowest(seen.totals()), shown, seen.hasMore() && shown.size() == seen.flows().size());
+  }
+
+  private Totals ofSlowest(Totals all) {
+    var slowest = readers.get().stream().max(comparingLong(Readers.Status::lag));
+    return new Totals(
+        all.committed(),
+        all.oldest(),
+        slowest.map(Readers.Status::lag).orElse(0L),
+        slowest.flatMap(Readers.Status::oldestUnread),
+        all.quarantined(),
+        all.gapFlows(),
+        all.blockedFlows(),
+        all.divergedFlows(),
+        all.unhandledFlows());
+  }
+
+  private static FlowReport atAll(FlowReport report) {
+    return report.atReaders(_ -> true);
+  }
+
+  private static Situation atAll(Situation situation) {
+    return new Situation(
+        atAll(situation.report()),
+        situation.shape(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+}

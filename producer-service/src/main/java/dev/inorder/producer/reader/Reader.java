@@ -1,0 +1,47 @@
+package dev.inorder.producer.reader;
+
+import dev.inorder.producer.feed.TypeFilter;
+import dev.inorder.producer.recovery.Epoch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A consumer that reads the feed.
+ *
+ * @param consumer the identity of its database
+ * @param url where its consumer listens, as seen from here
+ * @param start it reads the events after this number
+ */
+public record Reader(
+    String name,
+    String consumer,
+    TypeFilter filter,
+    Optional<String> url,
+    long start,
+    Progress progress,
+    Optional<Comparison> comparison) {
+  /** A live reader fetches more often than this. */
+  public static final Duration SILENCE = Duration.ofSeconds(30);
+
+  /**
+   * What it last reported.
+   *
+   * @param fetched the number of its cursor
+   * @param proven it has applied the events up to this number, except for its {@link BehindFlow}s
+   */
+  public record Progress(long fetched, long proven, long stalledFlows, Instant seenAt) {}
+
+  /** Whether it has events that the producer lost in the restore that was detected at that time. */
+  public record Comparison(Instant restoredAt, boolean isAhead) {}
+
+  /** Empty unless the producer is restored, and the reader has fetched since. */
+  public Optional<Boolean> isAhead(Epoch epoch) {
+    return epoch
+        .restored()
+        .flatMap(restored ->
+            comparison
+                .filter(each -> each.restoredAt.equals(restored.since()))
+                .map(Comparison::isAhead));
+  }
+}

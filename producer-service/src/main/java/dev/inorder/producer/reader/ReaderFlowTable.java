@@ -1,0 +1,122 @@
+package dev.inorder.producer.reader;
+
+import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Word;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.util.List;
+import java.util.Map;
+
+/** The tables {@code reader_flow} and {@code reader_decision}. */
+final class ReaderFlowTable {
+  private static final String SELECT =
+      "SELECT flow_id, seq, accepted, applied, cause, reason, event_id, detail, since, reader FROM reader_flow";
+
+  private static final String OF_READER = SELECT + " WHERE reader = ?";
+  private static final String OF_FLOW = SELECT + " WHERE flow_id = ?";
+  private static final String STALLED =
+      OF_READER + " AND cause <> 'applying' ORDER BY since, flow_id LIMIT ?";
+
+  private static final String ADD =
+      """
+      INSERT INTO reader_flow (flow_id, seq, accepted, applied, cause, reason, event_id, detail, since, reader)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+      """;
+
+  private static final String REMOVE =
+      "DELETE FROM reader_flow WHERE flow_id IN (?) AND reader = ?";
+
+  /** A reader can decide only on events that exist, which bounds the table. */
+  private static final String DECIDE =
+      """
+      INSERT INTO reader_decision (flow_id, reader, seq, act, digest, actor, reason)
+      SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7 FROM flow WHERE flow_id = ?1 AND seq >= ?3
+      ON CONFLICT (flow_id, reader, seq, act) DO UPDATE
+      SET digest = excluded.digest, actor = excluded.actor, reason = excluded.reason\
+      """;
+
+  private static final String DECISIONS =
+      "SELECT reader, act, seq FROM reader_decision WHERE flow_id = ? ORDER BY seq";
+
+  private ReaderFlowTable() {}
+
+  record Decided(String reader, String act, long seq) {}
+
+  static Map<FlowId, BehindFlow> ofReader(Snapshot view, String reader) {
+    return view.map(OF_READER, row -> new FlowId(row.text(1)), ReaderFlowTable::behind, reader);
+  }
+
+  /** By reader. */
+  static Map<String, BehindFlow> ofFlow(Snapshot view, FlowId flow) {
+    return view.map(OF_FLOW, row -> row.text(10), ReaderFlowTable::behind, flow.value());
+  }
+
+  static List<BehindFlow> stalled(Snapshot view, String reader, int limit) {
+    return view.list(STALLED, ReaderFlowTable::behind, reader, limit);
+  }
+
+  /** Writes only the rows that differ. */
+  static void replace(
+      Transaction tx,
+      String reader,
+      Map<FlowId, BehindFlow> before,
+      Map<FlowId, BehindFlow> after) {
+    var outdated = before.values().stream().filter(flow -> !flow.equals(after.get(flow.flow())));
+    var ids = outdated.map(flow -> flow.flow().value()).toList();
+    if (!ids.isEmpty()) {
+      tx.defer(REMOVE, ids, reader);
+    }
+    var rows =
+        after.values().stream()
+            .filter(flow -> !flow.equals(before.get(flow.flow())))
+            .map(flow ->
+                List.of(
+                    flow.flow().value(),
+                    flow.seq(),
+                    flow.accepted(),
+                    flow.applied(),
+                    flow.cause().word(),
+                    flow.reason(),
+                    flow.event().map(EventId::value),
+                    flow.detail(),
+                    flow.since().toEpochMilli(),
+                    reader))
+            .toList();
+    if (!rows.isEmpty()) {
+      tx.changeOneEach(ADD, rows);
+    }
+  }
+
+  static void decide(Transaction tx, String reader, ReaderReport.Decision decision) {
+    tx.defer(
+        DECIDE,
+        decision.flow().value(),
+        reader,
+        decision.seq(),
+        decision.act(),
+        decision.digest().value(),
+        decision.by().actor(),
+        decision.by().reason());
+  }
+
+  static List<Decided> decisions(Snapshot view, FlowId flow) {
+    return view.list(
+        DECISIONS, row -> new Decided(row.text(1), row.text(2), row.integer(3)), flow.value());
+  }
+
+  private static BehindFlow behind(Row row) {
+    return new BehindFlow(
+        new FlowId(row.text(1)),
+        row.integer(2),
+        row.integer(3),
+        row.integer(4),
+        Word.parse(BehindFlow.Cause.class, row.text(5)).orElse(BehindFlow.Cause.PARKED),
+        row.text(6),
+        row.optionalText(7).map(EventId::new),
+        row.optionalText(8),
+        row.time(9).orElseThrow());
+  }
+}

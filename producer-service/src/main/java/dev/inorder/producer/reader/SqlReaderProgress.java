@@ -1,0 +1,87 @@
+package dev.inorder.producer.reader;
+
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.producer.append.Flow;
+import dev.inorder.producer.feed.FeedRunTable;
+import dev.inorder.storage.Snapshot;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Derives each reader's progress in one flow from its high-water mark and its list of flows. */
+public final class SqlReaderProgress {
+  private final Snapshot view;
+  private final Flow flow;
+  private final Map<Long, Long> numbers = new HashMap<>();
+
+  private SqlReaderProgress(Snapshot view, Flow flow) {
+    this.view = view;
+    this.flow = flow;
+  }
+
+  /**
+   * Of the readers that read the flow: their filter matches, and it has an event after their start.
+   */
+  public static List<ReaderProgress> of(Snapshot view, Flow flow) {
+    return flow.type().map(new SqlReaderProgress(view, flow)::ofType).orElse(List.of());
+  }
+
+  private List<ReaderProgress> ofType(String type) {
+    var readers =
+        ReaderTable.all(view).stream()
+            .filter(
+                reader -> reader.filter().matches(type) && numberOf(flow.seq()) > reader.start())
+            .toList();
+    if (readers.isEmpty()) {
+      return List.of();
+    }
+    var behind = ReaderFlowTable.ofFlow(view, flow.id());
+    var decisions = ReaderFlowTable.decisions(view, flow.id());
+    return readers.stream()
+        .map(reader -> progress(reader, Optional.ofNullable(behind.get(reader.name())), decisions))
+        .toList();
+  }
+
+  private ReaderProgress progress(
+      Reader reader, Optional<BehindFlow> behind, List<ReaderFlowTable.Decided> decisions) {
+    long seq = lastSeqUpTo(reader.progress().proven());
+    // A reader that started midway has none of the flow until it has met a later event.
+    long read = seq > 0 && numberOf(seq) > reader.start() ? seq : 0;
+    long accepted = Math.min(read, behind.map(BehindFlow::accepted).orElse(read));
+    long applied = Math.min(accepted, behind.map(BehindFlow::applied).orElse(read));
+    Function<String, List<Long>> seqs =
+        act ->
+            decisions.stream()
+                .filter(each -> each.reader().equals(reader.name()) && each.act().equals(act))
+                .map(ReaderFlowTable.Decided::seq)
+                .toList();
+    return new ReaderProgress(
+        reader.name(),
+        accepted,
+        applied,
+        behind.filter(BehindFlow::isStalled),
+        seqs.apply(ReaderProgress.VOID),
+        seqs.apply(ReaderProgress.ACKNOWLEDGE));
+  }
+
+  /** A binary search, since a flow's numbers rise with its seqs. */
+  private long lastSeqUpTo(long number) {
+    long low = numberOf(flow.seq()) <= number ? flow.seq() : 0;
+    long high = flow.seq();
+    while (high - low > 1) {
+      long middle = (low + high) / 2;
+      if (numberOf(middle) <= number) {
+        low = middle;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  private long numberOf(long seq) {
+    return numbers.computeIfAbsent(seq, _ -> FeedRunTable.numberOf(view, flow.id(), seq));
+  }
+}

@@ -1,0 +1,164 @@
+package dev.inorder.producer.feed.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.producer.store.ProducerSchema;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.postgres.PostgresDatabase;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class SharedNumberingTest {
+  private static final String NUMBERED =
+      """
+      SELECT event_id FROM feed_run, generate_series(0, length - 1) AS step, outbox_log
+      WHERE position = first_position + step ORDER BY first_number + step\
+      """;
+
+  private final String url = PostgresServer.newPlace();
+  private final Database database =
+      PostgresDatabase.open(url, ProducerSchema.POSTGRES, InstantSource.system(), _ -> {});
+  private final SharedNumbering numbering = new SharedNumbering(database);
+  private final List<Connection> sessions = new ArrayList<>();
+
+  @AfterEach
+  void close() throws SQLException {
+    for (var session : sessions) {
+      session.close();
+    }
+    database.close();
+  }
+
+  @Test
+  void lateCommitIsNumberedAfterTheOthersAndDelaysNone() throws SQLException {
+    var slow = append(open(), "slow");
+    append(open(), "rolled back").rollback();
+    append(open(), "quick").commit();
+    assertThat(numbering.catchUp()).isEqualTo(1);
+
+    slow.commit();
+    append(slow, "next").commit();
+
+    assertThat(new SharedNumbering(database).catchUp()).isEqualTo(3);
+    assertThat(numbered()).containsExactly("quick", "slow", "next");
+  }
+
+  /** The snapshot does not list a transaction whose ID is above every finished one. */
+  @Test
+  void holeOfATransactionThatBeganLastIsFilled() throws SQLException {
+    var older = open();
+    execute(older, "SELECT pg_current_xact_id()");
+    var younger = append(open(), "younger");
+    append(older, "older").commit();
+    assertThat(numbering.catchUp()).isEqualTo(1);
+
+    younger.commit();
+
+    assertThat(numbering.catchUp()).isEqualTo(2);
+  }
+
+  @Test
+  void longTransactionKeepsOneSpanHoweverManyRollBack() throws SQLException {
+    var slow = append(open(), "slow");
+    var session = open();
+    for (int i = 0; i < 30; i++) {
+      append(session, "lost" + i).rollback();
+      append(session, "kept" + i).commit();
+      numbering.catchUp();
+    }
+    var spans =
+        database.read(view ->
+            view.one(
+                "SELECT open_spans FROM feed_run ORDER BY first_number DESC LIMIT 1",
+                row -> row.text(1)));
+    assertThat(OpenSpans.parse(spans, 0).spans()).hasSizeBetween(1, 10);
+
+    slow.commit();
+
+    assertThat(numbering.catchUp()).isEqualTo(31);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void interleavedTransactionsAreNumberedOnceAndAfterWhatWasCommittedBeforeThem(long seed)
+      throws SQLException {
+    var random = new Random(seed);
+    var replicas = List.of(numbering, new SharedNumbering(database));
+    Map<Connection, List<String>> open = new HashMap<>();
+    Map<String, Integer> committedBefore = new HashMap<>();
+    List<String> committed = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      open.put(open(), new ArrayList<>());
+    }
+    for (int step = 0; step < 400; step++) {
+      var session = sessions.get(random.nextInt(sessions.size()));
+      int action = random.nextInt(10);
+      if (action < 4) {
+        append(session, "e" + step);
+        open.get(session).add("e" + step);
+        committedBefore.put("e" + step, committed.size());
+      } else if (action < 7) {
+        session.commit();
+        committed.addAll(open.put(session, new ArrayList<>()));
+      } else if (action < 8) {
+        session.rollback();
+        open.get(session).clear();
+      } else {
+        assertThat(replicas.get(action % 2).catchUp()).isEqualTo(committed.size());
+      }
+    }
+    numbering.catchUp();
+
+    var numbered = numbered();
+    assertThat(numbered).containsExactlyInAnyOrderElementsOf(committed);
+    for (int i = 0; i < numbered.size(); i++) {
+      assertThat(
+              numbered
+                  .subList(0, i)
+                  .containsAll(committed.subList(0, committedBefore.get(numbered.get(i)))))
+          .isTrue();
+    }
+  }
+
+  private List<String> numbered() {
+    return database.read(view -> view.list(NUMBERED, row -> row.text(1)));
+  }
+
+  private Connection open() throws SQLException {
+    sessions.add(DriverManager.getConnection(url));
+    sessions.getLast().setAutoCommit(false);
+    return sessions.getLast();
+  }
+
+  /** Like every append, it writes the flow before it takes a position. */
+  private static Connection append(Connection session, String id) throws SQLException {
+    execute(
+        session,
+        """
+        INSERT INTO flow_state (flow_id, seq, state, amount) VALUES ('%1$s', 1, '', 0);
+        INSERT INTO outbox_log (event_id, flow_id, seq, body) VALUES ('%1$s', '%1$s', 1, '{}')\
+        """
+            .formatted(id));
+    return session;
+  }
+
+  private static void execute(Connection session, String sql) throws SQLException {
+    try (var statement = session.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}
