@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.Digest;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.RunningProducer.Answer;
 import java.io.ByteArrayInputStream;
@@ -53,9 +54,15 @@ class RelayTest {
         200,
         """
         {"claim":"%s","lease_ms":10000,"goes_on":true,"source":"%s","mark":"1.1.A-1",\
-        "events":[{"event_id":"A-1","flow_id":"A","seq":1,"digest":"%s","body":"%s"}]}\
+        "events":[{"event_id":"A-1","flow_id":"A","seq":1,"digest":"%s","body":"%s",\
+        "committed_at":"%s"}]}\
         """
-            .formatted(claim, source, Digest.of(BODY), BODY.replace("\"", "\\\"")));
+            .formatted(
+                claim,
+                source,
+                Digest.of(BODY),
+                BODY.replace("\"", "\\\""),
+                Timestamp.of(producer.clock.instant())));
   }
 
   @Test
