@@ -22,6 +22,9 @@ final class OtherProcesses implements AutoCloseable {
 
   private static final int POSITIONS_AT_ONCE = 10_000;
 
+  /** All sources of this process share one idle polling rate, up to this many. */
+  private static final int SOURCES_SHARING = 10;
+
   private final SqlActivity activity;
   private final ChangeFeed feed;
   private final Optional<ApplyLoop> applying;
@@ -81,7 +84,7 @@ final class OtherProcesses implements AutoCloseable {
     }
     seen = marks;
     applying.ifPresent(this::takeWhatIsLeft);
-    return polling.interval();
+    return polling.interval(Math.clamp(runners.sourceCount(), 1, SOURCES_SHARING));
   }
 
   private void takeWhatIsLeft(ApplyLoop apply) {

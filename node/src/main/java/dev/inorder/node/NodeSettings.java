@@ -25,6 +25,7 @@ public record NodeSettings(
     ProducerSettings producer,
     ConsumerSettings consumer,
     Entrance console,
+    List<String> workerRoles,
     NodeVariables variables) {
   /**
    * Reads every value. It connects to nothing and creates nothing.
@@ -34,6 +35,8 @@ public record NodeSettings(
   public static NodeSettings from(NodeFile file) {
     var variables = file.variables();
     var settings = variables.all();
+    // A file that is run on SQLite today may be run on PostgreSQL tomorrow.
+    var _ = file.inboxSchema();
     try {
       var pools = Pools.of(connections(file, settings));
       var producer = ProducerSettings.from(settings, pools);
@@ -48,7 +51,8 @@ public record NodeSettings(
       var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
       var console = EntranceSettings.read(settings, "RELAY", 8083);
       requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
-      return new NodeSettings(producer, consumer, console, variables);
+      var roles = settings.has(SubscriptionFile.VARIABLE) ? List.<String>of() : file.workerRoles();
+      return new NodeSettings(producer, consumer, console, roles, variables);
     } catch (SettingsInvalid e) {
       throw variables.explain(e);
     }

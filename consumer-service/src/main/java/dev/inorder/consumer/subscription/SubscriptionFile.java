@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A YAML or JSON file that maps names to definitions. */
 public final class SubscriptionFile {
@@ -65,16 +66,16 @@ public final class SubscriptionFile {
   }
 
   private static Definition definition(ConfigValue member) {
-    if (member.get("roles").isPresent()) {
+    member.allowKeys(Stream.concat(DefinitionReader.KEYS.stream(), Stream.of("roles")).toList());
+    if (member.get("roles").isPresent() && member.get("webhook").isPresent()) {
       throw member
           .get("roles")
-          .invalid(
-              "is not a key; grant roles the right to take events in SQL, as docs/subscriptions.md shows");
+          .invalid("is for workers that take events in SQL, not for a webhook");
     }
-    member.allowKeys(DefinitionReader.KEYS);
     member.get("webhook").allowKeys(DefinitionReader.WEBHOOK_KEYS);
     try {
-      return definition(member.key(), member.json(Set.of("concurrency", "timeout_ms")));
+      return definition(
+          member.key(), member.without("roles").json(Set.of("concurrency", "timeout_ms")));
     } catch (InvalidSubscription e) {
       var fault = e.faults().getFirst();
       throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()

@@ -2,6 +2,7 @@ package dev.inorder.nodefile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
@@ -190,6 +191,15 @@ public record ConfigValue(Path file, Element element, Settings settings) {
       return nodes.numberNode(Integer.parseInt(expanded()));
     }
     return element.node().isTextual() ? nodes.textNode(expanded()) : element.node();
+  }
+
+  /** This mapping without one of its keys. */
+  public ConfigValue without(String key) {
+    var rest =
+        element.node() instanceof ObjectNode all
+            ? all.deepCopy().<JsonNode>without(key)
+            : element.node();
+    return new ConfigValue(file, new Element(rest, element.pointer(), element.lines()), settings);
   }
 
   /** The keys that lead here, such as {@code upstreams.orders.url}. */

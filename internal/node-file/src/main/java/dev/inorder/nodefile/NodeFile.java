@@ -1,5 +1,7 @@
 package dev.inorder.nodefile;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -107,6 +109,22 @@ public final class NodeFile {
         settings.has("CONSUMER_UPSTREAMS")
             ? ConfigValue.read(settings.file("CONSUMER_UPSTREAMS", ""), settings)
             : get("upstreams"));
+  }
+
+  /** The PostgreSQL roles that the subscriptions let take events. */
+  public List<String> workerRoles() {
+    return get("subscriptions").members().stream()
+        .flatMap(subscription -> subscription.get("roles").optional().stream())
+        .flatMap(list -> list.words().stream().map(role -> role(list, role)))
+        .distinct()
+        .toList();
+  }
+
+  private static String role(ConfigValue list, String role) {
+    if (role.equals("public") || role.getBytes(UTF_8).length > PostgresUrl.LONGEST_SCHEMA) {
+      throw list.invalid("must list PostgreSQL roles of at most 63 bytes, and not public");
+    }
+    return role;
   }
 
   /** The size of the pool on PostgreSQL. */

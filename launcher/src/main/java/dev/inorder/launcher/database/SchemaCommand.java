@@ -3,14 +3,18 @@ package dev.inorder.launcher.database;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inorder.event.SourceId;
+import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.InorderCommand;
-import dev.inorder.launcher.client.SourceOption;
+import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.postgres.schema.SchemaScript;
+import dev.inorder.storage.postgres.schema.SchemaScript.Callers;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,7 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,15 +35,18 @@ import picocli.CommandLine.Spec;
 @Command(
     header = "Print the PostgreSQL DDL for Flyway, Liquibase or psql.",
     description =
-        "Print a script that creates or upgrades a service's tables, so that the service needs no"
+        "Print a script that creates or upgrades the tables of a node or a service, so that it needs no"
             + " right to run DDL. Connects to nothing. Names are case-sensitive; do not quote them"
             + " for SQL.",
     footer = {"", "Example: ./inorder schema producer --grant inorder > V2__inorder_outbox.sql"})
 public final class SchemaCommand implements Callable<Integer> {
   @Spec private CommandSpec command = CommandSpec.create();
 
-  @Parameters(paramLabel = "SERVICE", description = "producer or consumer.")
-  private String word = "";
+  @Parameters(
+      paramLabel = "SERVICE",
+      arity = "0..1",
+      description = "producer or consumer. Default: the whole node of inorder.yaml.")
+  private Optional<String> word = Optional.empty();
 
   @Option(
       names = "--schema",
@@ -58,63 +68,127 @@ public final class SchemaCommand implements Callable<Integer> {
 
   @Option(
       names = "--source",
-      paramLabel = "ID",
+      paramLabel = "NAME|ID",
       description = "Print the script for an additional source of the consumer.")
   private Optional<String> source = Optional.empty();
 
-  /** A service with a database. The launcher does not link it, but reads its jar. */
-  private record Owner(Service service, String defaultSchema, String schemaClass) {}
+  @Option(
+      names = "--app",
+      paramLabel = "ROLE",
+      description = "For a node: let this role append and take events in SQL. Repeatable.")
+  private List<String> applications = new ArrayList<>();
+
+  @Mixin private NodeOption node = new NodeOption();
 
   @Override
   public Integer call() {
-    var owner = owner();
-    var first = name.orElse(owner.defaultSchema);
-    requireName("--schema", first);
-    grantees.forEach(role -> requireName("--grant", role));
-    if (grantees.contains("public")) {
-      throw wrongUse("--grant public would let every role change the tables; name a role");
-    }
-    var target = source.map(id -> schemaOfSource(owner, first, id)).orElse(first);
+    grantees.forEach(role -> requireRole("--grant", role));
+    applications.forEach(role -> requireRole("--app", role));
     var out = command.commandLine().getOut();
-    out.print(script(owner, target));
+    out.print(word.map(this::serviceScript).orElseGet(this::nodeScript));
     if (out.checkError() || System.out.checkError()) {
       throw new CommandFailed(ExitCode.BROKEN, "failed to write the script");
     }
     return ExitCode.DONE.code();
   }
 
-  private Owner owner() {
-    return switch (word) {
-      case "producer" ->
-          new Owner(Service.PRODUCER, "outbox", "dev.inorder.producer.store.ProducerSchema");
-      case "consumer" ->
-          new Owner(Service.CONSUMER, "inbox", "dev.inorder.consumer.store.ConsumerSchema");
-      default ->
-          throw wrongUse("SERVICE is '%s', but must be producer or consumer".formatted(word));
-    };
+  private String nodeScript() {
+    var file =
+        node.file()
+            .orElseThrow(() ->
+                wrongUse(
+                    "name a SERVICE, producer or consumer, or run this beside a node's inorder.yaml"));
+    if (name.isPresent() || from.isPresent() || source.isPresent()) {
+      throw wrongUse(
+          "--schema, --from and --source need a SERVICE; a node's script takes its schemas from the file and upgrades any version");
+    }
+    var inbox = file.inboxSchema();
+    // An upstream with an ID for its key continues an inbox that exists.
+    var upstreams =
+        file.upstreamNames().stream()
+            .filter(key -> SourceId.parse(key).isEmpty())
+            .map(key -> PostgresUrl.schemaOfSource(inbox, key))
+            .toList();
+    var workers = Stream.concat(applications.stream(), file.workerRoles().stream()).distinct();
+    return withScript(
+            Service.PRODUCER,
+            file.outboxSchema(),
+            script ->
+                script.createOrUpgrade(
+                    List.of(), new Callers(applications, List.of("append", "append_validated"))))
+        + "\n"
+        + withScript(
+            Service.CONSUMER,
+            inbox,
+            script ->
+                script.createOrUpgrade(
+                    upstreams, new Callers(workers.toList(), List.of("take", "fail"))));
   }
 
-  private String script(Owner owner, String target) {
-    var jar = owner.service.jar(InorderCommand.home());
+  private String serviceScript(String given) {
+    var service =
+        switch (given) {
+          case "producer" -> Service.PRODUCER;
+          case "consumer" -> Service.CONSUMER;
+          default ->
+              throw wrongUse("SERVICE is '%s', but must be producer or consumer".formatted(given));
+        };
+    if (!applications.isEmpty()) {
+      throw wrongUse("--app applies only to a node's script, which takes no SERVICE");
+    }
+    var first = name.orElseGet(() -> defaultSchema(service));
+    requireName("--schema", first);
+    var target = source.map(key -> schemaOfSource(service, first, key)).orElse(first);
+    return withScript(
+        service,
+        target,
+        script -> {
+          int current = script.schema().version();
+          if (from.filter(version -> version < 1 || version > current).isPresent()) {
+            throw wrongUse("--from is %d, but must be from 1 to %d".formatted(from.get(), current));
+          }
+          return from.map(script::upgrade)
+              .orElseGet(() -> source.isPresent() ? script.createBeside(first) : script.create());
+        });
+  }
+
+  private String defaultSchema(Service service) {
+    return service == Service.PRODUCER
+        ? node.file().map(NodeFile::outboxSchema).orElse("outbox")
+        : node.file().map(NodeFile::inboxSchema).orElse("inbox");
+  }
+
+  /** The launcher does not link the services, but reads their jars. */
+  private String withScript(Service service, String target, Function<SchemaScript, String> print) {
+    var jar = service.jar(InorderCommand.home());
+    var schemaClass =
+        service == Service.PRODUCER
+            ? "dev.inorder.producer.store.ProducerSchema"
+            : "dev.inorder.consumer.store.ConsumerSchema";
     try (var loader =
         new URLClassLoader(new URL[] {jar.toUri().toURL()}, Schema.class.getClassLoader())) {
-      var schema = (Schema) loader.loadClass(owner.schemaClass).getField("POSTGRES").get(null);
-      if (from.filter(version -> version < 1 || version > schema.version()).isPresent()) {
-        throw wrongUse(
-            "--from is %d, but must be from 1 to %d".formatted(from.get(), schema.version()));
-      }
-      var script = new SchemaScript(schema, word, target, grantees);
-      return from.map(script::upgrade).orElseGet(script::create);
+      var schema = (Schema) loader.loadClass(schemaClass).getField("POSTGRES").get(null);
+      return print.apply(new SchemaScript(schema, service.word(), target, grantees));
     } catch (IOException | ReflectiveOperationException e) {
       throw new CommandFailed(ExitCode.BROKEN, "failed to read " + jar + ": " + e);
     }
   }
 
-  private static String schemaOfSource(Owner owner, String first, String id) {
-    if (owner.service != Service.CONSUMER) {
+  private static String schemaOfSource(Service service, String first, String key) {
+    if (service != Service.CONSUMER) {
       throw wrongUse("--source applies only to the consumer");
     }
-    return PostgresUrl.schemaOfSource(first, SourceOption.parse(id).value());
+    if (!ServiceName.isValid(key) && SourceId.parse(key).isEmpty()) {
+      throw wrongUse("--source %s, or an upstream's name".formatted(SourceId.RULE));
+    }
+    return PostgresUrl.schemaOfSource(first, key);
+  }
+
+  private static void requireRole(String option, String role) {
+    requireName(option, role);
+    if (role.equals("public")) {
+      throw wrongUse(option + " public would let every role change the tables; name a role");
+    }
   }
 
   /** PostgreSQL would truncate a longer name. */

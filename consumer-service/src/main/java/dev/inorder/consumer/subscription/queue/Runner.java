@@ -24,6 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Runner implements AutoCloseable {
   private static final Duration TICK = Duration.ofSeconds(1);
+
+  /** How long after its last wake-up a runner looks whether it is idle. */
+  private static final Duration QUIET = Duration.ofSeconds(5);
+
+  /** Every new event wakes an idle runner, except in a source that it does not know yet. */
+  private static final Duration IDLE_TICK = Duration.ofSeconds(15);
+
   private static final Duration TEMPORARY_OUTAGE = Duration.ofMinutes(1);
   private static final String REWOUND =
       "the consumer's database was restored or lost, so events that were already delivered may be applied again;"
@@ -37,6 +44,7 @@ public final class Runner implements AutoCloseable {
   private volatile Subscription subscription;
   private volatile long leaseEnd = System.nanoTime();
   private volatile boolean isStopping;
+  private volatile long activeAt = System.nanoTime();
   private long nextTick = System.nanoTime();
 
   /**
@@ -82,6 +90,7 @@ public final class Runner implements AutoCloseable {
   }
 
   public void wake() {
+    activeAt = System.nanoTime();
     // The first step can run before the constructor has returned.
     Optional.ofNullable(loop).ifPresent(Loop::wake);
   }
@@ -118,6 +127,9 @@ public final class Runner implements AutoCloseable {
   }
 
   private Duration step() {
+    if (isIdle()) {
+      return IDLE_TICK;
+    }
     if (System.nanoTime() - nextTick >= 0) {
       tick();
       nextTick = System.nanoTime() + TICK.toNanos();
@@ -137,6 +149,21 @@ public final class Runner implements AutoCloseable {
       wait = Collections.min(List.of(wait, sender.get().send(queues)));
     }
     return isBehind ? Duration.ZERO : wait;
+  }
+
+  /** An idle runner lets its lease expire, so whichever consumer has the next event takes it. */
+  private boolean isIdle() {
+    if (System.nanoTime() - activeAt < QUIET.toNanos() || changesRead != changes.get()) {
+      return false;
+    }
+    var queues = context.sources.discoverQueues();
+    var idle = context.sources.each(queues, queue -> queue.isIdle(subscription));
+    if (Collections.frequency(idle, true) == queues.size()
+        && sender.flatMap(Sender::outage).isEmpty()) {
+      return true;
+    }
+    activeAt = System.nanoTime();
+    return false;
   }
 
   private void tick() {

@@ -21,9 +21,11 @@ public final class Runners implements AutoCloseable {
 
   private final Map<Long, Runner> runners = new ConcurrentHashMap<>();
   private volatile Optional<Loop> loop = Optional.empty();
+  private volatile Optional<Sources> started = Optional.empty();
 
   /** Starts the background work. Until then, notifications are ignored. */
   public void start(Runner.Context context) {
+    started = Optional.of(context.sources());
     loop =
         Optional.of(
             Loop.start(
@@ -31,6 +33,11 @@ public final class Runners implements AutoCloseable {
                 () -> reconcile(context),
                 failure -> context.events().accept(new SubscriptionEvent.LoopFailed(failure))));
     changed();
+  }
+
+  /** How many sources are open; 0 before the start. */
+  public int sourceCount() {
+    return started.map(all -> all.queues().size()).orElse(0);
   }
 
   /** Events were applied. */

@@ -60,6 +60,9 @@ public interface SourceQueue {
 
   List<QueuedEvent> next(Subscription subscription, Wanted wanted);
 
+  /** Whether nothing is left to queue or to handle. It is a cheap hint, for polling. */
+  boolean isIdle(Subscription subscription);
+
   /** Whether no event is queued. */
   boolean isEmpty(Subscription subscription);
 

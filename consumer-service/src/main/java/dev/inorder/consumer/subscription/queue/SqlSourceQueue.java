@@ -106,6 +106,13 @@ public final class SqlSourceQueue implements SourceQueue {
   }
 
   @Override
+  public boolean isIdle(Subscription subscription) {
+    return SubscriptionFeedTable.peekIfEmpty(database, subscription.id())
+        .filter(feed -> feed.position() >= feed.end() && !isRewound(feed))
+        .isPresent();
+  }
+
+  @Override
   public boolean isEmpty(Subscription subscription) {
     return database.read(view -> SubscriptionEventTable.isEmpty(view, subscription.id()));
   }

@@ -17,6 +17,9 @@ final class SubscriptionFeedTable {
       SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect)
       FROM subscription_feed WHERE subscription = ?\
       """;
+  private static final String FIND_IF_EMPTY =
+      FIND
+          + " AND (SELECT 1 FROM subscription_event WHERE subscription = ? ORDER BY flow_id LIMIT 1) IS NULL";
   private static final Sql LOCK = new Sql(FIND, FIND + " FOR UPDATE");
 
   /** A restored database can end before the subscription's start. */
@@ -65,6 +68,11 @@ final class SubscriptionFeedTable {
 
   static Optional<Feed> peek(Database database, long id) {
     return database.peek(FIND, Feed::read, id);
+  }
+
+  /** Nothing while an event is queued. */
+  static Optional<Feed> peekIfEmpty(Database database, long id) {
+    return database.peek(FIND_IF_EMPTY, Feed::read, id, id);
   }
 
   static Optional<Feed> find(Snapshot view, long id) {

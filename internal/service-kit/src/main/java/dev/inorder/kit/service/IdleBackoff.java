@@ -21,7 +21,13 @@ public final class IdleBackoff {
   }
 
   public Duration interval() {
+    return interval(1);
+  }
+
+  /** For one of several pollers that together poll as often as one, once all are idle. */
+  public Duration interval(int pollers) {
     long idle = System.nanoTime() - activeAt;
-    return Duration.ofNanos(Math.clamp(idle / DIVISOR, shortest.toNanos(), longest.toNanos()));
+    return Duration.ofNanos(
+        Math.clamp(idle / DIVISOR, shortest.toNanos(), longest.toNanos() * pollers));
   }
 }

@@ -128,6 +128,8 @@ public final class VariableNames {
   private static List<Setting> unknown(Settings settings) {
     return settings.all().stream()
         .filter(setting -> !KNOWN.contains(setting.name()))
+        // Users' own scripts set it, and it is not a slip for INORDER_NODE.
+        .filter(setting -> !setting.name().equals("INORDER_HOME"))
         .filter(setting -> !KUBERNETES.matcher(setting.name()).matches())
         .toList();
   }

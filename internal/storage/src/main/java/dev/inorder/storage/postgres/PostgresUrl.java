@@ -3,6 +3,7 @@ package dev.inorder.storage.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.postgres.schema.Ddl;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.LinkedHashMap;
@@ -27,6 +28,9 @@ public final class PostgresUrl {
 
   private static final Set<String> SECRETS = Set.of("password", "sslpassword");
   private static final String SCHEMA = "currentSchema";
+
+  /** Ours, not the driver's: the consumer's first schema, in the URL of another source's. */
+  private static final String FIRST_SCHEMA = "inorderFirstSchema";
 
   /** In bytes; PostgreSQL truncates longer names. */
   public static final int LONGEST_SCHEMA = 63;
@@ -74,7 +78,11 @@ public final class PostgresUrl {
    */
   public static String beside(String place, String source) {
     var first = SchemaChoice.names(new PostgresUrl(place).searchPath().orElseThrow()).getFirst();
-    return withSchema(place, schemaOfSource(first, source));
+    var url = withSchema(place, schemaOfSource(first, source));
+    // A source's ID can be told from the first schema's name, but its name cannot.
+    return schemaOfSource("", source).matches(Ddl.SOURCE_SUFFIX)
+        ? url
+        : url + "&" + FIRST_SCHEMA + "=" + URLEncoder.encode(first, UTF_8);
   }
 
   /** The name of an additional source's schema. */
@@ -89,7 +97,8 @@ public final class PostgresUrl {
   }
 
   static String withoutSchema(String url) {
-    return url.replaceAll("(?<=[?&])currentSchema=[^&]*&?", "").replaceFirst("[?&]$", "");
+    return url.replaceAll("(?<=[?&])(" + SCHEMA + "|" + FIRST_SCHEMA + ")=[^&]*&?", "")
+        .replaceFirst("[?&]$", "");
   }
 
   /** The URL with this schema in place of any that it names. */
@@ -97,6 +106,11 @@ public final class PostgresUrl {
     var rest = withoutSchema(url);
     var name = schema.matches("[a-z0-9_]+") ? schema : SchemaChoice.quote(schema);
     return rest + (rest.contains("?") ? "&" : "?") + SCHEMA + "=" + URLEncoder.encode(name, UTF_8);
+  }
+
+  /** The consumer's first schema, if this is the URL of a named source. */
+  Optional<String> firstSchema() {
+    return parameter(FIRST_SCHEMA);
   }
 
   Optional<String> searchPath() {
@@ -121,6 +135,7 @@ public final class PostgresUrl {
     var properties = new Properties();
     properties.putAll(parameters);
     properties.remove(SCHEMA);
+    properties.remove(FIRST_SCHEMA);
     return properties;
   }
 

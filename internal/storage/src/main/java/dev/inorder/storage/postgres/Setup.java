@@ -68,6 +68,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       tx.list(LIFT_LIMITS, _ -> true);
       tx.runScript(ddl().lock());
       tx.run(LIMIT_LOCK_WAITS);
+      tx.find("SELECT " + Ddl.setFirstSchema("?"), _ -> true, address.firstSchema().orElse(""));
       address.searchPath().stream()
           .flatMap(path -> SchemaChoice.names(path).stream().limit(1))
           .forEach(first -> Ddl.foreignSource("?").require(tx, first));

@@ -272,7 +272,7 @@ class SchemaCommandIT extends StackTest {
           producer --grant=订单订单订单订单订单订单订单订单订单订单订单 | --grant has 66 bytes
           producer --grant=public | name a role
           producer --source=x     | only to the consumer
-          consumer --source=x     | must be a lower-case UUID
+          consumer --source=X     | must be a lower-case UUID
           consumer --schema=longer_than_twenty_six_bytes --source=1ba75bdb-67d0-40af-965d-4caadd4c52d1 | exceeds 63 bytes
           """)
   void badArgumentsPrintNoScript(String arguments, String message) {

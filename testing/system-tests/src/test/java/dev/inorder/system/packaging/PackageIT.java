@@ -2,6 +2,7 @@ package dev.inorder.system.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.stack.Service;
 import java.io.IOException;
@@ -76,6 +77,35 @@ class PackageIT {
         .contains("it is applied");
     relay.process().destroy();
     relay.awaitExit(0);
+  }
+
+  @Test
+  void nodeRunsFromItsFileAndCommandsBesideItFindIt() throws Exception {
+    settings.clear();
+    assertThat(start("node").awaitExit(2)).contains("no inorder.yaml");
+    Files.writeString(
+        folder.resolve("inorder.yaml"),
+        """
+        name: orders
+        flows: ${FLOWS}
+        ports: { producer: %d, consumer: %d, console: 0 }
+        upstreams: { orders: { from: beginning } }
+        """
+            .formatted(FreePort.find(), FreePort.find()));
+    assertThat(start("node", "--check").awaitExit(2)).contains("inorder.yaml:2: flows needs");
+    settings.put("FLOWS", installed.home().resolve("flows").toString());
+    assertThat(run("node", "--check")).contains("is valid");
+    assertThat(run("node", "--help")).contains("Usage: inorder node");
+
+    var node = start("node");
+    node.awaitUrl("");
+    settings.clear();
+
+    run("advance", "o-1", "order.placed", "--data={\"total\":1}");
+    assertThat(run("outbox")).contains("order.placed");
+    assertThat(run("schema")).contains("inbox_orders");
+    node.process().destroy();
+    assertThat(node.awaitExit(0)).contains("node orders is ready");
   }
 
   @Test

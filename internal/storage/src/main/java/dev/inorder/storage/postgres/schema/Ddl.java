@@ -18,8 +18,12 @@ public record Ddl(Schema schema) {
   /** The SQLSTATE of an error whose message includes the remedy. */
   public static final String REFUSED = "IN000";
 
-  /** What the schema of an additional source adds to the first schema's name. */
-  static final String SOURCE_SUFFIX = "_[0-9a-f]{8}(_[0-9a-f]{4}){3}_[0-9a-f]{12}";
+  /** What the schema of a source without a name adds to the first schema's name. */
+  public static final String SOURCE_SUFFIX = "_[0-9a-f]{8}(_[0-9a-f]{4}){3}_[0-9a-f]{12}";
+
+  /** The first schema of the consumer that a schema belongs to; null if it is not a source's. */
+  private static final String FIRST_SCHEMA =
+      "coalesce(nullif(current_setting('inorder.first_schema', true), ''), substring(%s FROM '^(.*)%s$'))";
 
   static final Pattern VIEW = Pattern.compile("(?m)^CREATE (?:OR REPLACE )?VIEW (\\w+)");
   private static final Pattern FUNCTION =
@@ -73,14 +77,14 @@ public record Ddl(Schema schema) {
       """
       DO $$
       DECLARE
-        first_schema constant text := substring(current_schema() FROM '^(.*)%s$');
+        first_schema constant text := %s;
         first_owner constant regrole := (
           SELECT proowner FROM pg_proc
           WHERE pronamespace = to_regnamespace(quote_ident(first_schema)) AND proname = ANY (%s)
           AND prosecdef AND proowner <> to_regrole(quote_ident(current_user)) LIMIT 1);
       BEGIN
         IF first_owner IS NOT NULL THEN
-          RAISE 'the schema %% must be created by %%, who owns the functions of %%; as that role, run the script of inorder schema consumer --source',
+          RAISE 'the schema %% must be created by %%, who owns the functions of %%; as that role, run the script of inorder schema consumer --source, or of inorder schema for a node',
             current_schema(), first_owner, first_schema USING ERRCODE = '%s';
         END IF;
       END $$\
@@ -94,7 +98,7 @@ public record Ddl(Schema schema) {
       """
       SELECT format('the schema %%I belongs to the role %%s', own.nspname, own.nspowner::regrole)
       FROM pg_namespace AS own, pg_namespace AS first
-      WHERE own.nspname = %s AND first.nspname = substring(own.nspname FROM '^(.*)%s$')
+      WHERE own.nspname = %s AND first.nspname = %s
       AND own.nspowner NOT IN (first.nspowner, to_regrole(quote_ident(current_user)))
       AND NOT %s
       AND NOT EXISTS (SELECT FROM pg_class WHERE relnamespace = own.oid AND relname = 'identity' AND %s)\
@@ -123,10 +127,18 @@ public record Ddl(Schema schema) {
     return new Requirements.Check(
         FOREIGN_SOURCE.formatted(
             name,
-            SOURCE_SUFFIX,
+            FIRST_SCHEMA.formatted("own.nspname", SOURCE_SUFFIX),
             isTrusted("own.nspowner", "first.nspname"),
             isTrusted("relowner", "first.nspname")),
         "%s, so it cannot hold a source; drop it, or give it to the owner of the first source");
+  }
+
+  /**
+   * Tells the checks of this transaction which first schema a named source belongs to. The argument
+   * and the result are SQL expressions; an empty name stands for none.
+   */
+  public static String setFirstSchema(String name) {
+    return "pg_catalog.set_config('inorder.first_schema', %s, true)".formatted(name);
   }
 
   /** Of several processes that start at once, one migrates and the others find it done. */
@@ -163,7 +175,8 @@ public record Ddl(Schema schema) {
 
   /** The first source's functions, such as {@code take}, ignore the schemas of other owners. */
   public String requireOwnerOfFirstSource() {
-    return REQUIRE_OWNER.formatted(SOURCE_SUFFIX, functions(), REFUSED);
+    return REQUIRE_OWNER.formatted(
+        FIRST_SCHEMA.formatted("current_schema()", SOURCE_SUFFIX), functions(), REFUSED);
   }
 
   /** The names of the service's functions, as an SQL array. The schema may have users' too. */
