@@ -10,6 +10,7 @@ import dev.inorder.consumer.subscription.queue.WebhookLeases;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.postgres.PostgresDatabase;
+import dev.inorder.storage.service.OwnNameTable;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.time.InstantSource;
@@ -42,6 +43,7 @@ record ConsumerEngine(
     return switch (storage) {
       case Storage.LocalFile(var file) -> {
         var database = SqliteDatabase.open(file, ConsumerSchema.SQLITE, clock, events);
+        OwnNameTable.claim(database, storage, settings.upstreams().reader());
         try {
           yield new ConsumerEngine(
               storage,
@@ -58,6 +60,7 @@ record ConsumerEngine(
       }
       case Storage.Server(var url, var pools) -> {
         var database = PostgresDatabase.open(url, pools, ConsumerSchema.POSTGRES, clock, events);
+        OwnNameTable.claim(database, storage, settings.upstreams().reader());
         yield new ConsumerEngine(
             new Storage.Server(database.place(), pools),
             database,

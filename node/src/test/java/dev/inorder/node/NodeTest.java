@@ -77,6 +77,18 @@ class NodeTest {
   }
 
   @Test
+  void anotherNameOnTheSameFilesIsRefused(@TempDir Path folder) throws Exception {
+    var rest = "\nports: 0\ndatabase: shared";
+    RunningNode.start(folder, "name: one" + rest).close();
+
+    assertThatThrownBy(() -> RunningNode.start(folder, "name: two" + rest))
+        .isInstanceOf(DatabaseUnusable.class)
+        .hasMessageContaining("belong to the service one, not to two");
+
+    RunningNode.start(folder, "name: one" + rest).close();
+  }
+
+  @Test
   void unusableInboxClosesTheProducer(@TempDir Path folder) throws Exception {
     var file =
         "name: orders\nports: { producer: %d, consumer: 0, console: 0 }".formatted(FreePort.find());

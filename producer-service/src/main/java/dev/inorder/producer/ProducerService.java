@@ -52,6 +52,7 @@ import dev.inorder.producer.recovery.SqlOutboxInterventions;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archiving;
 import dev.inorder.storage.service.DatabaseGauges;
+import dev.inorder.storage.service.OwnNameTable;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,7 @@ public final class ProducerService implements AutoCloseable {
   public static ProducerService start(
       ProducerSettings settings, InstantSource clock, KitTelemetry kit) {
     var engine = ProducerEngine.open(settings.database(), clock, kit::on);
+    OwnNameTable.claim(engine.database(), settings.database(), settings.name());
     try {
       return new ProducerService(engine, settings, clock, kit);
     } catch (RuntimeException e) {

@@ -34,3 +34,8 @@ CREATE TABLE flow_start (
 
 ALTER TABLE act DROP CONSTRAINT act_is_a_word, ADD CONSTRAINT act_is_a_word CHECK (act IN (
   'apply', 'support_schema', 'end_schema_support', 'void', 'evict', 'pause', 'resume', 'retry', 'skip', 'acknowledge'));
+
+CREATE TABLE own_name (
+  one  integer NOT NULL PRIMARY KEY CONSTRAINT own_name_is_one_row CHECK (one = 1),
+  name text    NOT NULL
+);

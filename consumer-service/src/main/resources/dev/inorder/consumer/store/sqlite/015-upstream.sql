@@ -60,3 +60,9 @@ DROP TABLE act;
 ALTER TABLE new_act RENAME TO act;
 CREATE INDEX act_on_flow ON act (flow_id, position) WHERE flow_id IS NOT NULL;
 CREATE INDEX act_on_event ON act (position) WHERE event_id IS NOT NULL;
+
+-- The name of the service that first opened this database under a name.
+CREATE TABLE own_name (
+  one  INTEGER NOT NULL PRIMARY KEY CONSTRAINT own_name_is_one_row CHECK (one = 1),
+  name TEXT    NOT NULL
+) STRICT;

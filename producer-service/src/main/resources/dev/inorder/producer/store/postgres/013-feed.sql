@@ -62,3 +62,8 @@ CREATE TABLE reader_decision (
   reason  text   NOT NULL,
   PRIMARY KEY (flow_id, reader, seq, act)
 );
+
+CREATE TABLE own_name (
+  one  integer NOT NULL PRIMARY KEY CONSTRAINT own_name_is_one_row CHECK (one = 1),
+  name text    NOT NULL
+);

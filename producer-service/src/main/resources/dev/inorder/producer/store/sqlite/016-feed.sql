@@ -63,3 +63,9 @@ CREATE TABLE reader_decision (
   reason  TEXT    NOT NULL,
   PRIMARY KEY (flow_id, reader, seq, act)
 ) STRICT;
+
+-- The name of the service that first opened this database under a name.
+CREATE TABLE own_name (
+  one  INTEGER NOT NULL PRIMARY KEY CONSTRAINT own_name_is_one_row CHECK (one = 1),
+  name TEXT    NOT NULL
+) STRICT;

@@ -84,7 +84,7 @@ public record Ddl(Schema schema) {
           AND prosecdef AND proowner <> to_regrole(quote_ident(current_user)) LIMIT 1);
       BEGIN
         IF first_owner IS NOT NULL THEN
-          RAISE 'the schema %% must be created by %%, who owns the functions of %%; as that role, run the script of inorder schema consumer --source, or of inorder schema for a node',
+          RAISE 'the schema %% must be created by %%, who owns the functions of %%; as that role, run the script of inorder schema for a node, or of inorder schema consumer --source',
             current_schema(), first_owner, first_schema USING ERRCODE = '%s';
         END IF;
       END $$\
