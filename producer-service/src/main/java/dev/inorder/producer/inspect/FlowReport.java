@@ -114,10 +114,10 @@ public record FlowReport(
   private static Optional<Stall> stall(BehindFlow flow) {
     return switch (flow.cause()) {
       case GAP -> Optional.of(new Stall.Gap(flow.seq(), flow.since(), false));
-      case BLOCKED, PARKED ->
+      case BLOCKED ->
           flow.event()
               .map(event -> new Stall.Blocked(flow.seq(), flow.since(), event, flow.reason()));
-      case APPLYING, UNHANDLED -> Optional.empty();
+      case APPLYING, PARKED, UNHANDLED -> Optional.empty();
     };
   }
 

@@ -34,6 +34,7 @@ class OpenApiTest {
       inspect(producer, inspection, "producer.requests");
       InProcessStack.damage("jdbc:sqlite:" + database, "outbox", "A1");
       inspection.ask(Asked.read("producer-interventions.requests"));
+      inspection.ask(Asked.read("producer-readers.requests"));
       breakDown(database, inspection);
       compare(inspection);
     }
@@ -47,6 +48,8 @@ class OpenApiTest {
       inspect(consumer, inspection, "consumer.requests");
       InProcessStack.damage("jdbc:sqlite:" + database, "inbox", "B2");
       inspection.ask(Asked.read("consumer-interventions.requests"));
+      park(database);
+      inspection.ask(Asked.read("consumer-upstreams.requests"));
       subscribe(inspection);
       breakDown(database, inspection);
       compare(inspection);
@@ -80,6 +83,14 @@ class OpenApiTest {
     inspection.ask(Asked.read("common.requests"));
     inspection.ask(Asked.read(requests));
     inspection.askWrongly();
+  }
+
+  private static void park(Path database) throws SQLException {
+    try (var connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+        var statement = connection.createStatement()) {
+      statement.execute(
+          "INSERT INTO parked VALUES ('A', 1, 'other', 'sequence_conflict', 0, 0, 0), ('B', 1, NULL, 'missing', 0, 0, 0)");
+    }
   }
 
   /** The receiver asks for a long delay, so that the number of attempts stays at one. */

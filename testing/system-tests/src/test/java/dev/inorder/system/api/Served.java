@@ -34,7 +34,9 @@ public record Served(int port, List<Route> routes, Runnable stop) implements Aut
           .collect(
               toMap(
                   identity(),
-                  _ -> "write:%1$s,relay:%1$s,operate:%1$s,read:%2$s".formatted(TOKEN, READER)));
+                  _ ->
+                      "write:%1$s,relay:%1$s,operate:%1$s,feed:payments:%1$s,read:%2$s"
+                          .formatted(TOKEN, READER)));
 
   /** One that takes no more while so many events wait. */
   public static Served producer(Path database, int most) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What readers get, and what the producer knows of them. */
-class ReadingTest extends Network {
+class FeedReadingTest extends Network {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
   void everyReaderHandlesEveryEventAndALateOneGetsTheHistory(Engine engine) throws Exception {
