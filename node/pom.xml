@@ -68,6 +68,11 @@
           <artifactId>scratch</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>dev.inorder</groupId>
+          <artifactId>launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -2,6 +2,7 @@ package dev.inorder.check;
 
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.FrozenFile;
 import dev.inorder.storage.sqlite.Restore;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -35,14 +37,21 @@ public final class Backup {
 
   /** The copies that are in the folder, or must be: the producer's, then the consumer's. */
   public List<Path> files() {
+    return files(sources());
+  }
+
+  /** The same for the sources with these keys. It opens nothing. */
+  public List<Path> files(List<String> sources) {
     return Stream.concat(
             Stream.of(producer, consumer),
-            sources().stream().map(source -> Sources.file(consumer, source)))
+            sources.stream().map(source -> Sources.file(consumer, source)))
         .toList();
   }
 
-  private List<SourceId> sources() {
-    return Sources.beside(consumer);
+  private List<String> sources() {
+    return Sources.beside(consumer).stream()
+        .filter(key -> Sources.isId(key) || Files.exists(Sources.file(consumer, key)))
+        .toList();
   }
 
   /**
@@ -54,55 +63,83 @@ public final class Backup {
    *     then nothing that this wrote stays
    */
   public Report make(Path producerDb, Path consumerDb) {
+    return make(producerDb, consumerDb, ServiceCheck.Relay.UNKNOWN);
+  }
+
+  /** The same for a producer that may be known to have no relay. */
+  public Report make(Path producerDb, Path consumerDb, ServiceCheck.Relay relay) {
     try (var before = FrozenFile.open(producerDb, ProducerRows.APPLICATION_ID);
         var first = FrozenFile.open(consumerDb, ConsumerRows.APPLICATION_ID)) {
+      var sources = new TreeSet<>(Sources.beside(new Storage.LocalFile(consumerDb), first));
       createFolder();
-      files().reversed().forEach(Backup::requireAbsent);
-      var missing = new ArrayList<Path>();
+      Stream.concat(files().reversed().stream(), files(List.copyOf(sources)).stream())
+          .forEach(Backup::requireAbsent);
       var written = new ArrayList<Path>();
       try {
-        for (var source : Sources.beside(consumerDb)) {
-          var file = Sources.file(consumerDb, source);
-          if (Files.exists(file)) {
-            written.add(copy(file, Sources.file(consumer, source)));
-          } else {
-            missing.add(file);
-          }
-        }
+        sources.forEach(key -> copySource(consumerDb, key).ifPresent(written::add));
         // After the others, so that it has the subscriptions of which they have rows.
         written.add(copy(first, consumer));
+        // A source may have been added meanwhile.
+        Sources.beside(consumer).stream()
+            .filter(sources::add)
+            .forEach(key -> copySource(consumerDb, key).ifPresent(written::add));
         written.add(copy(before, producer));
       } catch (DatabaseUnusable e) {
         written.forEach(Backup::delete);
         throw e;
       }
-      var report = check(before);
-      missing.forEach(
-          file -> report.warn(file + " is not in the backup: only its lock file exists"));
+      var report = check(before, relay);
+      sources.stream()
+          .filter(key -> !written.contains(Sources.file(consumer, key)))
+          .forEach(key -> reportMissing(key, Sources.file(consumerDb, key), report));
       return report;
     }
   }
 
-  private Report check(FrozenFile before) {
+  private Optional<Path> copySource(Path consumerDb, String key) {
+    return Optional.of(Sources.file(consumerDb, key))
+        .filter(Files::exists)
+        .map(file -> copy(file, Sources.file(consumer, key)));
+  }
+
+  private static void reportMissing(String key, Path file, Report report) {
+    if (Sources.isId(key)) {
+      report.warn(file + " is not in the backup: only its lock file exists");
+    } else {
+      report.add(
+          Fault.Kind.MISSING_SOURCE,
+          key,
+          file + " does not exist, so the backup lacks this source");
+    }
+  }
+
+  private Report check(FrozenFile before, ServiceCheck.Relay relay) {
+    var files = files();
     var copies = new ArrayList<FrozenFile>();
     try (var after = FrozenFile.open(producer, ProducerRows.APPLICATION_ID)) {
-      files().stream()
+      files.stream()
           .skip(1)
           .forEach(copy -> copies.add(FrozenFile.open(copy, ConsumerRows.APPLICATION_ID)));
       manifest.write(after, copies, Instant.now());
       var id = Sources.idOf(after);
       var first = copies.getFirst();
+      boolean isPipe = relay == ServiceCheck.Relay.UNKNOWN && ServiceCheck.isPipe(after, first);
       var own =
           copies.stream()
               .filter(copy -> id.isPresent() && Sources.sourceOf(copy).equals(id))
               .findFirst()
-              .orElse(first);
-      var report = LedgerCheck.compare(before, own, after);
-      copies.stream()
-          .filter(copy -> !copy.equals(own))
-          .forEach(copy -> LedgerCheck.checkAlone(first, copy, report));
-      if (!own.equals(first) && report.isCompared()) {
-        SubscriptionCheck.run(first, own, report);
+              .or(() -> Optional.of(first).filter(_ -> isPipe));
+      var report =
+          own.map(copy -> LedgerCheck.compare(before, copy, after))
+              .orElseGet(() -> LedgerCheck.checkAlone(after));
+      var others = copies.stream().filter(copy -> !own.equals(Optional.of(copy))).toList();
+      others.forEach(copy -> LedgerCheck.checkAlone(first, copy, report));
+      if (report.isCompared()) {
+        own.filter(copy -> !copy.equals(first))
+            .ifPresent(copy -> SubscriptionCheck.run(first, copy, report));
+        others.stream()
+            .filter(_ -> !isPipe)
+            .forEach(copy -> LedgerCheck.checkLedgers(copy, report));
       }
       return report;
     } finally {
@@ -131,7 +168,9 @@ public final class Backup {
   public List<Restored> restoreConsumer(Path consumerDb) {
     // The path may be that of one additional source.
     var named =
-        sources().stream().filter(id -> consumerDb.toString().endsWith("." + id)).findFirst();
+        sources().stream()
+            .filter(id -> Sources.isId(id) && consumerDb.toString().endsWith("." + id))
+            .findFirst();
     if (named.isPresent()) {
       return List.of(restoreConsumer(Sources.file(consumer, named.get()), consumerDb));
     }
@@ -148,14 +187,36 @@ public final class Backup {
     return done;
   }
 
-  /** The same for one source. */
-  public Restored restoreSource(Path consumerDb, SourceId source) {
+  /** The same for the consumer and then the producer. */
+  public List<Restored> restoreAll(Path producerDb, Path consumerDb) {
+    var done = new ArrayList<>(restoreConsumer(consumerDb));
+    try {
+      done.addFirst(restoreProducer(producerDb));
+    } catch (DatabaseUnusable e) {
+      done.reversed().forEach(Backup::rollBack);
+      throw e;
+    }
+    return done;
+  }
+
+  /** The same for one source, by its name or ID. */
+  public Restored restoreSource(Path consumerDb, String wanted) {
+    var source =
+        sources().stream()
+            .filter(key ->
+                Sources.isId(wanted)
+                    && Sources.sourceOf(
+                            key, () -> new Storage.LocalFile(Sources.file(consumer, key)))
+                        .equals(SourceId.parse(wanted)))
+            .findFirst()
+            .orElse(wanted);
+
     if (sources().contains(source)) {
       return restoreConsumer(Sources.file(consumer, source), Sources.file(consumerDb, source));
     }
     manifest.require(consumer);
     try (var first = FrozenFile.open(consumer, ConsumerRows.APPLICATION_ID)) {
-      if (!Sources.sourceOf(first).equals(Optional.of(source))) {
+      if (!Sources.sourceOf(first).map(SourceId::value).equals(Optional.of(source))) {
         throw new DatabaseUnusable("%s has no copy of source %s".formatted(folder, source));
       }
     }

@@ -14,6 +14,12 @@ public record Fault(Kind kind, String where, String what) {
     DAMAGED_FILE("damaged file", "damaged database file"),
     /** The consumer has no database for the producer's source. */
     UNKNOWN_SOURCE("unknown source"),
+    /** The consumer lists a source whose database is missing or cannot be read. */
+    MISSING_SOURCE("missing source"),
+    /** The feed's numbers have a gap or an overlap, reorder a flow, or leave an event out. */
+    BROKEN_FEED("broken feed"),
+    /** A reader's cursor has passed an event that is neither in its inbox nor parked. */
+    MISSING_FROM_READER("missing from reader"),
     /** A body is not the canonical form of an event, or not of the event that its row names. */
     OTHER_BODY("other body", "invalid stored body"),
     /**

@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param place where a row belongs
  */
-record Ledger<T>(Rows<T> rows, Function<T, Place> place) {
+record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
 
   /**
    * A place in a flow.
@@ -33,7 +33,15 @@ record Ledger<T>(Rows<T> rows, Function<T, Place> place) {
 
   /** Runs a query whose rows are in that order. */
   Ledger(FrozenDatabase database, String sql, Row.Reader<T> reader, Function<T, Place> place) {
-    this(database.rows(sql, reader), place);
+    this(Optional.of(database.rows(sql, reader)), place);
+  }
+
+  /** A table of a database that may be left out of a check, and then has no rows. */
+  static <T> Ledger<T> of(
+      Optional<FrozenDatabase> database, Function<FrozenDatabase, Ledger<T>> table) {
+    return database
+        .map(table)
+        .orElseGet(() -> new Ledger<>(Optional.empty(), _ -> new Place("", 0)));
   }
 
   /** Reads all remaining rows of a query, which closes it. */
@@ -46,14 +54,14 @@ record Ledger<T>(Rows<T> rows, Function<T, Place> place) {
 
   /** Where the next row belongs. */
   Optional<Place> next() {
-    return rows.present().map(place);
+    return rows.flatMap(Rows::present).map(place);
   }
 
   /** Takes the next row if it belongs there. */
   Optional<T> take(Place there) {
-    var row = rows.present().filter(present -> place.apply(present).equals(there));
+    var row = rows.flatMap(Rows::present).filter(present -> place.apply(present).equals(there));
     if (row.isPresent()) {
-      rows.next();
+      rows.orElseThrow().next();
     }
     return row;
   }

@@ -33,6 +33,9 @@ import java.util.stream.Stream;
  * <p>The databases may be in use. No moment is common to both, so the producer's is looked at
  * twice: what it had as accepted before the consumer's moment must be in the inbox, and what is in
  * the inbox must be committed by the moment after.
+ *
+ * <p>The producer's marks belong to the relay's consumer. A reader is held to its own cursor
+ * instead.
  */
 public final class LedgerCheck {
   /** The databases sort ids by their bytes. */
@@ -53,26 +56,48 @@ public final class LedgerCheck {
   private final Ledger<InboxRow> inbox;
   private final Ledger<EffectRow> effects;
   private final Ledger<ProjectionRow> projections;
+  private final Ledger<FeedCheck.Numbered> numbered;
+  private final Optional<Reading> reading;
+  private final boolean hasProducer;
 
+  /** Either side may be absent. */
   private LedgerCheck(
-      Report report, FrozenDatabase before, FrozenDatabase consumer, FrozenDatabase after) {
+      Report report,
+      Optional<FrozenDatabase> before,
+      Optional<FrozenDatabase> consumer,
+      Optional<FrozenDatabase> after) {
     this.report = report;
-    this.producerTypes = StoredTypes.read(after, report);
-    this.consumerTypes = StoredTypes.read(consumer, report);
-    this.flows = ProducerRows.flows(after);
-    this.told = ProducerRows.told(before);
-    this.outbox = ProducerRows.outbox(after);
-    this.earlier = ProducerRows.outbox(before);
-    this.setAside = ProducerRows.setAside(after);
-    this.acknowledged = ProducerRows.acknowledged(after);
-    this.inbox = ConsumerRows.inbox(consumer);
-    this.effects = ConsumerRows.effects(consumer);
-    this.projections = ConsumerRows.projections(consumer);
+    this.hasProducer = after.isPresent();
+    this.reading = consumer.filter(Reading::isReader).map(source -> Reading.of(after, source));
+    var relayed = before.filter(_ -> reading.isEmpty());
+    this.producerTypes = types(after, report);
+    this.consumerTypes = types(consumer, report);
+    this.flows = Ledger.of(after, ProducerRows::flows);
+    this.told = Ledger.of(relayed, ProducerRows::told);
+    this.outbox = Ledger.of(after, ProducerRows::outbox);
+    this.earlier = Ledger.of(relayed, ProducerRows::outbox);
+    this.setAside = Ledger.of(after, ProducerRows::setAside);
+    this.acknowledged = Ledger.of(after, ProducerRows::acknowledged);
+    this.numbered =
+        Ledger.of(
+            after.filter(_ -> reading.map(Reading::cursor).orElse(0L) > 0), FeedCheck::numbered);
+    this.inbox = Ledger.of(consumer, ConsumerRows::inbox);
+    this.effects = Ledger.of(consumer, ConsumerRows::effects);
+    this.projections = Ledger.of(consumer, ConsumerRows::projections);
+    after.ifPresent(_ -> report.cover(Report.Side.PRODUCER));
+    relayed.ifPresent(_ -> report.cover(Report.Side.RELAY));
+    consumer.ifPresent(_ -> report.cover(Report.Side.CONSUMER));
+  }
+
+  private static StoredTypes types(Optional<FrozenDatabase> database, Report report) {
+    return database
+        .map(each -> StoredTypes.read(each, report))
+        .orElseGet(() -> new StoredTypes(Map.of()));
   }
 
   /**
-   * Checks a producer against the consumer's database for its source, and what clients were
-   * answered.
+   * Checks a producer against the consumer's database for its source, which may be a reader's, and
+   * what clients were answered.
    *
    * @param history of the answers that clients of this producer got; may be empty
    * @throws DatabaseUnusable if one of them cannot be read or is not what it should be
@@ -96,8 +121,41 @@ public final class LedgerCheck {
     return of(producerDb, additional.get(), history).of(additional.get());
   }
 
+  /** Checks a producer's database alone. */
+  public static Report ofProducer(Storage producerDb) {
+    try (var producer =
+        freeze(producerDb, ProducerRows.APPLICATION_ID, ProducerRows.LARGE_COLUMNS)) {
+      return checkAlone(producer);
+    }
+  }
+
+  /** Checks the database of one source alone. */
+  public static Report ofSource(Storage sourceDb) {
+    var report = new Report();
+    try (var source = freeze(sourceDb, ConsumerRows.APPLICATION_ID, ConsumerRows.LARGE_COLUMNS)) {
+      checkAlone(source, source, report);
+      if (report.isCompared()) {
+        checkLedgers(source, report);
+        SubscriptionCheck.definitionsElsewhere(sourceDb, source)
+            .ifPresent(first -> checkSubscriptionsOf(first, source, report));
+      }
+    }
+    return report;
+  }
+
+  static Report checkAlone(FrozenDatabase producer) {
+    var report = new Report();
+    requireSound(producer, report);
+    if (report.isInOrder()) {
+      AuditCheck.run(producer, report);
+      FeedCheck.run(producer, report);
+      new LedgerCheck(report, Optional.empty(), Optional.empty(), Optional.of(producer)).run();
+    }
+    return report;
+  }
+
   /**
-   * Checks what can be checked of a consumer's database without its producer.
+   * Checks a source's file, audit and subscriptions.
    *
    * @param first the first source's database, which has the subscriptions' definitions
    */
@@ -107,6 +165,11 @@ public final class LedgerCheck {
       AuditCheck.run(source, report);
       SubscriptionCheck.run(first, source, report);
     }
+  }
+
+  /** Compares a source's inbox, effects and projections with each other. */
+  static void checkLedgers(FrozenDatabase source, Report report) {
+    new LedgerCheck(report, Optional.empty(), Optional.of(source), Optional.empty()).run();
   }
 
   private static void checkSubscriptionsOf(Storage firstDb, FrozenDatabase source, Report report) {
@@ -122,8 +185,7 @@ public final class LedgerCheck {
     }
   }
 
-  private static FrozenDatabase freeze(
-      Storage storage, int service, Map<String, String> largeColumns) {
+  static FrozenDatabase freeze(Storage storage, int service, Map<String, String> largeColumns) {
     return switch (storage) {
       case Storage.LocalFile(var file) -> FrozenFile.open(file, service);
       case Storage.Server(var url, _) -> FrozenSchema.open(url, service, largeColumns);
@@ -143,8 +205,10 @@ public final class LedgerCheck {
     if (report.isInOrder()) {
       AuditCheck.run(after, report);
       AuditCheck.run(consumer, report);
+      FeedCheck.run(after, report);
       if (!Sources.reportMismatch(after, consumer, report)) {
-        new LedgerCheck(report, before, consumer, after).run();
+        new LedgerCheck(report, Optional.of(before), Optional.of(consumer), Optional.of(after))
+            .run();
       }
       SubscriptionCheck.run(consumer, consumer, report);
     }
@@ -160,6 +224,12 @@ public final class LedgerCheck {
   }
 
   private void run() {
+    reading
+        .map(Reading::parked)
+        .filter(parked -> !parked.isEmpty())
+        .ifPresent(parked ->
+            report.warn(
+                "parked flows are verified only up to where they stopped: " + parked.size()));
     for (var next = next(); next.isPresent(); next = next()) {
       checkFlow(next.get().flow());
     }
@@ -171,7 +241,8 @@ public final class LedgerCheck {
 
   private Optional<Place> nextStep() {
     return first(
-        Stream.of(outbox, earlier, setAside, acknowledged, inbox, effects).map(Ledger::next));
+        Stream.of(outbox, earlier, setAside, acknowledged, numbered, inbox, effects)
+            .map(Ledger::next));
   }
 
   private static Optional<Place> first(Stream<Optional<Place>> places) {
@@ -203,16 +274,18 @@ public final class LedgerCheck {
     boolean isAcknowledged = acknowledged.take(place).isPresent();
     boolean isVoided = effect.flatMap(EffectRow::voidedTo).isPresent();
     written.ifPresent(isAcknowledged ? committed::acknowledged : committed::committed);
+    boolean isKept =
+        isAcknowledged || reading.filter(each -> each.isAcknowledged(place)).isPresent();
+    numbered.take(place).filter(_ -> received.isEmpty()).ifPresent(this::requireNotDue);
     earlier
         .take(place)
         .filter(OutboxRow::accepted)
         .ifPresent(marked -> requireReceived(marked, received));
     received
-        .filter(_ -> !isAcknowledged && !isVoided)
+        .filter(_ -> hasProducer && !isKept && !isVoided)
         .ifPresent(row -> requireCommitted(row, written));
     setAside.take(place).ifPresent(this::requireNotAccepted);
-    if (isAcknowledged
-        && received.filter(row -> StoredBody.parse(row.body()).isEmpty()).isPresent()) {
+    if (isKept && received.filter(row -> StoredBody.parse(row.body()).isEmpty()).isPresent()) {
       applied.lostRival(place, received.orElseThrow(), effect);
     } else {
       applied.step(place, received, effect);
@@ -227,6 +300,17 @@ public final class LedgerCheck {
           "the inbox has %s, but the outbox marks %s as accepted"
               .formatted(received.map(InboxRow::body).orElse("nothing"), marked.body()));
     }
+  }
+
+  private void requireNotDue(FeedCheck.Numbered event) {
+    reading
+        .filter(each -> each.isDue(event))
+        .ifPresent(each ->
+            report.add(
+                Kind.MISSING_FROM_READER,
+                event.place().toString(),
+                "it has number %d and the cursor is at %d, but it is not in the inbox and its flow is not parked"
+                    .formatted(event.number(), each.cursor())));
   }
 
   private void requireDone(Told said, Optional<ProjectionRow> projection) {

@@ -45,6 +45,7 @@ final class Manifest {
               .put("accepted", number(consumer, ACCEPTED))
               .put("applied", number(consumer, APPLIED));
       Sources.sourceOf(consumer).ifPresent(source -> entry.put("source", source.value()));
+      Sources.nameOf(consumer).ifPresent(name -> entry.put("name", name));
       files.add(entry);
     }
     DatabaseUnusable.ifFails(
@@ -74,9 +75,9 @@ final class Manifest {
   void requireAllPresent() {
     for (var known : entries()) {
       var name = known.path("file").asText();
-      if (name.matches("consumer\\.db\\.[0-9a-f-]+") && !Files.exists(file.resolveSibling(name))) {
+      if (name.matches("consumer\\.db\\.[\\w-]+") && !Files.exists(file.resolveSibling(name))) {
         throw new DatabaseUnusable(
-            "%s is missing, although %s lists it; restore the others with --source ID"
+            "%s is missing, although %s lists it; restore the others with --source ID or NAME"
                 .formatted(file.resolveSibling(name), file));
       }
     }

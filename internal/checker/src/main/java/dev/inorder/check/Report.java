@@ -4,6 +4,7 @@ import dev.inorder.check.Fault.Kind;
 import dev.inorder.storage.service.Storage;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,15 @@ public final class Report {
   private final Map<Kind, Long> found = new EnumMap<>(Kind.class);
   private final Map<Count, Long> counts = new EnumMap<>(Count.class);
 
+  private final Set<Side> sides = EnumSet.noneOf(Side.class);
   private Optional<Storage> additionalSource = Optional.empty();
+
+  /** Whose counts are shown. Without a relay, the producer marks nothing as accepted. */
+  enum Side {
+    PRODUCER,
+    RELAY,
+    CONSUMER
+  }
 
   /** What is counted, by the words of the protocol. */
   public enum Count {
@@ -37,6 +46,19 @@ public final class Report {
     APPLIED,
     VOIDED,
     ACKNOWLEDGED
+  }
+
+  /** Several reports as one. */
+  public static Report sum(List<Report> reports) {
+    var sum = new Report();
+    for (var each : reports) {
+      sum.told.addAll(each.told);
+      sum.warnings.addAll(each.warnings);
+      sum.sides.addAll(each.sides);
+      each.found.forEach((kind, number) -> sum.found.merge(kind, number, Long::sum));
+      each.counts.forEach((what, number) -> sum.counts.merge(what, number, Long::sum));
+    }
+    return sum;
   }
 
   void add(Kind kind, String where, String what) {
@@ -55,6 +77,10 @@ public final class Report {
   /** The consumer's database that was checked, if the producer is not its first source. */
   public Optional<Storage> additionalSource() {
     return additionalSource;
+  }
+
+  void cover(Side side) {
+    sides.add(side);
   }
 
   void warn(String warning) {
@@ -119,18 +145,25 @@ public final class Report {
   }
 
   private List<String> counted() {
-    return List.of(
-        "producer: %d flows, %d committed, %d accepted, %d quarantined"
-            .formatted(
-                counted(Count.FLOWS),
-                counted(Count.COMMITTED),
-                counted(Count.ACCEPTED),
-                counted(Count.QUARANTINED)),
-        "consumer: %d in the inbox: %d applied, %d pending, %d blocked"
-            .formatted(
-                counted(Count.RECEIVED),
-                counted(Count.APPLIED),
-                counted(Count.PENDING),
-                counted(Count.BLOCKED)));
+    List<String> lines = new ArrayList<>();
+    if (sides.contains(Side.PRODUCER)) {
+      var line =
+          "producer: %d flows, %d committed"
+              .formatted(counted(Count.FLOWS), counted(Count.COMMITTED));
+      var relay =
+          ", %d accepted, %d quarantined"
+              .formatted(counted(Count.ACCEPTED), counted(Count.QUARANTINED));
+      lines.add(sides.contains(Side.RELAY) || counted(Count.ACCEPTED) > 0 ? line + relay : line);
+    }
+    if (sides.contains(Side.CONSUMER)) {
+      lines.add(
+          "consumer: %d in the inbox: %d applied, %d pending, %d blocked"
+              .formatted(
+                  counted(Count.RECEIVED),
+                  counted(Count.APPLIED),
+                  counted(Count.PENDING),
+                  counted(Count.BLOCKED)));
+    }
+    return lines;
   }
 }

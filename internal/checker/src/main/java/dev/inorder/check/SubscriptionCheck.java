@@ -78,8 +78,11 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
             WHERE queued.subscription = own.id AND queued.flow_id = effect.flow_id AND queued.seq = effect.seq)
           AND NOT EXISTS (SELECT 1 FROM act
             WHERE act.act = 'skip' AND act.subscription = ? AND act.flow_id = effect.flow_id AND act.seq = effect.seq)
-          ORDER BY position\
           """;
+
+  /** With {@code from: now}, a flow's events before it was first met reach no subscription. */
+  private static final String AFTER_FLOW_START =
+      "AND seq > coalesce((SELECT seq FROM flow_start WHERE flow_start.flow_id = effect.flow_id), 0)";
 
   private record Finding(Place place, String text) {
     static Finding read(Row row) {
@@ -101,13 +104,13 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
 
   /** Where the definitions are, if this database has subscriptions and is a further source's. */
   static Optional<Storage> definitionsElsewhere(Storage storage, FrozenDatabase source) {
+    var key = Sources.nameOf(source).map(name -> name.replaceAll("[-_]", "[-_]")).orElse(SOURCE_ID);
     Storage first =
         switch (storage) {
           case Storage.LocalFile(var file) ->
-              new Storage.LocalFile(
-                  Path.of(file.toString().replaceFirst("\\." + SOURCE_ID + "$", "")));
+              new Storage.LocalFile(Path.of(file.toString().replaceFirst("\\." + key + "$", "")));
           case Storage.Server(var url, _) ->
-              new Storage.Server(url.replaceFirst("(currentSchema=[^&]*)_" + SOURCE_ID, "$1"));
+              new Storage.Server(url.replaceFirst("(currentSchema=[^&]*)_" + key, "$1"));
         };
     return Optional.of(first)
         .filter(other -> !other.equals(storage))
@@ -137,8 +140,12 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
     var identity = text(source, "SELECT id FROM identity").orElse("");
     var start = Long.toString(subscription.starts().path(identity).asLong());
     var id = Long.toString(subscription.id());
+    var sql =
+        PASSED_OVER
+            + (source.hasColumn("flow_start", "seq") ? AFTER_FLOW_START : "")
+            + " ORDER BY position";
     Ledger.forEach(
-        source.rows(PASSED_OVER, Finding::read, id, start, subscription.name()),
+        source.rows(sql, Finding::read, id, start, subscription.name()),
         found -> {
           if (subscription.matches(found.text)) {
             var what = "this %s event is not queued, handled or skipped".formatted(found.text);

@@ -19,6 +19,10 @@ public final class NodeOption {
 
   private @Nullable NodeFile file;
 
+  Optional<Path> given() {
+    return path;
+  }
+
   /**
    * The node's file, if there is one.
    *

@@ -33,7 +33,7 @@ import javax.net.ssl.HttpsURLConnection;
  */
 public final class Server {
   private static final int READ_TIMEOUT_MS = 10_000;
-  private static final String TOKEN = "INORDER_TOKEN";
+  static final String TOKEN = "INORDER_TOKEN";
 
   private final Service service;
   private final Client client;
@@ -75,6 +75,12 @@ public final class Server {
     return Optional.of(requireDone(answer).body());
   }
 
+  /** The same for a route that an older service lacks, without asking which service this is. */
+  public Optional<JsonNode> findIfSupported(Query query) {
+    var answer = ask("GET", query, Optional.empty());
+    return answer.status() == 404 ? Optional.empty() : Optional.of(requireDone(answer).body());
+  }
+
   /** Ends the command if another program answers here, which does not have the same list. */
   public void requireRightService() {
     var list = new Query(service == Service.CONSUMER ? "/inbox" : "/outbox").with("limit", 1);
@@ -101,6 +107,10 @@ public final class Server {
 
   public JsonNode delete(Query query) {
     return requireDone(ask("DELETE", query, Optional.empty())).body();
+  }
+
+  public JsonNode delete(Query query, JsonNode body) {
+    return requireDone(ask("DELETE", query, Optional.of(body))).body();
   }
 
   public URI url() {

@@ -4,7 +4,9 @@ import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Redaction;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
@@ -20,6 +22,8 @@ import picocli.CommandLine.Spec;
 
 /** Where the programs are. Every command that asks one of them takes all of these options. */
 public final class Servers {
+  public static final Query UPSTREAMS = new Query("/upstreams");
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
@@ -65,36 +69,116 @@ public final class Servers {
         named
             .or(() -> own.map(file -> settings.option("the node's file", file.url(service.name()))))
             .orElseGet(() -> settings.option(port.name(), "http://127.0.0.1:" + port.text()));
-    var url =
+    return new Server(service, url(address), own.map(NodeVariables::credentials).orElse(settings));
+  }
+
+  static URI url(Setting address) {
+    return origin(
         address
             .url()
             .orElseThrow(() ->
                 wrongUse(
                     "%s gives the invalid address %s; expected a URL such as http://127.0.0.1:8081"
-                        .formatted(address.name(), Redaction.of(address.raw()))));
-    // Requests use only the host and port, and messages must not show credentials.
-    return new Server(
-        service,
-        URI.create(url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "")),
-        own.map(NodeVariables::credentials).orElse(settings));
+                        .formatted(address.name(), Redaction.of(address.raw())))));
   }
 
-  /** The ids of the consumer's sources. The first has none until a relay has named it. */
-  public List<Optional<String>> sources() {
+  /** Requests use only the host and port, and messages must not show credentials. */
+  static URI origin(URI url) {
+    return URI.create(url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", ""));
+  }
+
+  /** The options that a pasted command needs to reach the same consumer. */
+  public String consumerOptions() {
+    return node.given().map(path -> " --node " + Printable.shellQuoted(path.toString())).orElse("")
+        + consumer
+            .map(_ -> " --consumer " + Printable.shellQuoted(consumer().url().toString()))
+            .orElse("");
+  }
+
+  public Feed feed() {
+    return Feed.of(producer());
+  }
+
+  public List<Source> sources() {
     return consumer().find(new Query("/sources")).stream()
         .flatMap(found -> found.path("sources").valueStream())
-        .map(each -> Optional.ofNullable(each.path("source").textValue()))
+        .map(Source::of)
         .toList();
   }
 
   /**
-   * The producer's source id, if the consumer has several sources to choose from.
+   * The keys of the consumer's sources, unless it is only the other end of the producer's relay.
+   */
+  public Optional<List<String>> independentSources() {
+    var sources = sources();
+    return Source.anyNamed(sources) || readsOrServesFeeds()
+        ? Optional.of(Source.keys(sources))
+        : Optional.empty();
+  }
+
+  private boolean readsOrServesFeeds() {
+    if (consumer()
+        .findIfSupported(UPSTREAMS)
+        .filter(found -> !found.path("items").isEmpty())
+        .isPresent()) {
+      return true;
+    }
+    try {
+      return !feed().hasRelay();
+    } catch (CommandFailed _) {
+      // A consumer can be used without a producer.
+      return false;
+    }
+  }
+
+  /** The consumer's source that has this producer's events, if it has one. */
+  public Optional<Source> ownSource() {
+    var own = producerSource();
+    return sources().stream().filter(each -> each.isCalled(own)).findFirst();
+  }
+
+  /**
+   * The source that is meant if none is given: the producer's, or the only upstream.
    *
-   * @throws CommandFailed if the consumer does not have the producer's source, or has several and
-   *     the producer does not respond
+   * @return nothing if the consumer needs no parameter
+   * @throws CommandFailed if there is no such source, or the choice needs a producer that does not
+   *     respond
    */
   public Optional<String> source() {
     var sources = sources();
+    if (Source.anyNamed(sources)) {
+      return Optional.of(chooseAmong(sources));
+    }
+    try {
+      return ofProducer(sources.stream().map(Source::id).toList());
+    } catch (CommandFailed e) {
+      if (readsOrServesFeeds()) {
+        return Optional.of(chooseAmong(sources));
+      }
+      throw e;
+    }
+  }
+
+  /** A node's own feed is one upstream among the others, unless the producer was named. */
+  private String chooseAmong(List<Source> sources) {
+    var keys = Source.keys(sources);
+    if (keys.size() == 1) {
+      return keys.getFirst();
+    }
+    return findProducerSource()
+        .flatMap(own ->
+            sources.stream()
+                .filter(each -> each.isCalled(own) && (each.name().isEmpty() || namesProducer()))
+                .findFirst())
+        .flatMap(Source::key)
+        .orElseThrow(() ->
+            wrongUse(
+                "the consumer has several sources; choose one with --source "
+                    + String.join(" or --source ", keys)));
+  }
+
+  private Optional<String> ofProducer(List<Optional<String>> sources) {
+
     if (sources.size() > 1) {
       return Optional.of(requireAmong(sources, producerSourceAmong(sources)));
     }

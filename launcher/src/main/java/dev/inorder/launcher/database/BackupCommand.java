@@ -22,7 +22,7 @@ public @Command(
     description = {
       "Copy the producer's database, and the consumer's for every source, into a folder and check"
           + " the copies. The services may be running.",
-      "An existing copy is never overwritten."
+      "An existing copy is never overwritten. Exit code 1 if the check fails or a source's file is missing."
     },
     footer = {"", "Example: ./inorder backup backup/$(date +%%F)"}) final class BackupCommand
     implements Callable<Integer> {
@@ -37,17 +37,17 @@ public @Command(
     var backup = new Backup(folder);
     var producer = Databases.file(databases.producer());
     var consumer = Databases.file(databases.consumer());
+    var sources = Sources.beside(consumer);
     long all =
         size(producer)
             + size(consumer)
-            + Sources.beside(consumer).stream()
-                .mapToLong(source -> size(Sources.file(consumer, source)))
-                .sum();
+            + sources.stream().mapToLong(source -> size(Sources.file(consumer, source))).sum();
     var report =
         Progress.watch(
             "copying, then checking",
-            () -> (double) backup.files().stream().mapToLong(BackupCommand::size).sum() / all,
-            () -> backup.make(producer, consumer));
+            () ->
+                (double) backup.files(sources).stream().mapToLong(BackupCommand::size).sum() / all,
+            () -> backup.make(producer, consumer, databases.relay()));
     output.print(json(backup, report), () -> lines(backup, report));
     return CheckCommand.exitCode(report).code();
   }

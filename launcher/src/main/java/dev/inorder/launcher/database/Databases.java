@@ -2,6 +2,7 @@ package dev.inorder.launcher.database;
 
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
+import dev.inorder.check.ServiceCheck;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.stack.Service;
@@ -51,6 +52,37 @@ final class Databases {
 
   Storage consumer() {
     return present(storage(Service.CONSUMER), "--consumer-db");
+  }
+
+  /**
+   * The database, unless it is at its default path and missing, as where only the other service
+   * runs.
+   */
+  Optional<Storage> find(Service service) {
+    boolean isAbsent =
+        !isGiven(service)
+            && node.file().isEmpty()
+            && !new Settings(System.getenv()).has(service.prefix() + "DB")
+            && storage(service) instanceof LocalFile(var path)
+            && !Files.exists(path);
+    return isAbsent
+        ? Optional.empty()
+        : Optional.of(service == Service.PRODUCER ? producer() : consumer());
+  }
+
+  boolean isGiven(Service service) {
+    return (service == Service.PRODUCER ? producer : consumer).isPresent();
+  }
+
+  /** A node has no relay. Its file says nothing about a producer that an option names. */
+  ServiceCheck.Relay relay() {
+    var otherwise = !isGiven(Service.PRODUCER) && node.file().isPresent() ? "off" : "on";
+    return new Settings(System.getenv())
+            .get("PRODUCER_RELAY", otherwise)
+            .text()
+            .equalsIgnoreCase("off")
+        ? ServiceCheck.Relay.OFF
+        : ServiceCheck.Relay.UNKNOWN;
   }
 
   /** The file where a service's is or was. */

@@ -15,6 +15,7 @@ import dev.inorder.launcher.terminal.Output;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,8 +38,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Parameters(
       index = "0",
-      paramLabel = "producer|consumer",
-      description = "The database to restore.")
+      paramLabel = "producer|consumer|all",
+      description = "The service to restore, or both.")
   private Which which = Which.PRODUCER;
 
   @Parameters(index = "1", paramLabel = "FOLDER", description = "The backup folder.")
@@ -46,14 +47,15 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(
       names = "--source",
-      paramLabel = "ID",
+      paramLabel = "NAME|ID",
       description = "Only this source of the consumer. Default: all that the backup has.")
   private Optional<String> source = Optional.empty();
 
   /** The databases that can be put back. */
   enum Which {
     PRODUCER,
-    CONSUMER
+    CONSUMER,
+    ALL
   }
 
   @Override
@@ -68,17 +70,20 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private List<Restored> restore(Backup backup) {
-    if (which == Which.PRODUCER) {
-      if (source.isPresent()) {
-        throw wrongUse("restore producer takes no --source");
-      }
-      return List.of(backup.restoreProducer(databases.file(Service.PRODUCER)));
+    if (which != Which.CONSUMER && source.isPresent()) {
+      throw wrongUse(
+          "restore %s takes no --source".formatted(which.name().toLowerCase(Locale.ROOT)));
     }
-    var id = source.map(SourceOption::parse);
-    var file = databases.file(Service.CONSUMER);
-    return id.isPresent()
-        ? List.of(backup.restoreSource(file, id.get()))
-        : backup.restoreConsumer(file);
+    return switch (which) {
+      case PRODUCER -> List.of(backup.restoreProducer(databases.file(Service.PRODUCER)));
+      case CONSUMER ->
+          source
+              .map(SourceOption::key)
+              .map(key -> List.of(backup.restoreSource(databases.file(Service.CONSUMER), key)))
+              .orElseGet(() -> backup.restoreConsumer(databases.file(Service.CONSUMER)));
+      case ALL ->
+          backup.restoreAll(databases.file(Service.PRODUCER), databases.file(Service.CONSUMER));
+    };
   }
 
   /** The databases of the sources that the backup lacks. */
@@ -108,12 +113,18 @@ public final class RestoreCommand implements Callable<Integer> {
               before -> lines.add("The previous database was renamed to %s.".formatted(before)));
     }
     kept.forEach(file -> lines.add("%s is not in the backup and stays as it is.".formatted(file)));
+    var service =
+        databases.nodeFile().isPresent()
+            ? "node"
+            : which == Which.ALL ? "services" : which.name().toLowerCase(Locale.ROOT);
     lines.add(
-        switch (which) {
-          case PRODUCER ->
-              Hint.of("Start the producer. It rejects new events until you run ./inorder resume");
-          case CONSUMER -> "Start the consumer. Missing events are redelivered automatically.";
-        });
+        "Start the %s. ".formatted(service)
+            + switch (which) {
+              case PRODUCER -> Hint.of("It rejects new events until you run ./inorder resume");
+              case CONSUMER -> "Missing events are redelivered automatically.";
+              case ALL -> Hint.of("The producer rejects new events until you run ./inorder resume");
+            });
+
     return lines;
   }
 }

@@ -9,11 +9,12 @@ import dev.inorder.event.Kind;
 import dev.inorder.event.Limits;
 import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
-import dev.inorder.launcher.client.Servers;
+import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.flow.FlowCommand;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.Output;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,15 +22,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Commits the events in the consumer's inbox at a restored producer, with their flow types. */
+/** Commits the events in one consumer's inbox at a restored producer, with their flow types. */
 final class InboxReplay {
   private static final int BATCH_BYTES = Limits.BATCH_BYTES / 4;
   private static final int REFUSALS_SHOWN = 10;
 
   private static final int FLOWS_REMEMBERED = 1_000;
 
-  private final Servers servers;
+  private final Server producer;
+  private final Holder holder;
   private final Output output;
+
+  /** By flow, the seq up to which a reader's events may be its own and not the producer's. */
+  private final Map<String, Long> acknowledged = new HashMap<>();
+
   private final Set<String> typesSeen = new HashSet<>();
   private long committed;
 
@@ -39,42 +45,98 @@ final class InboxReplay {
   private long refused;
   private String firstCause = "";
 
-  InboxReplay(Servers servers, Output output) {
-    this.servers = servers;
-    this.output = output;
+  /**
+   * A consumer that may have events which the producer lost.
+   *
+   * @param reader its name, unless it is the relay's consumer
+   */
+  record Holder(Server consumer, String source, Optional<String> reader) {
+    String title() {
+      return reader.map("reader "::concat).orElse("the consumer");
+    }
   }
 
-  /**
-   * Returns how many events were committed. The inbox is in order of arrival, so an event that
-   * overtook its predecessor needs another pass. A typed flow can have any number of those, so it
-   * is first read in seq order.
-   *
-   * @throws CommandFailed if events remain that the producer refuses
-   */
-  long run(String source) {
-    var inbox = new Query("/inbox").with("source", source);
-    long before;
-    do {
-      before = committed;
-      Map.copyOf(refusedAfterSeq)
-          .forEach((flow, seq) -> replay(inbox.with("flow_id", flow).with("after_seq", seq)));
-      refused = 0;
-      refusedIds.clear();
-      refusedAfterSeq.clear();
-      replay(inbox);
-    } while (refused > 0 && committed > before);
-    if (refused > 0) {
-      throw refused(
-          ("the producer rejected %d of the consumer's events, such as %s (first error: %s); resolve"
-                  + " them (see docs/stalled-flows.md) and run resume again, or use --as-it-is to resume"
-                  + " without them")
-              .formatted(refused, String.join(", ", refusedIds), firstCause));
+  InboxReplay(Server producer, Holder holder, Output output) {
+    this.producer = producer;
+    this.holder = holder;
+    this.output = output;
+    if (holder.reader.isPresent()) {
+      holder
+          .consumer
+          .pages(new Query("/acts").with("source", holder.source), Long.MAX_VALUE)
+          .forEach(page ->
+              page.path("items")
+                  .valueStream()
+                  .filter(act -> act.path("act").asText().equals("acknowledge"))
+                  .forEach(act ->
+                      acknowledged.merge(
+                          act.path("flow_id").asText(), act.path("seq").asLong(), Math::max)));
     }
+  }
+
+  Holder holder() {
+    return holder;
+  }
+
+  long committed() {
     return committed;
   }
 
+  /**
+   * Recommits from all of them. An inbox is in order of arrival, and another may have the events
+   * that it has archived, so an event that was refused gets another pass. A reader that has
+   * acknowledged conflicts goes last, because the others may have the original events.
+   *
+   * @throws CommandFailed if events remain that the producer refuses
+   */
+  static void run(List<InboxReplay> replays) {
+    var open =
+        replays.stream()
+            .sorted(Comparator.comparing(each -> !each.acknowledged.isEmpty()))
+            .toList();
+    long before;
+    do {
+      before = total(replays);
+      open.forEach(InboxReplay::pass);
+      open = open.stream().filter(each -> each.refused > 0).toList();
+    } while (!open.isEmpty() && total(replays) > before);
+    if (!open.isEmpty()) {
+      throw open.getFirst().refusal();
+    }
+  }
+
+  static long total(List<InboxReplay> replays) {
+    return replays.stream().mapToLong(InboxReplay::committed).sum();
+  }
+
+  /**
+   * A typed flow can have any number of events that overtook others, so it is first read in seq
+   * order.
+   */
+  private void pass() {
+    var inbox = new Query("/inbox").with("source", holder.source);
+    Map.copyOf(refusedAfterSeq)
+        .forEach((flow, seq) -> replay(inbox.with("flow_id", flow).with("after_seq", seq)));
+    refused = 0;
+    refusedIds.clear();
+    refusedAfterSeq.clear();
+    replay(inbox);
+  }
+
+  private CommandFailed refusal() {
+    return refused(
+        ("the producer rejected %d of %s's events, such as %s (first error: %s); resolve"
+                + " them (see docs/stalled-flows.md) and run resume again, or use %s--as-it-is to resume without them")
+            .formatted(
+                refused,
+                holder.title(),
+                String.join(", ", refusedIds),
+                firstCause,
+                holder.reader.map("--without %s or "::formatted).orElse("")));
+  }
+
   private void replay(Query events) {
-    servers.consumer().pages(events, Long.MAX_VALUE).forEach(this::replay);
+    holder.consumer.pages(events, Long.MAX_VALUE).forEach(this::replay);
   }
 
   private void replay(JsonNode page) {
@@ -101,16 +163,21 @@ final class InboxReplay {
   private void copyType(String type) {
     if (typesSeen.add(type)) {
       var query = Query.of("/flow-types/", type);
-      servers.consumer().find(query).ifPresent(definition -> register(type, query, definition));
+      // A reader has definitions per source. A released consumer rejects the parameter.
+      holder
+          .consumer
+          .find(query.with("source", holder.reader.map(_ -> holder.source)))
+          .ifPresent(definition -> register(type, query, definition));
     }
   }
 
   private void register(String type, Query query, JsonNode definition) {
     try {
-      var result = servers.producer().put(query, definition).path("result").asText();
+      var result = producer.put(query, definition).path("result").asText();
       if (result.equals("created") || result.equals("updated")) {
         output.print(
-            List.of("Flow type %s: %s from the consumer's definition.".formatted(type, result)));
+            List.of(
+                "Flow type %s: %s from %s's definition.".formatted(type, result, holder.title())));
       }
     } catch (CommandFailed e) {
       if (e.problem().filter(problem -> problem.path("status").asInt() == 409).isEmpty()) {
@@ -125,7 +192,7 @@ final class InboxReplay {
     var body = ExactJson.MAPPER.createObjectNode();
     batch.stream().map(item -> item.get("event")).forEach(body.putArray("advances")::add);
     var query = new Query("/flows/advance").with("recovered", true);
-    var results = servers.producer().post(query, body).body().path("results");
+    var results = producer.post(query, body).body().path("results");
     for (int i = 0; i < results.size(); i++) {
       count(batch.get(i), results.get(i));
     }
@@ -147,9 +214,11 @@ final class InboxReplay {
       return true;
     }
     long seq = item.at("/event/expected_seq").asLong() + 1;
+    if (seq <= acknowledged.getOrDefault(item.at("/event/flow_id").asText(), 0L)) {
+      return true;
+    }
     return result.path("current_seq").asLong(seq) >= seq
-        && servers
-            .producer()
+        && producer
             .find(Query.of("/flows/", item.at("/event/flow_id").asText()))
             .filter(flow ->
                 item.has("damaged")

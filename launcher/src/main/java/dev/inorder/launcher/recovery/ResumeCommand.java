@@ -1,13 +1,18 @@
 package dev.inorder.launcher.recovery;
 
+import static dev.inorder.launcher.terminal.CommandFailed.refused;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.client.ActorOption;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.client.Source;
+import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,16 +24,22 @@ public @Command(
       "A restored producer rejects new events, because the consumer may already have other events at"
           + " the same seqs. This command recommits the consumer's events at the producer, with their"
           + " flow types, and then resumes it.",
-      "Exit code 1 if some events cannot be recommitted; the producer is not resumed then."
+      "With readers, it waits for each to fetch, and recommits from every one that is ahead. Start them all first:"
+          + " a reader that was added after the backup is known only once it fetches.",
+      "Exit code 1 if a reader is missing or some events cannot be recommitted; the producer is not resumed then."
     },
     footer = {"", "Example: ./inorder resume --reason \"the disk died\""}) final class ResumeCommand
     extends ClientCommand {
+  private static final String RELAY = "relay";
+
   @Option(
       names = "--as-it-is",
       description =
           "Resume without recovering events from the consumer. If the consumer is ahead in a flow, it"
               + " rejects that flow's next event, and the flow is quarantined.")
   private boolean isAsItIs;
+
+  @Mixin private ResumeReaders readers = new ResumeReaders();
 
   @Mixin private ActorOption actor = new ActorOption();
 
@@ -40,24 +51,84 @@ public @Command(
   private String reason = "";
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     var epoch = servers.producer().get(new Query("/epoch"));
     if (!epoch.has("restored")) {
       output.print(epoch, () -> List.of("Nothing to resume: the producer was not restored."));
       return ExitCode.DONE.code();
     }
-    var replay = new InboxReplay(servers, output);
-    long recovered = isAsItIs ? 0 : replay.run(epoch.path("source").asText());
-    var signature = actor.request(reason);
-    var next = (ObjectNode) servers.producer().post(new Query("/epoch"), signature).body();
-    output.print(next.put("recovered", recovered), () -> lines(recovered, next));
+    List<InboxReplay> replays = isAsItIs ? List.of() : recover(epoch.path("source").asText());
+    var next =
+        (ObjectNode) servers.producer().post(new Query("/epoch"), actor.request(reason)).body();
+    next.put("recovered", InboxReplay.total(replays));
+    for (var replay : replays) {
+      replay
+          .holder()
+          .reader()
+          .ifPresent(name ->
+              next.withObjectProperty("recovered_from_readers").put(name, replay.committed()));
+    }
+    output.print(next, () -> lines(replays, next));
     return ExitCode.DONE.code();
   }
 
-  private List<String> lines(long recovered, JsonNode next) {
+  /** Looks at the readers again afterwards, because a new one may have fetched meanwhile. */
+  private List<InboxReplay> recover(String source) throws InterruptedException {
+    readers.await(servers);
+    var holders = new ArrayList<>(readers.holders(servers));
+    relaysConsumer(source).ifPresent(holders::addFirst);
+    List<InboxReplay> done = new ArrayList<>();
+    while (!holders.isEmpty()) {
+      var replays =
+          holders.stream()
+              .map(holder -> new InboxReplay(servers.producer(), holder, output))
+              .toList();
+      InboxReplay.run(replays);
+      done.addAll(replays);
+      holders.clear();
+      readers.holders(servers).stream()
+          .filter(holder ->
+              done.stream().noneMatch(each -> each.holder().reader().equals(holder.reader())))
+          .forEach(holders::add);
+    }
+    return done;
+  }
+
+  private Optional<InboxReplay.Holder> relaysConsumer(String source) {
+    var feed = servers.feed();
+    if (!feed.hasRelay() || (readers.excludes(RELAY) && feed.reader(RELAY).isEmpty())) {
+      return Optional.empty();
+    }
+    if (feed.isInUse()) {
+      requireRelaysConsumer(source);
+    }
+    return Optional.of(new InboxReplay.Holder(servers.consumer(), source, Optional.empty()));
+  }
+
+  /** A service's own consumer would answer with an empty inbox. */
+  private void requireRelaysConsumer(String source) {
+    try {
+      var sources = servers.sources();
+      if (sources.stream().anyMatch(each -> each.name().isPresent())
+          && !sources.contains(new Source(Optional.empty(), Optional.of(source)))) {
+        throw refused(
+            "no relay of this producer delivers to %s; set the address with --consumer URL"
+                .formatted(servers.consumer().url()));
+      }
+    } catch (CommandFailed e) {
+      throw e.behind(
+          "the relay's consumer may hold committed events (if there is none, pass --without relay)");
+    }
+  }
+
+  private List<String> lines(List<InboxReplay> replays, JsonNode next) {
     List<String> lines = new ArrayList<>();
-    if (!isAsItIs) {
-      lines.add("Recommitted %d events from the consumer's inbox.".formatted(recovered));
+    replays.forEach(each ->
+        lines.add(
+            "Recommitted %d events from %s's inbox."
+                .formatted(each.committed(), each.holder().title())));
+    if (replays.isEmpty() && !isAsItIs) {
+      lines.add("Recommitted nothing: no included reader is ahead of the producer.");
     }
     lines.add("The producer resumed in epoch %d.".formatted(next.path("epoch").asLong()));
     return lines;

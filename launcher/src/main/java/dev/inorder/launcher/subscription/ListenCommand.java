@@ -4,11 +4,11 @@ import static dev.inorder.launcher.subscription.SubscriptionsCommand.SUBSCRIPTIO
 import static dev.inorder.launcher.terminal.CommandFailed.refused;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.event.SourceId;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
+import dev.inorder.launcher.client.Source;
 import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
@@ -60,7 +60,7 @@ public final class ListenCommand extends ClientCommand {
 
   @Option(
       names = "--source",
-      paramLabel = "ID",
+      paramLabel = "NAME|ID",
       description = "Only events of this source. Default: that of --producer if given, else all.")
   private Optional<String> source = Optional.empty();
 
@@ -94,8 +94,8 @@ public final class ListenCommand extends ClientCommand {
 
   /** A subscription covers all sources, so the others' events are dropped here. */
   private void selectSource() {
-    var given = source.map(SourceOption::parse).map(SourceId::value);
-    var all = servers.sources();
+    var given = source.map(text -> SourceOption.resolve(text, servers));
+    var all = servers.sources().stream().map(Source::key).toList();
     if (given.isPresent() && !all.contains(given) && !all.contains(Optional.<String>empty())) {
       throw refused(
           "the consumer has no source %s; add it with PUT /sources/%<s".formatted(given.get()));

@@ -10,6 +10,7 @@ import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Listing;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
+import dev.inorder.launcher.client.Source;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.Details;
 import dev.inorder.launcher.terminal.ExitCode;
@@ -60,7 +61,7 @@ public final class SubscriptionsCommand extends ClientCommand {
 
     Action(String arguments, String options) {
       this.arguments = arguments;
-      this.options = options + " --producer --consumer --json";
+      this.options = options + " --producer --consumer --node --json";
     }
 
     String word() {
@@ -97,8 +98,9 @@ public final class SubscriptionsCommand extends ClientCommand {
 
   @Option(
       names = "--source",
-      paramLabel = "ID",
-      description = "The flow's source. Default: all for show, otherwise the producer's.")
+      paramLabel = "NAME|ID",
+      description =
+          "The flow's source. Default: all for show, otherwise the producer's, or the only upstream.")
   private Optional<String> source = Optional.empty();
 
   @Option(
@@ -185,7 +187,7 @@ public final class SubscriptionsCommand extends ClientCommand {
 
   /** The only source of a consumer needs no id. */
   private List<Optional<String>> sources() {
-    var all = servers.sources();
+    var all = servers.sources().stream().map(Source::key).toList();
     return source.isPresent() || all.size() < 2 ? List.of(source) : all;
   }
 

@@ -106,7 +106,7 @@ abstract class Network {
     return to.toString();
   }
 
-  private static String newDatabase(String template) throws SQLException {
+  static String newDatabase(String template) throws SQLException {
     var name = "node" + DATABASES.incrementAndGet();
     onServer("CREATE DATABASE " + name + " TEMPLATE " + template);
     return server().replace("/postgres?", "/" + name + "?");

@@ -38,9 +38,10 @@ final class TestNode implements AutoCloseable {
   final String name;
   final Path folder;
   final int port = FreePort.find();
+  final int consumerPort = FreePort.find();
   final Map<String, String> variables = new HashMap<>();
 
-  private final Optional<String> database;
+  private Optional<String> database;
   private final List<JsonNode> webhooks = new CopyOnWriteArrayList<>();
   private final HttpServer receiver;
   private Optional<Node> node = Optional.empty();
@@ -79,7 +80,7 @@ final class TestNode implements AutoCloseable {
     var text =
         """
         name: %s
-        ports: { producer: %d, consumer: 0, console: 0 }
+        ports: { producer: %d, consumer: %d, console: 0 }
         subscriptions:
           all:
             kinds: [order.*, refund.*]
@@ -91,6 +92,7 @@ final class TestNode implements AutoCloseable {
             .formatted(
                 name,
                 port,
+                consumerPort,
                 receiver.getAddress().getPort(),
                 database.map("database: \"%s\""::formatted).orElse(""),
                 keys);
@@ -122,6 +124,10 @@ final class TestNode implements AutoCloseable {
 
   Optional<String> database() {
     return database;
+  }
+
+  void useDatabase(String url) {
+    database = Optional.of(url);
   }
 
   /** Appends events of a flow, whose IDs are the flow's, a dash and the given suffixes. */
@@ -182,10 +188,20 @@ final class TestNode implements AutoCloseable {
 
   /** Runs a statement in the producer's database. */
   void inOutbox(String sql) throws SQLException {
+    execute("outbox", "producer.db", sql);
+  }
+
+  /** Runs a statement in the database of a named source. */
+  void inSource(String source, String sql) throws SQLException {
+    execute("inbox_" + source, "consumer.db." + source, sql);
+  }
+
+  private void execute(String schema, String file, String sql) throws SQLException {
     var url =
         database
-            .map(each -> each + "&currentSchema=outbox")
-            .orElse("jdbc:sqlite:" + folder.resolve("data/" + name + "/producer.db"));
+            .map(each -> each + "&currentSchema=" + schema)
+            .orElse("jdbc:sqlite:" + folder.resolve("data/" + name + "/" + file));
+
     try (var connection = DriverManager.getConnection(url);
         var statement = connection.createStatement()) {
       statement.execute(

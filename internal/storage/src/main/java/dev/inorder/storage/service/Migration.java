@@ -14,12 +14,16 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Brings all databases of a service from files to a server. One that was broken off goes on where
  * it was when it is run again.
  */
 public record Migration(Schema ofFile, Schema ofServer) {
+  private static final String LISTS_NAMES =
+      "SELECT 1 FROM sqlite_schema WHERE name = 'named_source'";
+  private static final String NAMES = "SELECT name FROM named_source ORDER BY name";
 
   /**
    * Does what the arguments of a program say, {@code --migrate FILE URL}, and ends the process:
@@ -76,7 +80,8 @@ public record Migration(Schema ofFile, Schema ofServer) {
     try (var file = SqliteDatabase.open(from.path(), ofFile, clock, _ -> {});
         var server = PostgresDatabase.openToFill(to.url(), ofServer, file.identity(), clock)) {
       var place = new Storage.Server(server.place());
-      for (var other : file.others()) {
+      for (var other :
+          Stream.concat(file.others().stream(), namedSources(file).stream()).toList()) {
         run((Storage.LocalFile) from.beside(other), (Storage.Server) place.beside(other), told);
       }
       told.accept("migrating %s to %s".formatted(from, to));
@@ -84,6 +89,11 @@ public record Migration(Schema ofFile, Schema ofServer) {
     }
     DatabaseUnusable.ifFails(from + " cannot be renamed", () -> Files.move(from.path(), moved));
     told.accept("migration complete; the SQLite file was renamed to %s".formatted(moved));
+  }
+
+  private static List<String> namedSources(SqliteDatabase file) {
+    return file.read(
+        view -> view.exists(LISTS_NAMES) ? view.list(NAMES, row -> row.text(1)) : List.of());
   }
 
   /**

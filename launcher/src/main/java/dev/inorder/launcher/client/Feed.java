@@ -1,0 +1,40 @@
+package dev.inorder.launcher.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A producer's feed, as {@code GET /readers} shows it.
+ *
+ * @param response empty for a producer that predates readers
+ */
+public record Feed(JsonNode response) {
+  public static final Query READERS = new Query("/readers");
+
+  public static Feed of(Server producer) {
+    return new Feed(
+        producer.findIfSupported(READERS).orElseGet(ExactJson.MAPPER::createObjectNode));
+  }
+
+  public boolean hasRelay() {
+    return response.path("relay").asBoolean(true);
+  }
+
+  /** Whether the producer has readers, or is set up for them. */
+  public boolean isInUse() {
+    return !hasRelay() || response.has("name") || !readers().isEmpty();
+  }
+
+  public List<JsonNode> readers() {
+    return response.path("items").valueStream().toList();
+  }
+
+  public Optional<JsonNode> reader(String name) {
+    return readers().stream().filter(each -> each.path("name").asText().equals(name)).findFirst();
+  }
+
+  public String source() {
+    return response.path("source").asText();
+  }
+}
