@@ -111,7 +111,13 @@ archive_commands() {
 
 prepare() { # COMMAND MODULE
   case $1:$2 in
-    up:* | demo:* | bench:*)
+    bench:*)
+      is_built "$2" || with_lock build "$2"
+      is_built node || with_lock build node
+      archive_services "${services[@]}"
+      archive_services node
+      ;;
+    up:* | demo:*)
       is_built "$2" || with_lock build "$2"
       archive_services "${services[@]}"
       ;;

@@ -19,10 +19,17 @@ import java.util.regex.Pattern;
 /** One of the programs as a process of its own. */
 public final class RunningService implements AutoCloseable {
   private static final Duration LONGEST_START = Duration.ofSeconds(30);
+
+  /** A node sets up a schema for each upstream too, and several nodes start at once. */
+  private static final Duration LONGEST_NODE_START = Duration.ofMinutes(2);
+
   private static final Duration LONGEST_STOP = Duration.ofSeconds(15);
   private static final Pattern SERVING = Pattern.compile("serving (https?)://[^ \"]*(:\\d+)");
 
-  private final Service service;
+  private static final Pattern NODE_READY =
+      Pattern.compile("is ready: producer (https?)://[^ \"]*(:\\d+)");
+
+  private final Program program;
   private final Process process;
   private final CompletableFuture<URI> url =
       new CompletableFuture<URI>()
@@ -30,15 +37,19 @@ public final class RunningService implements AutoCloseable {
   private final CompletableFuture<?> reading;
   private volatile boolean isMigrating;
 
-  private RunningService(Service service, Process process, Consumer<String> log) {
-    this.service = service;
+  /** The pattern finds the line that announces the URL of the service. */
+  private record Program(
+      String name, Path jar, Service service, Pattern ready, Duration longestStart) {}
+
+  private RunningService(Program program, Process process, Consumer<String> log) {
+    this.program = program;
     this.process = process;
-    CompletableFuture.delayedExecutor(LONGEST_START.toSeconds(), TimeUnit.SECONDS)
+    CompletableFuture.delayedExecutor(program.longestStart.toSeconds(), TimeUnit.SECONDS)
         .execute(this::timeOutStart);
     // Reading a pipe holds the thread below a virtual one, and three of those can be all there are.
     this.reading =
         CompletableFuture.runAsync(
-                () -> read(log), Thread.ofPlatform().daemon().name(service.word() + " log")::start)
+                () -> read(log), Thread.ofPlatform().daemon().name(program.name + " log")::start)
             .handle((_, failure) ->
                 url.completeExceptionally(
                     new IllegalStateException("the process exited", failure)));
@@ -50,19 +61,35 @@ public final class RunningService implements AutoCloseable {
    * @param log told of each line that it writes
    */
   public static RunningService start(Service service, Surroundings in, Consumer<String> log) {
-    var builder = new ProcessBuilder(command(service, in)).directory(in.folder().toFile());
+    return start(
+        new Program(service.word(), service.jar(in.home()), service, SERVING, LONGEST_START),
+        in,
+        log);
+  }
+
+  /**
+   * Starts the node of the folder's {@code inorder.yaml}. Its service and URL are its producer's.
+   */
+  static RunningService startNode(Surroundings in, Consumer<String> log) {
+    var jar = in.home().resolve("node/target/node.jar");
+    return start(
+        new Program("node", jar, Service.PRODUCER, NODE_READY, LONGEST_NODE_START), in, log);
+  }
+
+  private static RunningService start(Program program, Surroundings in, Consumer<String> log) {
+    var builder = new ProcessBuilder(command(program.jar, in)).directory(in.folder().toFile());
     builder.environment().clear();
     builder.environment().putAll(in.environment());
     builder.redirectErrorStream(true);
     try {
-      return new RunningService(service, builder.start(), log);
+      return new RunningService(program, builder.start(), log);
     } catch (IOException e) {
-      throw new UncheckedIOException("failed to start the " + service.word(), e);
+      throw new UncheckedIOException("failed to start the " + program.name, e);
     }
   }
 
   public Service service() {
-    return service;
+    return program.service;
   }
 
   /**
@@ -74,7 +101,7 @@ public final class RunningService implements AutoCloseable {
     try {
       return url.join();
     } catch (CompletionException e) {
-      throw new IllegalStateException(service.word() + " did not start", e);
+      throw new IllegalStateException(program.name + " did not start", e);
     }
   }
 
@@ -133,18 +160,17 @@ public final class RunningService implements AutoCloseable {
           if (line.contains("migrating the database")) {
             isMigrating = true;
           }
-          var serving = SERVING.matcher(line);
+          var serving = program.ready.matcher(line);
           if (serving.find()) {
             url.complete(URI.create(serving.group(1) + "://127.0.0.1" + serving.group(2)));
           }
         });
   }
 
-  private static List<String> command(Service service, Surroundings in) {
+  private static List<String> command(Path jar, Surroundings in) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:+UseSerialGC", "-Xmx256m", "-XX:+ExitOnOutOfMemoryError"));
-    var jar = service.jar(in.home());
     command.addAll(archive(jar));
     command.addAll(in.options());
     command.addAll(List.of("-jar", jar.toString()));

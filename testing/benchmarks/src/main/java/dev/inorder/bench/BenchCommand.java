@@ -1,5 +1,6 @@
 package dev.inorder.bench;
 
+import dev.inorder.bench.network.NetworkCosts;
 import dev.inorder.bench.postgres.PeerComparison;
 import dev.inorder.bench.postgres.PostgresCosts;
 import dev.inorder.bench.subscription.SubscriptionCosts;
@@ -50,6 +51,7 @@ public final class BenchCommand {
               description = {
                 "postgres: WAL, CPU, memory and replicas on PostgreSQL.",
                 "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
+                "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up and idle.",
                 "peers: the cost of append, and end to end against other outbox libraries; make peers compiles them first."
               })
           Optional<String> suite,
@@ -98,9 +100,11 @@ public final class BenchCommand {
       switch (suite.get()) {
         case "postgres" -> new PostgresCosts(checkout, scale, System.out).run(isSelected);
         case "subscriptions" -> SubscriptionCosts.run(checkout, scale, isSelected, System.out);
+        case "network" -> NetworkCosts.run(checkout, scale, isSelected, System.out);
         case "peers" -> PeerComparison.run(home, checkout, scale, isSelected, System.out);
         default ->
-            throw wrongUse("SUITE must be postgres, subscriptions or peers, but is " + suite.get());
+            throw wrongUse(
+                "SUITE must be postgres, subscriptions, network or peers, but is " + suite.get());
       }
       return 0;
     }

@@ -119,8 +119,13 @@ public final class Clients {
     for (var step : steps) {
       batch.add("{\"flow_id\":\"" + step.flow() + "\"," + step.advance().substring(1));
     }
-    var response = producer.post("/flows/advance", batch.toString()).require(200);
-    if (response.split("\"status\":201", -1).length != steps.size() + 1) {
+    commitBatch(producer, batch.toString(), steps.size());
+  }
+
+  /** Fails unless all of the body's advances are committed. */
+  public static void commitBatch(Connection producer, String body, int advances) {
+    var response = producer.post("/flows/advance", body).require(200);
+    if (response.split("\"status\":201", -1).length != advances + 1) {
       throw new IllegalStateException("a batch was not fully committed: " + response);
     }
   }

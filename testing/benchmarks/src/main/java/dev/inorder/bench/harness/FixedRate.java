@@ -81,7 +81,7 @@ public final class FixedRate implements AutoCloseable {
     sleepUntil(System.nanoTime() + (long) (seconds * 1e9));
   }
 
-  private static void sleepUntil(long nanoTime) {
+  public static void sleepUntil(long nanoTime) {
     for (long left = nanoTime - System.nanoTime(); left > 0; left = nanoTime - System.nanoTime()) {
       LockSupport.parkNanos(left);
     }

@@ -44,12 +44,13 @@ public final class Rounds<T> {
     return median(rates[contenders.indexOf(contender)]);
   }
 
+  public double medianRatio(T numerator, T denominator) {
+    return median(ratios(numerator, denominator));
+  }
+
   /** The median and range of the per-round ratios. */
   public String ratio(T numerator, T denominator) {
-    var above = rates[contenders.indexOf(numerator)];
-    var below = rates[contenders.indexOf(denominator)];
-    var ratios =
-        IntStream.range(0, above.length).mapToDouble(i -> above[i] / below[i]).sorted().toArray();
+    var ratios = ratios(numerator, denominator);
     return String.format(
         Locale.ROOT,
         "%s / %s: median %.2f, range %.2f to %.2f",
@@ -58,6 +59,15 @@ public final class Rounds<T> {
         median(ratios),
         ratios[0],
         ratios[ratios.length - 1]);
+  }
+
+  private double[] ratios(T numerator, T denominator) {
+    var above = rates[contenders.indexOf(numerator)];
+    var below = rates[contenders.indexOf(denominator)];
+    return IntStream.range(0, above.length)
+        .mapToDouble(i -> above[i] / below[i])
+        .sorted()
+        .toArray();
   }
 
   private static double median(double[] values) {

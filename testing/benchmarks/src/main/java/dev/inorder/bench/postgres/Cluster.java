@@ -6,25 +6,33 @@ import dev.inorder.bench.harness.Usage;
 import dev.inorder.fixtures.PostgresServer;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /** A fully durable scratch PostgreSQL server, and its statistics over all databases. */
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
+  /** When a row was committed, as an expression of its {@code xmin}. */
+  public static final String COMMITTED_MICROS =
+      "(extract(epoch FROM pg_xact_commit_timestamp(xmin)) * 1000000)::bigint";
+
   private final PostgresServer server;
   private final Session session;
   private int pairs;
   private boolean isClosed;
 
   /** Commit timestamps give the time of each effect without a poller that competes for CPU. */
-  Cluster() {
+  public Cluster(String... settings) {
     if (!PostgresServer.isInstalled()) {
       throw new IllegalStateException("this benchmark needs PostgreSQL");
     }
-    server = PostgresServer.with("track_commit_timestamp=on");
+    server =
+        PostgresServer.with(
+            Stream.concat(Stream.of("track_commit_timestamp=on"), Stream.of(settings))
+                .toArray(String[]::new));
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::close));
     session = new Session(server.url());
   }
 
-  String describe() {
+  public String describe() {
     return server.query(
         """
         SELECT format('PostgreSQL %s, fsync=%s, synchronous_commit=%s', current_setting('server_version'),
@@ -44,7 +52,8 @@ final class Cluster implements AutoCloseable {
     return new Databases(create("producer" + pairs), create("consumer" + pairs));
   }
 
-  private String create(String database) {
+  /** Returns the new database's URL. */
+  public String create(String database) {
     session.execute("CREATE DATABASE " + database);
     return server.url().replace("/postgres?", "/" + database + "?");
   }
@@ -54,7 +63,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Of all server processes, including those that have exited. */
-  double cpuSeconds() {
+  public double cpuSeconds() {
     var postmaster =
         ProcessHandle.of(session.number("SELECT pg_backend_pid()"))
             .flatMap(ProcessHandle::parent)

@@ -17,8 +17,6 @@ import org.HdrHistogram.Histogram;
  */
 final class Driver implements AutoCloseable {
   private static final long POLL_NANOS = 100_000_000;
-  private static final String COMMITTED_MICROS =
-      "(extract(epoch FROM pg_xact_commit_timestamp(xmin)) * 1000000)::bigint";
   private static final String FLOWS_IN_ORDER =
       """
       SELECT count(*) FROM (
@@ -46,7 +44,7 @@ final class Driver implements AutoCloseable {
     await(newEffects, events);
     return events
         * 1e6
-        / (consumer.number("SELECT max(" + COMMITTED_MICROS + ")" + newEffects) - begin);
+        / (consumer.number("SELECT max(" + Cluster.COMMITTED_MICROS + ")" + newEffects) - begin);
   }
 
   /** Nanoseconds from when each call was due to its effect. Runs until its flows are complete. */
@@ -58,7 +56,7 @@ final class Driver implements AutoCloseable {
       var calls = load.run(perSecond, wholeFlows);
       await(newEffects, calls.size());
       Map<String, Long> applied =
-          consumer.numbers("SELECT flow_id || seq, " + COMMITTED_MICROS + newEffects);
+          consumer.numbers("SELECT flow_id || seq, " + Cluster.COMMITTED_MICROS + newEffects);
       var nanos = new Histogram(3);
       for (var call : calls) {
         long micros = Objects.requireNonNull(applied.get(call.step().eventId()));
