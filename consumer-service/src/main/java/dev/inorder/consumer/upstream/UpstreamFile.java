@@ -1,21 +1,19 @@
 package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.subscription.Definition;
-import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.kit.tls.Authorities;
 import dev.inorder.nodefile.ConfigValue;
+import dev.inorder.nodefile.Credentials;
 import dev.inorder.nodefile.TypeNames;
 import dev.inorder.nodefile.UpstreamNames;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -122,15 +120,12 @@ public final class UpstreamFile {
       throw file.invalid("and token are both given; keep only one of them");
     }
     if (file.isSet()) {
-      var name = inline.name();
-      return readFile(file, name + "_FILE", from -> from.secret(name, Tokens.ONE, Tokens::token));
+      return Optional.of(Credentials.tokenFile(file));
     }
     if (!inline.isSet()) {
       return Optional.empty();
     }
-    var token =
-        Tokens.token(inline.text())
-            .orElseThrow(() -> inline.invalid("must be " + Tokens.ONE + ", without its role"));
+    var token = Credentials.token(inline);
     return Optional.of(() -> token);
   }
 
@@ -141,17 +136,7 @@ public final class UpstreamFile {
     if (!url.getScheme().equals("https")) {
       throw file.invalid("needs a url that starts with https://");
     }
-    return readFile(file, file.name(), from -> from.authorities(file.name()));
-  }
-
-  /** Reads a file as if a variable named it. */
-  private static <T> T readFile(ConfigValue file, String variable, Function<Settings, T> read) {
-    var settings = new Settings(Map.of(variable, file.existingPath().toString()), _ -> {});
-    try {
-      return read.apply(settings);
-    } catch (SettingsInvalid e) {
-      throw file.explain(String.valueOf(e.getMessage()).replace(variable, file.name()));
-    }
+    return Optional.of(Credentials.authorities(file));
   }
 
   private static Set<String> types(ConfigValue list) {

@@ -5,7 +5,6 @@ import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.SettingsInvalid;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -61,7 +60,7 @@ record NodeTokens(ConfigValue inline, ConfigValue file) {
     var given = ROLES.stream().map(inline::get).filter(ConfigValue::isPresent);
     for (var value : given.flatMap(role -> role.elements().stream()).toList()) {
       try {
-        return Optional.of(token(value));
+        return Optional.of(Credentials.token(value));
       } catch (SettingsInvalid e) {
         faults.add(e);
       }
@@ -76,19 +75,13 @@ record NodeTokens(ConfigValue inline, ConfigValue file) {
     if (!file.isPresent()) {
       return inline.isPresent() ? variable() : "";
     }
-    var settings =
-        file.settings().with(Map.of("tokens_FILE", file.existingPath().toString(), "tokens", ""));
-    try {
-      return settings.secrets("tokens", Tokens.RULE, Optional::of, "").orElseThrow().get();
-    } catch (SettingsInvalid e) {
-      throw file.explain(String.valueOf(e.getMessage()).replace("tokens_FILE", file.name()));
-    }
+    return Credentials.entries(file);
   }
 
   private static Stream<String> entries(ConfigValue role) {
     return role.key().equals("feed")
         ? role.members().stream().flatMap(NodeTokens::feedEntries)
-        : role.elements().stream().map(each -> role.key() + ":" + token(each));
+        : role.elements().stream().map(each -> role.key() + ":" + Credentials.token(each));
   }
 
   private static Stream<String> feedEntries(ConfigValue reader) {
@@ -96,10 +89,6 @@ record NodeTokens(ConfigValue inline, ConfigValue file) {
         reader.get("types").optional().map(list -> String.join("+", TypeNames.read(list)) + ":");
     var tokens = reader.isMapping() ? reader.get("token") : reader;
     return tokens.elements().stream()
-        .map(each -> "feed:" + reader.key() + ":" + types.orElse("") + token(each));
-  }
-
-  private static String token(ConfigValue value) {
-    return Tokens.token(value.text()).orElseThrow(() -> value.invalid("must be " + Tokens.ONE));
+        .map(each -> "feed:" + reader.key() + ":" + types.orElse("") + Credentials.token(each));
   }
 }
