@@ -60,7 +60,7 @@ import java.util.function.Consumer;
 
 /** What belongs to one source, from its file up to its routes. */
 final class SourcePipeline implements AutoCloseable {
-  private static final Duration LONGEST_APPLY = Duration.ofSeconds(2);
+  private static final Duration LONGEST_APPLY = Duration.ofSeconds(10);
 
   final ConsumerEngine engine;
   final Origin origin;

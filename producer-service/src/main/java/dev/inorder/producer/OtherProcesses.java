@@ -21,7 +21,10 @@ final class OtherProcesses implements AutoCloseable {
 
   private final IdleBackoff polling = new IdleBackoff(LOOK, Duration.ofSeconds(1));
   private final SqlActivity activity;
-  private final Runnable recount;
+
+  /** Brings up to date what depends on the whole outbox or on the epoch. */
+  private final Runnable refresh;
+
   private final Recovery recovery;
   private final Watches watches;
   private final Loop loop;
@@ -33,12 +36,12 @@ final class OtherProcesses implements AutoCloseable {
 
   OtherProcesses(
       SqlActivity activity,
-      Runnable recount,
+      Runnable refresh,
       Recovery recovery,
       Watches watches,
       Consumer<Throwable> failures) {
     this.activity = activity;
-    this.recount = recount;
+    this.refresh = refresh;
     this.recovery = recovery;
     this.watches = watches;
     this.loop = Loop.start("other processes", this::look, failures);
@@ -72,7 +75,7 @@ final class OtherProcesses implements AutoCloseable {
     }
     if (!seen.equals(counted)) {
       counting.workAfter(() -> {
-        recount.run();
+        refresh.run();
         // A count during activity may cross with requests, so another one follows.
         counted = isQuiet ? seen : "";
       });

@@ -158,7 +158,14 @@ public final class ProducerService implements AutoCloseable {
         engine
             .activity()
             .map(activity ->
-                new OtherProcesses(activity, this::recount, recovery, watches, telemetry::failed));
+                new OtherProcesses(
+                    activity,
+                    hasRelay
+                        ? () -> backlog.recount(outbox.countToSend())
+                        : fetching::confirmUpgrade,
+                    recovery,
+                    watches,
+                    telemetry::failed));
   }
 
   /** For applications: appending events and reading flows. */
@@ -206,12 +213,6 @@ public final class ProducerService implements AutoCloseable {
         feed.routes(),
         new ReaderRoutes(readers, fetching.producer(), recovery, fetching.clock(), deleted)
             .routes());
-  }
-
-  private void recount() {
-    if (hasRelay) {
-      backlog.recount(outbox.countToSend());
-    }
   }
 
   /** Registers the gauges, and returns the routes for the console, metrics and health. */

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.FreePort;
+import dev.inorder.fixtures.PostgresServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -204,5 +208,43 @@ class FaultsTest extends Network {
     eventually(() ->
         assertThat(payments.consumer("/effects?source=orders").findValuesAsText("event_id"))
             .containsExactly("A-1", "A-2"));
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void writesResumeAfterPgUpgradeOnceEveryReaderHasFetched() throws Exception {
+    try (var server = PostgresServer.with("fsync=off");
+        var orders = node("orders", Optional.of(server.url()))) {
+      var payments =
+          reader(Engine.SQLITE, "payments", orders.define("order", "").start(""), BEGINNING);
+      assertThat(
+              orders.advance("A", "?wait=applied&timeout_ms=30000", "order.placed", "A-1").status())
+          .isEqualTo(201);
+      payments.stop();
+      orders.stop();
+      server.upgrade();
+      assertThat(orders.restart().advance("A", "", "order.paid", "A-2").status()).isEqualTo(503);
+
+      payments.restart();
+
+      eventually(
+          () -> assertThat(orders.advance("A", "", "order.paid", "A-2").status()).isEqualTo(201));
+      eventually(() -> assertThat(payments.handled("orders", "A")).containsExactly("A-1", "A-2"));
+    }
+  }
+
+  @Test
+  void readerBeyondTheLimitIsRefused() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    var codes =
+        IntStream.rangeClosed(0, 100)
+            .mapToObj(i ->
+                orders.producer(
+                    "POST", "/readers/r" + i + "/fetch", "{'consumer':'c','from':'now'}"))
+            .map(reply -> reply.json().path("code").asText())
+            .toList();
+
+    assertThat(codes.subList(0, 100)).containsOnly("");
+    assertThat(codes.getLast()).isEqualTo("too_many_readers");
   }
 }

@@ -195,4 +195,21 @@ class FeedReadingTest extends Network {
                 .asText())
         .contains("PRODUCER_RELAY");
   }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void archivedEventsStayInTheFeed(Engine engine) throws Exception {
+    var orders = orders(engine);
+    orders.append("order.noted", "A", 1, 2, 3);
+    orders.stop();
+    var columns = "position, event_id, flow_id, seq, committed_at, history, body";
+    orders.inOutbox(
+        "INSERT INTO typed_archive (%s) SELECT %<s FROM outbox WHERE seq < 3".formatted(columns));
+    orders.inOutbox("DELETE FROM outbox WHERE seq < 3");
+
+    var payments = reader(engine, "payments", orders.restart(), BEGINNING);
+
+    eventually(
+        () -> assertThat(payments.handled("orders", "A")).containsExactly("A-1", "A-2", "A-3"));
+  }
 }

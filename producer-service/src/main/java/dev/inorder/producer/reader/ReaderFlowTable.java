@@ -38,6 +38,9 @@ final class ReaderFlowTable {
       SET digest = excluded.digest, actor = excluded.actor, reason = excluded.reason\
       """;
 
+  private static final String FORGET =
+      "DELETE FROM reader_decision WHERE reader = ? AND act <> 'void'";
+
   private static final String DECISIONS =
       "SELECT reader, act, seq FROM reader_decision WHERE flow_id = ? ORDER BY seq";
 
@@ -100,6 +103,12 @@ final class ReaderFlowTable {
         decision.digest().value(),
         decision.by().actor(),
         decision.by().reason());
+  }
+
+  /** Only the voids are kept: a new inbox has no events of its own that could conflict. */
+  static void forget(Transaction tx, String reader) {
+    replace(tx, reader, ofReader(tx, reader), Map.of());
+    tx.defer(FORGET, reader);
   }
 
   static List<Decided> decisions(Snapshot view, FlowId flow) {

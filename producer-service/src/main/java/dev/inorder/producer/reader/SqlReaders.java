@@ -4,6 +4,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.peer.Contact;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRunTable;
 import dev.inorder.storage.Database;
@@ -80,7 +81,7 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
       if (!ReaderTable.delete(tx, name)) {
         return false;
       }
-      ReaderFlowTable.replace(tx, name, ReaderFlowTable.ofReader(tx, name), Map.of());
+      ReaderFlowTable.forget(tx, name);
       AuditTable.add(
           tx,
           now,

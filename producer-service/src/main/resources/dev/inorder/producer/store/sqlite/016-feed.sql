@@ -51,7 +51,7 @@ CREATE TABLE reader_flow (
 
 CREATE INDEX reader_flow_of_reader ON reader_flow (reader, since);
 
--- The events that an operator voided or acknowledged at a reader. They outlive the reader, so that a rebuilt one skips
+-- The events that an operator voided or acknowledged at a reader. Voids outlive the reader, so that a rebuilt one skips
 -- the same events.
 CREATE TABLE reader_decision (
   flow_id TEXT    NOT NULL,
