@@ -15,6 +15,8 @@ import dev.inorder.launcher.flow.OutboxCommand;
 import dev.inorder.launcher.flow.ProjectionCommand;
 import dev.inorder.launcher.flow.TailCommand;
 import dev.inorder.launcher.flow.TypesCommand;
+import dev.inorder.launcher.network.ReadersCommand;
+import dev.inorder.launcher.network.UpstreamsCommand;
 import dev.inorder.launcher.recovery.InterventionCommand;
 import dev.inorder.launcher.recovery.ResumeCommand;
 import dev.inorder.launcher.recovery.RetryCommand;
@@ -42,7 +44,7 @@ final class Commands {
           new Group("Run the services", "node up demo producer consumer relay"),
           new Group(
               "Work with running services",
-              "advance types flow explain tail outbox inbox projection subscriptions listen"),
+              "advance types flow explain tail outbox inbox projection subscriptions listen readers upstreams"),
           new Group("Resolve a stalled flow", "retry void evict acknowledge repair"),
           new Group("Maintain the databases", "check backup restore resume migrate schema"),
           new Group("Test and measure, from a source checkout", "experiment bench load microbench"),
@@ -89,6 +91,8 @@ final class Commands {
       case "projection" -> new ProjectionCommand();
       case "subscriptions" -> new SubscriptionsCommand();
       case "listen" -> new ListenCommand();
+      case "readers" -> new ReadersCommand();
+      case "upstreams" -> new UpstreamsCommand();
       case "retry" -> new RetryCommand();
       case "void" -> new InterventionCommand.VoidEvent();
       case "evict" -> new InterventionCommand.Evict();

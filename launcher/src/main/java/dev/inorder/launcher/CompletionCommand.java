@@ -81,6 +81,8 @@ final class CompletionCommand implements Callable<Integer> {
       case "projection --state" -> List.copyOf(FlowShape.RESERVATION.states());
       case "subscriptions ACTION" ->
           List.of("list", "show", "pause", "resume", "retry", "skip", "delete");
+      case "readers ACTION" -> List.of("list", "show", "delete");
+      case "restore producer|consumer|all" -> List.of("producer", "consumer", "all");
       case "listen --from" -> List.of("now", "beginning");
       case "schema SERVICE" -> List.of("producer", "consumer");
       case "completion SHELL" -> List.of("bash", "zsh");

@@ -74,11 +74,7 @@ public final class ServiceCheck {
         .filter(_ -> parts.stream().allMatch(part -> part.producer.isEmpty()))
         .ifPresent(alone ->
             parts.addFirst(
-                new Part(
-                    producerDb,
-                    Optional.empty(),
-                    Optional.empty(),
-                    LedgerCheck.ofProducer(alone))));
+                new Part(producerDb, Optional.empty(), Optional.empty(), checkAlone(alone))));
     return parts;
   }
 
@@ -102,6 +98,15 @@ public final class ServiceCheck {
                             sources.stream().flatMap(each -> each.key.stream()).toList())));
     return check(
         producerDb.filter(each -> source.id.isPresent() && source.id.equals(idOf(each))), source);
+  }
+
+  private static Report checkAlone(Storage producerDb) {
+    var report = LedgerCheck.ofProducer(producerDb);
+    if (report.counted(Report.Count.ACCEPTED) > 0) {
+      report.warn(
+          "the events that a relay delivered are not verified: this consumer has no source for the producer");
+    }
+    return report;
   }
 
   private static Part check(Optional<Storage> producerDb, Source source) {

@@ -143,6 +143,7 @@ record Databases(Path producer, Path consumer) {
         """
         DROP VIEW IF EXISTS ledgers;
         DROP VIEW IF EXISTS unsent;
+        DROP VIEW IF EXISTS feed_run;
         CREATE TABLE twice AS SELECT * FROM %1$s UNION ALL SELECT * FROM %1$s WHERE flow_id = 'A';
         DROP TABLE %1$s;
         ALTER TABLE twice RENAME TO %1$s\

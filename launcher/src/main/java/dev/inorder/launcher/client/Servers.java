@@ -4,6 +4,7 @@ import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.text.Printable;
@@ -95,6 +96,24 @@ public final class Servers {
             .orElse("");
   }
 
+  /** The same for one of its sources. */
+  public String optionsFor(String source) {
+    return " --source " + Printable.shellQuoted(source) + consumerOptions();
+  }
+
+  public List<JsonNode> upstreams() {
+    return consumer().findIfSupported(UPSTREAMS).stream()
+        .flatMap(found -> found.path("items").valueStream())
+        .toList();
+  }
+
+  /** The upstream that is read into a source, if there is one. */
+  public Optional<JsonNode> upstream(String source) {
+    return upstreams().stream()
+        .filter(each -> each.path("name").asText().equals(source))
+        .findFirst();
+  }
+
   public Feed feed() {
     return Feed.of(producer());
   }
@@ -117,12 +136,10 @@ public final class Servers {
   }
 
   private boolean readsOrServesFeeds() {
-    if (consumer()
-        .findIfSupported(UPSTREAMS)
-        .filter(found -> !found.path("items").isEmpty())
-        .isPresent()) {
+    if (!upstreams().isEmpty()) {
       return true;
     }
+
     try {
       return !feed().hasRelay();
     } catch (CommandFailed _) {
@@ -157,6 +174,13 @@ public final class Servers {
       }
       throw e;
     }
+  }
+
+  /**
+   * The same for a command on the producer's own events, which no other upstream may stand in for.
+   */
+  public Optional<String> relayedSource() {
+    return ofProducer(sources().stream().map(Source::id).toList());
   }
 
   /** A node's own feed is one upstream among the others, unless the producer was named. */
@@ -196,7 +220,7 @@ public final class Servers {
     return producer.map(_ -> producer().url());
   }
 
-  boolean namesProducer() {
+  public boolean namesProducer() {
     return isNamed(Service.PRODUCER, producer);
   }
 

@@ -20,17 +20,9 @@ public final class SourceOption {
           "One of the consumer's sources: an upstream's name, or a producer's ID. Default: the producer's, or the only upstream.")
   private Optional<String> source = Optional.empty();
 
-  public boolean isGiven() {
-    return source.isPresent();
-  }
-
-  public Optional<String> given(Servers servers) {
-    return source.map(text -> resolve(text, servers));
-  }
-
   /** The parameter for the consumer's routes, if one is needed. */
   public Optional<String> orProducers(Servers servers) {
-    return given(servers).or(servers::source);
+    return source.map(text -> resolve(text, servers)).or(servers::source);
   }
 
   /** The same for a listing, which shows the default source if nobody has named a producer. */

@@ -93,6 +93,13 @@ public @Command(
   private Optional<String> wait = Optional.empty();
 
   @Option(
+      names = "--reader",
+      paramLabel = "NAME",
+      description =
+          "With --wait: wait for this reader. Default: the relay's consumer, or without a relay every reader.")
+  private Optional<String> reader = Optional.empty();
+
+  @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "10",
@@ -104,6 +111,9 @@ public @Command(
 
   @Override
   public Integer call() throws InterruptedException {
+    if (reader.isPresent() && wait.isEmpty()) {
+      throw wrongUse("--reader needs --wait accepted or --wait applied");
+    }
     var body = kind.contains(".") ? typedBody() : reservationBody(servers.producer());
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::sayWhatIsOpen));
     var answer = insist(servers.producer(), body);
@@ -120,7 +130,9 @@ public @Command(
   private void warnIfStalled() {
     try {
       var explanation = ExplainCommand.ask(servers.producer(), flow);
-      if (explanation.has("action")) {
+      if (explanation.has("action")
+          || (explanation.has("reader")
+              && explanation.path("holder").asText().equals("operator"))) {
         output.warn(
             Hint.of("warning: flow %s is stalled. %s See ./inorder explain %s")
                 .formatted(flow, explanation.path("why").asText(), Printable.shellQuoted(flow)));
@@ -196,7 +208,8 @@ public @Command(
   }
 
   private Reply insist(Server producer, ObjectNode body) throws InterruptedException {
-    var advance = Query.of("/flows/", flow).below("/advance").with("wait", wait);
+    var advance =
+        Query.of("/flows/", flow).below("/advance").with("wait", wait).with("reader", reader);
     var query = wait.isEmpty() ? advance : advance.with("timeout_ms", timeout * 1000L);
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     var event = Optional.of(body.path("event_id").asText());

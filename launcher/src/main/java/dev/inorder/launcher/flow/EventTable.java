@@ -25,6 +25,15 @@ final class EventTable {
             .of(entry -> entry.at(place + "/reason").asText(entry.has("voided") ? "voided" : "")));
   }
 
+  static Table committed() {
+    return new Table(
+        Column.id("flow").at("/event/flow_id"),
+        Column.number("seq").at("/event/seq"),
+        Column.text("kind").of(EventTable::kind),
+        Column.id("event").at("/event/event_id"),
+        Column.text("committed at").at("/committed_at"));
+  }
+
   static String kind(JsonNode entry) {
     return entry.has("damaged") ? "(damaged)" : entry.at("/event/kind").asText();
   }

@@ -7,6 +7,9 @@ import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.Servers;
+import dev.inorder.launcher.client.Source;
+import dev.inorder.launcher.client.SourceOption;
+import dev.inorder.launcher.network.NetworkText;
 import dev.inorder.launcher.subscription.SubscriptionText;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
@@ -17,7 +20,9 @@ import dev.inorder.launcher.terminal.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ./inorder explain}. */
@@ -31,18 +36,51 @@ public @Command(
   @Parameters(paramLabel = "FLOW", description = "The flow id.")
   private String flow = "";
 
+  @Option(
+      names = "--source",
+      paramLabel = "NAME|ID",
+      description =
+          "Show the flow as it was received from this upstream. Default: the producer's own flow, or else that of the only upstream that has it.")
+  private Optional<String> source = Optional.empty();
+
   @Override
   public Integer call() {
-    var answer = ask(servers.producer(), flow);
+    var given = source.map(text -> SourceOption.resolve(text, servers));
+    if (given.isPresent()) {
+      return print(ReceivedFlow.of(servers, given.get(), flow));
+    }
+    JsonNode answer;
+    try {
+      answer = ask(servers.producer(), flow);
+    } catch (CommandFailed e) {
+      return print(ReceivedFlow.instead(e, servers, flow));
+    }
     output.print(lines(answer, servers, output.terminal()));
+    var readers =
+        servers
+            .producer()
+            .findIfSupported(Query.of("/flows/", flow))
+            .map(found -> found.get("readers"));
+    if (readers.isPresent()) {
+      ((ObjectNode) answer).set("readers", readers.get());
+      output.print(new NetworkText(output.terminal()).ofFlow(readers.get()));
+    }
     addConsumersView(answer, flow, servers, output);
     output.print(answer, List::of);
+    return ExitCode.DONE.code();
+  }
+
+  private int print(ReceivedFlow received) {
+    output.print(received.json(), () -> received.explain(output.terminal()));
     return ExitCode.DONE.code();
   }
 
   /** Prints what only the consumer knows of a flow, and adds its subscriptions to the response. */
   static void addConsumersView(JsonNode response, String flow, Servers servers, Output output) {
     try {
+      if (servers.ownSource().isEmpty() && servers.independentSources().isPresent()) {
+        return;
+      }
       // Naming the source makes another producer's consumer refuse, and not show its own flow.
       servers
           .consumer()
@@ -64,7 +102,8 @@ public @Command(
     var subscriptions = projection.get("subscriptions");
     if (subscriptions != null && response instanceof ObjectNode members) {
       members.set("subscriptions", subscriptions);
-      var text = new SubscriptionText(output.terminal(), servers.source());
+      var source = servers.ownSource().flatMap(Source::name).or(servers::source);
+      var text = SubscriptionText.of(output.terminal(), source, servers);
       subscriptions.forEach(progress -> output.print(text.ofFlow(progress)));
     }
   }
@@ -78,7 +117,16 @@ public @Command(
     List<String> lines = new ArrayList<>();
     lines.add(move(explanation));
     lines.addAll(sentence("Why: ", explanation.path("why").asText(), terminal));
-    lines.addAll(sentence("Next action: ", action(explanation, servers), terminal));
+    if (explanation.has("reader") && explanation.path("moved_by").asText().contains("--source")) {
+      var remedy =
+          NetworkText.remedyAt(
+              explanation.path("reader").asText(),
+              explanation.path("flow_id").asText(),
+              servers.producerSource());
+      lines.addAll(List.of("  Next action: " + remedy.getFirst(), remedy.getLast()));
+    } else {
+      lines.addAll(sentence("Next action: ", action(explanation, servers), terminal));
+    }
     lines.addAll(sentence("Then: ", explanation.path("then").asText(), terminal));
     return lines;
   }
@@ -108,8 +156,13 @@ public @Command(
     var elapsed = Text.ago(since, Instant.now());
     return holder.equals("nobody")
         ? "Finished at seq %d%s.".formatted(seq, since.isEmpty() ? "" : ", " + elapsed + " ago")
-        : "Waiting on the %s at seq %d%s."
-            .formatted(holder, seq, since.isEmpty() ? "" : " for " + elapsed);
+        : "Waiting on %s at seq %d%s."
+            .formatted(
+                holder.equals("consumer") && explanation.has("reader")
+                    ? "reader " + explanation.path("reader").asText()
+                    : "the " + holder,
+                seq,
+                since.isEmpty() ? "" : " for " + elapsed);
   }
 
   private static List<String> sentence(String head, String text, Terminal terminal) {

@@ -38,7 +38,11 @@ public @Command(
             .with("flow_id", flow)
             .with("accepted", accepted)
             .with("delivery", delivery);
-    var table = EventTable.of("delivery", "/delivery");
+    // The delivery state is that of the relay's consumer.
+    var table =
+        output.isJson() || servers.feed().hasRelay()
+            ? EventTable.of("delivery", "/delivery")
+            : EventTable.committed();
     return listing.show(servers.producer(), listing.select(list), output, table);
   }
 }

@@ -19,7 +19,9 @@ record Overview(JsonNode answer) {
   List<String> lines(Terminal terminal) {
     List<String> lines = new ArrayList<>();
     lines.add(events());
-    lines.add(flows());
+    if (!answer.at("/relay/off").asBoolean()) {
+      lines.add(flows());
+    }
     long unhandled = answer.at("/flows/unhandled").asLong();
     if (unhandled > 0) {
       lines.add(
@@ -49,10 +51,11 @@ record Overview(JsonNode answer) {
   private String events() {
     var events = answer.path("events");
     var oldest = events.path("oldest_to_send").asText();
-    return "events: %,d committed, %s to send%s"
+    return "events: %,d committed, %s %s%s"
         .formatted(
             events.path("committed").asLong(),
             counted(events.path("to_send")),
+            answer.at("/relay/off").asBoolean() ? "unread by the slowest reader" : "to send",
             oldest.isEmpty() ? "" : ", the oldest waiting for " + ago(oldest));
   }
 
@@ -86,6 +89,7 @@ record Overview(JsonNode answer) {
   private static boolean needsALook(JsonNode flow) {
     return flow.path("delivery").path("state").asText().equals("quarantined")
         || flow.path("explain").has("unhandled")
+        || flow.path("readers").valueStream().anyMatch(reader -> reader.has("stalled"))
         || STANDING_STILL.contains(flow.path("processing").path("progress").asText());
   }
 

@@ -47,7 +47,7 @@ public @Command(
     return listing.show(servers.consumer(), query, output, table());
   }
 
-  private static Table table() {
+  static Table table() {
     var now = Instant.now();
     return new Table(
             Column.id("flow").at("/flow_id"),

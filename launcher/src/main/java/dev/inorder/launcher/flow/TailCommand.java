@@ -2,6 +2,7 @@ package dev.inorder.launcher.flow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.ClientCommand;
+import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.terminal.Colours;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ./inorder tail}. */
@@ -28,17 +30,28 @@ public @Command(
   @Parameters(arity = "0..1", paramLabel = "FLOW", description = "The flow id.")
   private Optional<String> flow = Optional.empty();
 
+  @Option(
+      names = "--source",
+      paramLabel = "NAME|ID",
+      description =
+          "Follow what is applied, blocked and parked from this upstream, instead of the producer.")
+  private Optional<String> source = Optional.empty();
+
   @Override
   public Integer call() throws InterruptedException {
     var producer = servers.producer();
     // Each call waits for some time, and returns what happened since the last one that succeeded.
-    Supplier<List<JsonNode>> source =
-        flow.isPresent() ? new FlowEvents(producer, flow.get()) : new Timeline(producer);
-    source.get().forEach(this::print);
+    var entries =
+        source
+            .map(text -> SourceOption.resolve(text, servers))
+            .<Supplier<List<JsonNode>>>map(key -> new SourceTimeline(servers.consumer(), key, flow))
+            .orElseGet(() ->
+                flow.isPresent() ? new FlowEvents(producer, flow.get()) : new Timeline(producer));
+    entries.get().forEach(this::print);
     boolean isThere = true;
     while (!output.isClosed()) {
       try {
-        source.get().forEach(this::print);
+        entries.get().forEach(this::print);
         isThere = true;
       } catch (CommandFailed e) {
         if (e.exitCode() != ExitCode.UNAVAILABLE) {

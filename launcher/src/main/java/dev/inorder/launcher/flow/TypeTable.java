@@ -12,7 +12,19 @@ import java.util.TreeMap;
 
 /** The flow types of both services, one row each. */
 final class TypeTable {
+  private static final Column STATES =
+      Column.text("states")
+          .of(type -> type.has("states") ? "" + type.path("states").size() : "stream");
+  private static final String NONE = "No flow type is registered; see ./inorder types --help.";
+
   private TypeTable() {}
+
+  /** The types of one producer or one source. */
+  static List<String> lines(JsonNode response, Terminal terminal) {
+    return new Table(Column.id("type"), STATES, Column.text("projection"))
+        .add(byName(response).values())
+        .linesOr(Hint.of(NONE), terminal);
+  }
 
   /** Takes both responses to {@code GET /flow-types}; the consumer may have given none. */
   static List<String> lines(JsonNode producer, Optional<JsonNode> consumer, Terminal terminal) {
@@ -22,14 +34,13 @@ final class TypeTable {
     all.putAll(atProducer);
     return new Table(
             Column.id("type"),
-            Column.text("states")
-                .of(type -> type.has("states") ? "" + type.path("states").size() : "stream"),
+            STATES,
             Column.text("projection"),
             Column.word("producer").of(type -> status(type, atProducer)),
             Column.word("consumer")
                 .of(type -> atConsumer.map(types -> status(type, types)).orElse("unknown")))
         .add(all.values())
-        .linesOr(Hint.of("No flow type is registered; see ./inorder types --help."), terminal);
+        .linesOr(Hint.of(NONE), terminal);
   }
 
   private static String status(JsonNode definition, Map<String, JsonNode> registered) {

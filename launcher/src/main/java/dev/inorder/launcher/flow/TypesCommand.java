@@ -9,6 +9,7 @@ import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
+import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.stack.Up;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ./inorder types}. */
@@ -27,7 +29,7 @@ public @Command(
       "list                the types of both services, and where they differ",
       "show TYPE           a registered definition",
       "validate [PATH...]  check files or folders; needs no running service",
-      "register [PATH...]  validate, then register at the producer and the consumer",
+      "register [PATH...]  validate, then register at the producer and its relay's consumer",
       "",
       "Exit code 2 if a file is invalid, 1 if a service rejects an incompatible change."
     },
@@ -55,8 +57,18 @@ public @Command(
       description = "A type, or files and folders. Default: the flows folder.")
   private List<String> arguments = new ArrayList<>();
 
+  @Option(
+      names = "--source",
+      paramLabel = "NAME|ID",
+      description = "With list or show: the definitions that the consumer has for this source.")
+  private Optional<String> source = Optional.empty();
+
   @Override
   public Integer call() {
+    if (source.isPresent() && action != Action.LIST && action != Action.SHOW) {
+      throw wrongUse(
+          "--source is for list and show: an upstream's definitions travel with its events");
+    }
     var exitCode =
         switch (action) {
           case LIST -> list();
@@ -69,9 +81,21 @@ public @Command(
 
   private ExitCode list() {
     requireArguments(0, "types list takes no argument");
+    if (source.isPresent() || !servers.feed().hasRelay()) {
+      var types = get(TYPES);
+      output.print(types, () -> TypeTable.lines(types, output.terminal()));
+      return ExitCode.DONE;
+    }
     var atProducer = servers.producer().get(TYPES);
     output.print(atProducer, () -> TypeTable.lines(atProducer, consumerTypes(), output.terminal()));
     return ExitCode.DONE;
+  }
+
+  private JsonNode get(Query query) {
+    return source
+        .map(text ->
+            servers.consumer().get(query.with("source", SourceOption.resolve(text, servers))))
+        .orElseGet(() -> servers.producer().get(query));
   }
 
   private Optional<JsonNode> consumerTypes() {
@@ -86,16 +110,24 @@ public @Command(
   private ExitCode show() {
     requireArguments(1, "types show needs one type, as in: types show order");
     var query = TYPES.item(arguments.getFirst());
-    var definition = servers.producer().get(query);
+    var definition = get(query);
     output.print(definition, () -> ExactJson.indented(definition));
     return ExitCode.DONE;
   }
 
   private TypeFiles files() {
     return TypeFiles.read(
-        arguments.isEmpty()
-            ? List.of(Up.flowsFolder(InorderCommand.home(), Path.of("")))
-            : arguments.stream().map(Path::of).toList());
+        arguments.isEmpty() ? List.of(defaultFolder()) : arguments.stream().map(Path::of).toList());
+  }
+
+  private Path defaultFolder() {
+    return servers
+        .nodeFile()
+        .map(file ->
+            file.variables()
+                .only(List.of("PRODUCER_FLOWS"))
+                .file("PRODUCER_FLOWS", file.path().resolveSibling("flows").toString()))
+        .orElseGet(() -> Up.flowsFolder(InorderCommand.home(), Path.of("")));
   }
 
   private ExitCode report(TypeFiles files) {
@@ -124,7 +156,9 @@ public @Command(
     for (var type : files.types().values()) {
       var item = items.addObject().put("type", type.name());
       item.set("producer", register(type, "producer", servers.producer()));
-      item.set("consumer", register(type, "consumer", servers.consumer()));
+      if (servers.feed().hasRelay()) {
+        item.set("consumer", register(type, "consumer", servers.consumer()));
+      }
     }
     output.print(json, List::of);
     return ExitCode.DONE;

@@ -5,6 +5,7 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.BlockReason;
+import dev.inorder.event.SourceId;
 import dev.inorder.event.Word;
 import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
@@ -57,7 +58,7 @@ final class BulkRetry {
     return isAll || isDryRun || cause.isPresent() || type.isPresent() || !prefix.isEmpty();
   }
 
-  void run(Servers servers, ObjectNode signature, Output output) {
+  void run(Servers servers, Optional<String> source, ObjectNode signature, Output output) {
     var causes = Stream.concat(QUARANTINE_CAUSES.stream(), BLOCK_CAUSES.stream()).toList();
     if (!matches(causes)) {
       throw wrongUse("--cause must be one of " + String.join(", ", causes));
@@ -68,13 +69,17 @@ final class BulkRetry {
         item -> {
           items.add(item);
           output.print(
-              List.of(InterventionCommand.step(item) + ": " + item.path("reason").asText()));
+              List.of(
+                  InterventionCommand.step(item)
+                      + (item.has("source") ? ", from " + item.path("source").asText() : "")
+                      + ": "
+                      + item.path("reason").asText()));
         };
-    if (matches(QUARANTINE_CAUSES)) {
+    if (matches(QUARANTINE_CAUSES) && source.isEmpty() && servers.feed().hasRelay()) {
       redeliver(servers.producer(), signature, retried);
     }
     if (matches(BLOCK_CAUSES)) {
-      apply(servers, signature, retried);
+      sources(servers, source).forEach(each -> apply(servers.consumer(), each, signature, retried));
     }
     var line =
         isDryRun
@@ -100,9 +105,17 @@ final class BulkRetry {
     } while (page.has("next"));
   }
 
-  private void apply(Servers servers, ObjectNode signature, Consumer<JsonNode> retried) {
-    var consumer = servers.consumer();
-    var source = servers.source();
+  /** A consumer that reads feeds retries the flows of all its sources. */
+  private static List<Optional<String>> sources(Servers servers, Optional<String> given) {
+    return given
+        .map(List::of)
+        .or(servers::independentSources)
+        .map(keys -> keys.stream().map(Optional::of).toList())
+        .orElseGet(() -> List.of(servers.source()));
+  }
+
+  private void apply(
+      Server consumer, Optional<String> source, ObjectNode signature, Consumer<JsonNode> retried) {
     var blocked =
         new Query("/projection")
             .with("progress", "blocked")
@@ -118,7 +131,11 @@ final class BulkRetry {
               consumer.post(
                   Query.of("/projection/", flow).below("/apply").with("source", source), signature);
             }
-            retried.accept(projection.withObjectProperty("blocked").put("flow_id", flow));
+            var item = projection.withObjectProperty("blocked").put("flow_id", flow);
+            source
+                .filter(key -> SourceId.parse(key).isEmpty())
+                .ifPresent(name -> item.put("source", name));
+            retried.accept(item);
           });
     }
   }

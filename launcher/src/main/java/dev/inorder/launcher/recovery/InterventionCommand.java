@@ -12,13 +12,20 @@ import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.client.ReaderOption;
+import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.SourceOption;
+import dev.inorder.launcher.flow.ReceivedFlow;
+import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -128,16 +135,52 @@ public abstract class InterventionCommand extends ClientCommand {
   /** {@code ./inorder acknowledge}. */
   @Command(
       header = "Resolve a conflict by keeping the consumer's applied event.",
-      description =
-          "The quarantined event stays unaccepted, and later events of its flow are delivered.",
-      footer = {"", "Example: ./inorder acknowledge B1 --reason \"ticket 42\" --dry-run"})
+      description = {
+        "The quarantined event stays unaccepted, and later events of its flow are delivered.",
+        "At a reader, name the parked flow instead. The inbox keeps its events, and the flow continues after them."
+      },
+      footer = {
+        "",
+        "Example: ./inorder acknowledge B1 --reason \"ticket 42\" --dry-run",
+        "Example: ./inorder acknowledge B --source orders --reason \"ticket 42\""
+      })
   public static final class Acknowledge extends InterventionCommand {
-    @Parameters(paramLabel = "EVENT", description = "The event id.")
-    private String event = "";
+    @Parameters(
+        paramLabel = "EVENT|FLOW",
+        description = "The id of the quarantined event, or of the parked flow.")
+    private String id = "";
+
+    @Option(
+        names = "--source",
+        paramLabel = "NAME|ID",
+        description = "The upstream of the parked flow. Default: the only one that has parked it.")
+    private Optional<String> source = Optional.empty();
 
     @Override
     Reply send(ObjectNode request) {
-      return servers.producer().post(Query.of("/outbox/", event).below("/acknowledge"), request);
+      if (source.isPresent()) {
+        return atReader(SourceOption.resolve(source.get(), servers), request);
+      }
+      var parked =
+          ReceivedFlow.only(
+              ReceivedFlow.inUpstreams(servers, id).stream()
+                  .filter(ReceivedFlow::isParked)
+                  .toList());
+      if (parked.isPresent()) {
+        return atReader(parked.get().source(), request);
+      }
+      if (!servers.feed().hasRelay()) {
+        throw refused(
+            "no upstream of this service has a parked flow %s; without a relay, a conflict is acknowledged at the reader"
+                .formatted(id));
+      }
+      return servers.producer().post(Query.of("/outbox/", id).below("/acknowledge"), request);
+    }
+
+    private Reply atReader(String key, ObjectNode request) {
+      return servers
+          .consumer()
+          .post(Query.of("/parked/", id).below("/acknowledge").with("source", key), request);
     }
   }
 
@@ -154,26 +197,55 @@ public abstract class InterventionCommand extends ClientCommand {
         names = "--file",
         paramLabel = "FILE",
         description =
-            "The original event as JSON, or a response that contains it. Default: the consumer's copy.")
+            "The original event as JSON, or a response that contains it. Default: the copy of the relay's consumer or of a reader.")
     private Optional<Path> file = Optional.empty();
+
+    @Mixin private ReaderOption readers = new ReaderOption();
 
     @Override
     Reply send(ObjectNode request) {
-      var copy = file.map(Repair::read).orElseGet(this::consumersCopy);
+      var copy = file.map(Repair::read).orElseGet(this::findCopy);
       request.set("event", copy.has("event") ? copy.get("event") : copy);
       return servers.producer().post(Query.of("/outbox/", event).below("/repair"), request);
     }
 
-    private JsonNode consumersCopy() {
-      return servers
-          .consumer()
-          .find(Query.of("/inbox/", event).with("source", servers.source()))
-          .filter(item -> !item.has("damaged"))
-          .orElseThrow(() ->
-              refused(
-                  "the consumer has no intact copy of "
-                      + event
-                      + "; pass the original with --file"));
+    private JsonNode findCopy() {
+      var feed = servers.feed();
+      var names = new LinkedHashSet<>(readers.names());
+      feed.readers().forEach(reader -> names.add(reader.path("name").asText()));
+      if (names.isEmpty() && feed.hasRelay()) {
+        return copyAt(servers.consumer(), servers.relayedSource())
+            .orElseThrow(() ->
+                refused(
+                    "the consumer has no intact copy of %s; pass the original with --file"
+                        .formatted(event)));
+      }
+      List<Supplier<Server>> holders =
+          new ArrayList<>(feed.hasRelay() ? List.of(servers::consumer) : List.of());
+      names.forEach(name -> holders.add(() -> readers.connect(name, feed, servers)));
+      return firstCopy(holders, feed.source());
+    }
+
+    private JsonNode firstCopy(List<Supplier<Server>> holders, String source) {
+      for (var holder : holders) {
+        try {
+          var copy = copyAt(holder.get(), Optional.of(source));
+          if (copy.isPresent()) {
+            return copy.get();
+          }
+        } catch (CommandFailed e) {
+          output.warn(String.valueOf(e.getMessage()));
+        }
+      }
+      throw refused(
+          "no reachable reader has an intact copy of %s; pass the original with --file, or a reader's address with --reader NAME=URL"
+              .formatted(event));
+    }
+
+    private Optional<JsonNode> copyAt(Server consumer, Optional<String> source) {
+      return consumer
+          .find(Query.of("/inbox/", event).with("source", source))
+          .filter(item -> !item.has("damaged"));
     }
 
     private static JsonNode read(Path file) {

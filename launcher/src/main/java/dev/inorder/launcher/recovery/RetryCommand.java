@@ -8,8 +8,11 @@ import dev.inorder.event.Holder;
 import dev.inorder.launcher.client.ActorOption;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.flow.ExplainCommand;
 import dev.inorder.launcher.flow.FlowCommand;
+import dev.inorder.launcher.flow.ReceivedFlow;
+import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import java.util.ArrayList;
@@ -47,6 +50,12 @@ public final class RetryCommand extends ClientCommand {
       description = "Reason for the audit log. Required for a quarantined event and with --all.")
   private Optional<String> reason = Optional.empty();
 
+  @Option(
+      names = "--source",
+      paramLabel = "NAME|ID",
+      description = "Retry the flow, or with --all the blocked flows, received from this upstream.")
+  private Optional<String> source = Optional.empty();
+
   @Override
   public Integer call() {
     if (flow.isEmpty() ? !bulk.isAll() || reason.isEmpty() : bulk.hasOptions()) {
@@ -54,11 +63,71 @@ public final class RetryCommand extends ClientCommand {
           Hint.of(
               "specify either FLOW, or --all with --reason and any filters; see ./inorder retry --help"));
     }
+    var given = source.map(text -> SourceOption.resolve(text, servers));
     if (bulk.isAll()) {
-      bulk.run(servers, signature(), output);
+      bulk.run(servers, given, signature(), output);
       return ExitCode.DONE.code();
     }
-    var found = servers.producer().get(Query.of("/flows/", flow));
+    if (given.isPresent()) {
+      return retry(ReceivedFlow.of(servers, given.get(), flow));
+    }
+    JsonNode found;
+    try {
+      found = servers.producer().get(Query.of("/flows/", flow));
+    } catch (CommandFailed e) {
+      return retry(ReceivedFlow.instead(e, servers, flow));
+    }
+    return servers.feed().hasRelay() ? retryByRelay(found) : retryAtReaders(found);
+  }
+
+  /** Only the service's own consumer is within reach, if it reads this feed. */
+  private int retryAtReaders(JsonNode found) {
+    var own =
+        ReceivedFlow.inUpstreams(servers, flow).stream()
+            .filter(each ->
+                each.json().at("/upstream/source").asText().equals(servers.producerSource()))
+            .filter(
+                each -> each.isStalled() || each.json().path("progress").asText().equals("ready"))
+            .findFirst();
+    if (own.isPresent()) {
+      return retry(own.get());
+    }
+    if (found.path("readers").valueStream().anyMatch(reader -> reader.has("stalled"))) {
+      return tell(
+          explain(),
+          "Flow " + flow + " is stalled at a reader, so retry it there.",
+          ExitCode.REFUSED);
+    }
+    return tell(
+        explain(),
+        "This service's own flow %s is not stalled. For an upstream's flow, add --source NAME."
+            .formatted(flow),
+        ExitCode.DONE);
+  }
+
+  /** A parked flow needs no request: it is fetched again automatically. */
+  private int retry(ReceivedFlow before) {
+    var query = Query.of("/projection/", flow).below("/apply").with("source", before.source());
+    long applied =
+        before.json().has("progress")
+            ? servers.consumer().post(query, signature()).body().path("applied").asLong()
+            : 0;
+    var after = ReceivedFlow.of(servers, before.source(), flow);
+    boolean isFailing =
+        after.json().path("subscriptions").valueStream().anyMatch(each -> each.has("last_error"));
+    boolean hasMoved = after.applied() > before.applied();
+    var lines =
+        new ArrayList<>(
+            List.of(
+                "Applied %d more events of %s from %s."
+                    .formatted(after.applied() - before.applied(), flow, before.source())));
+    lines.addAll(after.explain(output.terminal()));
+    output.print(after.json().put("applied", applied), () -> lines);
+    return (hasMoved || !(after.isStalled() || isFailing) ? ExitCode.DONE : ExitCode.REFUSED)
+        .code();
+  }
+
+  private int retryByRelay(JsonNode found) {
     var ledgers = found.path("ledgers");
     long next = ledgers.path("applied").asLong() + 1;
     while (FlowCommand.isAcknowledged(found, next)) {
@@ -121,7 +190,8 @@ public final class RetryCommand extends ClientCommand {
   }
 
   private int apply(long lastSeq) {
-    var query = Query.of("/projection/", flow).below("/apply").with("source", servers.source());
+    var query =
+        Query.of("/projection/", flow).below("/apply").with("source", servers.relayedSource());
     var run = servers.consumer().post(query, signature()).body();
     long applied = run.path("applied").asLong();
     var stopped = run.path("stopped").asText();

@@ -1,7 +1,9 @@
 package dev.inorder.launcher.subscription;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.SourceId;
 import dev.inorder.kit.text.Printable;
+import dev.inorder.launcher.client.Servers;
 import dev.inorder.launcher.terminal.Column;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Table;
@@ -16,9 +18,21 @@ import java.util.Optional;
  * Describes subscriptions for people, with commands that can be pasted.
  *
  * @param source of the flows, if the consumer has several
+ * @param connection the options that lead a pasted command to the same consumer
  */
-public record SubscriptionText(Terminal terminal, Optional<String> source) {
+public record SubscriptionText(Terminal terminal, Optional<String> source, String connection) {
   private static final String INDENT = "  ";
+
+  /** Only the commands for a named source say how to connect. */
+  public static SubscriptionText of(Terminal terminal, Optional<String> source, Servers servers) {
+    return new SubscriptionText(
+        terminal,
+        source,
+        source
+            .filter(key -> SourceId.parse(key).isEmpty())
+            .map(_ -> servers.consumerOptions())
+            .orElse(""));
+  }
 
   static List<String> list(JsonNode subscriptions, Terminal terminal) {
     return new Table(
@@ -94,13 +108,16 @@ public record SubscriptionText(Terminal terminal, Optional<String> source) {
     var since =
         "for %s: %s".formatted(age(progress.path("since")), progress.path("reason").asText());
     if (isPaused(progress)) {
-      return advice("Paused " + since, "Resume it:", List.of(command("resume " + name)));
+      return advice(
+          "Paused " + since,
+          "Resume it:",
+          List.of(Hint.command("subscriptions resume", name, connection)));
     }
     if (progress.path("state").asText().equals("down")) {
       return advice(
           "The endpoint has been down " + since,
           "Start or fix the receiver; delivery then continues automatically. For its URL:",
-          List.of(command("show " + name)));
+          List.of(Hint.command("subscriptions show", name, connection)));
     }
     var failure = progress.path("last_error");
     if (failure.isMissingNode()) {
@@ -133,16 +150,12 @@ public record SubscriptionText(Terminal terminal, Optional<String> source) {
   private String onFailure(String actionAndName, JsonNode failure, String more) {
     var flow = failure.path("flow_id").asText();
     var options =
-        "--seq "
+        " --seq "
             + failure.path("seq").asLong()
             + source.map(id -> " --source " + Printable.shellQuoted(id)).orElse("")
+            + connection
             + more;
-    var format = flow.startsWith("-") || flow.startsWith("@") ? "%1$s %3$s -- %2$s" : "%s %s %s";
-    return command(format.formatted(actionAndName, Printable.shellQuoted(flow), options));
-  }
-
-  private static String command(String arguments) {
-    return INDENT + INDENT + Hint.of("./inorder subscriptions ") + arguments;
+    return Hint.command("subscriptions " + actionAndName, flow, options);
   }
 
   private static boolean isPaused(JsonNode subscription) {

@@ -177,7 +177,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     for (var each : sources()) {
       var failures = consumer.list(subscription().below("/flows").with("source", each), limit);
       flows.addAll(failures);
-      lines.addAll(new SubscriptionText(output.terminal(), each).failing(name, failures));
+      lines.addAll(SubscriptionText.of(output.terminal(), each, servers).failing(name, failures));
       if (failures.size() == limit) {
         lines.add("Stopped at --limit %d.".formatted(limit));
       }

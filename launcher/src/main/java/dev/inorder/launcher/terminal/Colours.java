@@ -38,9 +38,18 @@ public enum Colours {
 
   private static String colour(String word) {
     return switch (word) {
-      case "quarantined", "blocked", "lost", "operator", "down" -> RED;
-      case "gap", "waiting", "pending", "ready", "relay", "consumer", "waits", "paused" -> YELLOW;
-      case "committed", "accepted", "applied", "idle", "yes", "active" -> GREEN;
+      case "quarantined", "blocked", "lost", "operator", "down", "parked", "failing" -> RED;
+      case "gap",
+          "waiting",
+          "pending",
+          "ready",
+          "relay",
+          "consumer",
+          "waits",
+          "paused",
+          "connecting" ->
+          YELLOW;
+      case "committed", "accepted", "applied", "idle", "yes", "active", "reading" -> GREEN;
       default -> "";
     };
   }

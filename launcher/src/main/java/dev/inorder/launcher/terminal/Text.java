@@ -72,7 +72,10 @@ public final class Text {
     if (time.isEmpty()) {
       return "";
     }
-    var passed = Duration.between(Instant.parse(time), now);
+    return roughly(Duration.between(Instant.parse(time), now));
+  }
+
+  public static String roughly(Duration passed) {
     if (passed.toMinutes() < 2) {
       return Math.max(0, passed.toSeconds()) + " s";
     }

@@ -169,7 +169,11 @@ class UnsteadyProducerTest {
     try (exchange) {
       var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
-      var said = answers.remove();
+      // Like a released producer, it has no readers.
+      var said =
+          exchange.getRequestURI().getPath().equals("/readers")
+              ? new Said(404, "{}")
+              : answers.remove();
       var bytes = said.body().getBytes(UTF_8);
       exchange.sendResponseHeaders(said.status(), bytes.length);
       exchange.getResponseBody().write(bytes);

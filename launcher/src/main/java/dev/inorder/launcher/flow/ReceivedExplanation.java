@@ -1,0 +1,154 @@
+package dev.inorder.launcher.flow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.BlockReason;
+import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.network.NetworkText;
+import dev.inorder.launcher.terminal.Hint;
+import dev.inorder.launcher.terminal.Terminal;
+import dev.inorder.launcher.terminal.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says what a received flow waits for, with commands that can be pasted. */
+final class ReceivedExplanation {
+  private final ReceivedFlow received;
+  private final Terminal terminal;
+  private final List<String> lines = new ArrayList<>();
+
+  ReceivedExplanation(ReceivedFlow received, Terminal terminal) {
+    this.received = received;
+    this.terminal = terminal;
+  }
+
+  List<String> lines() {
+    var json = received.json();
+    switch (json.path("progress").asText()) {
+      case "blocked" -> blocked(json.path("blocked"));
+      case "gap" -> headline("Waiting for seq " + json.path("waiting_for").asLong(), json);
+      case "ready" -> {
+        headline("Waiting to apply seq " + (received.applied() + 1), json);
+        advise(
+            "It is applied automatically, unless CONSUMER_APPLY is manual. To apply it now:",
+            "retry",
+            received.flow());
+      }
+      case "idle" ->
+          lines.add(
+              "Applied every event received from %s, up to seq %d."
+                  .formatted(received.source(), received.applied()));
+      default -> {}
+    }
+    if (received.isParked()) {
+      parked(json.path("parked"));
+    }
+    lines.addAll(Text.wrapped(NetworkText.failure(json.path("upstream")), terminal.columns(), ""));
+    return lines;
+  }
+
+  private void blocked(JsonNode blocked) {
+    var reason = blocked.path("reason").asText();
+    var event = blocked.path("event_id").asText();
+    headline("Blocked at seq " + blocked.path("seq").asLong(), received.json());
+    say(
+        "Why: Event %s cannot be applied: %s. %s"
+            .formatted(event, reason, blocked.path("detail").asText())
+            .strip());
+    if (Stream.of(BlockReason.values()).anyMatch(each -> each.word().equals(reason))) {
+      advise(
+          "If the definition is wrong, correct it at the producer, and retry:",
+          "retry",
+          received.flow());
+      say("Or skip the event permanently:");
+      command("void", event);
+    } else {
+      advise("Evict the damaged copy, so that it is fetched again:", "evict", event);
+    }
+  }
+
+  private void parked(JsonNode parked) {
+    var reason = parked.path("reason").asText();
+    long seq = parked.path("seq").asLong();
+    headline("Parked at seq " + seq, parked);
+    say("Why: %s. %s".formatted(reason, Hint.of(parked.path("detail").asText())));
+    switch (reason) {
+      case "sequence_conflict" -> conflict(ownAt(seq), seq);
+      case "id_conflict" ->
+          conflict(
+              received
+                  .servers()
+                  .consumer()
+                  .find(
+                      Query.of("/inbox/", parked.path("event_id").asText())
+                          .with("source", received.source())),
+              seq);
+      case "damaged", "diverged" -> damaged(parked);
+      default -> {}
+    }
+    say("Then: The flow is fetched again automatically, at least every 10 seconds.");
+  }
+
+  private void conflict(Optional<JsonNode> rival, long seq) {
+    var evictable = rival.filter(entry -> !entry.path("state").asText().equals("applied"));
+    if (evictable.isPresent()) {
+      advise(
+          "Evict this inbox's event, so that the producer's takes its place:",
+          "evict",
+          evictable.get().at("/event/event_id").asText());
+    } else if (ownAt(seq).isPresent()) {
+      advise(
+          "This inbox's event is applied. Keep it, and continue after it:",
+          "acknowledge",
+          received.flow());
+    } else {
+      advise(
+          "Post a placeholder with a new event_id for seq %d to /inbox?source=%s, then keep it:"
+              .formatted(seq, received.source()),
+          "acknowledge",
+          received.flow());
+    }
+  }
+
+  private void damaged(JsonNode parked) {
+    say("Next action: At %s, find the damaged event and repair it:".formatted(received.source()));
+    lines.add("    " + Hint.of("./inorder check"));
+    if (parked.has("event_id")) {
+      lines.add(Hint.command("repair", parked.path("event_id").asText(), " --reason TEXT"));
+      say("If the producer is sound, keep this inbox's earlier events:");
+      command("acknowledge", received.flow());
+    }
+  }
+
+  private Optional<JsonNode> ownAt(long seq) {
+    return received.events(seq - 1, 1).stream()
+        .filter(entry -> entry.at("/event/seq").asLong() == seq)
+        .findFirst();
+  }
+
+  private void headline(String text, JsonNode state) {
+    var elapsed = Text.ago(state.path("since").asText(), Instant.now());
+    lines.add(
+        "%s from %s%s."
+            .formatted(text, received.source(), elapsed.isEmpty() ? "" : " for " + elapsed));
+  }
+
+  private void advise(String advice, String command, String argument) {
+    say("Next action: " + advice);
+    command(command, argument);
+  }
+
+  private void command(String command, String argument) {
+    lines.add(
+        Hint.command(
+            command,
+            argument,
+            received.servers().optionsFor(received.source()) + " --reason TEXT"));
+  }
+
+  private void say(String sentence) {
+    lines.addAll(Text.wrapped(sentence, terminal.columns(), "  "));
+  }
+}

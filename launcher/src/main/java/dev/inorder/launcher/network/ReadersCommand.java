@@ -1,0 +1,121 @@
+package dev.inorder.launcher.network;
+
+import static dev.inorder.launcher.terminal.CommandFailed.refused;
+import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
+
+import dev.inorder.kit.service.ServiceName;
+import dev.inorder.launcher.client.ActorOption;
+import dev.inorder.launcher.client.ClientCommand;
+import dev.inorder.launcher.client.Feed;
+import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.Hint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ./inorder readers}. */
+@Command(
+    header = "List, show or delete the readers of the producer's feed.",
+    description = {
+      "list         lag, oldest unread event, last contact and stalled flows",
+      "[show] NAME  one reader and its stalled flows",
+      "delete NAME  forget a reader; needs --reason",
+      "",
+      "A reader is created by its first fetch, so stop it before you delete it."
+    },
+    footer = {"", "Example: ./inorder readers payments"})
+public final class ReadersCommand extends ClientCommand {
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "ACTION",
+      description = "list, show or delete, or a reader's name. Default: list.")
+  private String action = "list";
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The reader.")
+  private Optional<String> name = Optional.empty();
+
+  @Mixin private ActorOption actor = new ActorOption();
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "With delete: reason for the audit log.")
+  private Optional<String> reason = Optional.empty();
+
+  @Override
+  public Integer call() {
+    require(
+        reason.isPresent() == action.equals("delete"),
+        reason.isPresent() ? "takes --reason only with delete" : "delete needs a --reason");
+    require(
+        name.isPresent() == Set.of("show", "delete").contains(action),
+        "takes list, NAME, show NAME or delete NAME");
+    switch (action) {
+      case "list" -> list();
+      case "delete" -> delete(reader(name.orElseThrow()));
+      default -> show(reader(name.orElse(action)));
+    }
+    return ExitCode.DONE.code();
+  }
+
+  private void list() {
+    var feed = feed();
+    output.print(feed.response(), () -> new NetworkText(output.terminal()).readers(feed.readers()));
+  }
+
+  private void show(Query query) {
+    var feed = feed();
+    var reader = servers.producer().get(query);
+    var text = new NetworkText(output.terminal());
+    var lines = new ArrayList<>(text.readers(List.of(reader)));
+    lines.add(
+        "Its inbox has the ID %s%s."
+            .formatted(
+                reader.path("consumer").asText(),
+                reader.has("url") ? " and is served at " + reader.path("url").asText() : ""));
+    lines.addAll(text.stalled(reader));
+    if (!reader.path("stalled").isEmpty()) {
+      lines.addAll(
+          NetworkText.remedyAt(
+              reader.path("name").asText(),
+              reader.at("/stalled/0/flow_id").asText(),
+              feed.source()));
+    }
+    output.print(reader, () -> lines);
+  }
+
+  private void delete(Query query) {
+    var _ = feed();
+    var response = servers.producer().delete(query, actor.request(reason.orElseThrow()));
+    output.print(response, () -> List.of("deleted: reader " + response.path("name").asText()));
+  }
+
+  private Feed feed() {
+    var producer = servers.producer();
+    return new Feed(
+        producer
+            .find(Feed.READERS)
+            .orElseThrow(() ->
+                refused(
+                    "the producer at %s does not support readers; upgrade it"
+                        .formatted(producer.url()))));
+  }
+
+  private static Query reader(String name) {
+    require(ServiceName.isValid(name), "takes " + ServiceName.RULE);
+    return Feed.READERS.item(name);
+  }
+
+  private static void require(boolean condition, String rule) {
+    if (!condition) {
+      throw wrongUse(Hint.of("readers %s; see ./inorder readers --help").formatted(rule));
+    }
+  }
+}
