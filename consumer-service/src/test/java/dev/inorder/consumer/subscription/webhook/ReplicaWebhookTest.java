@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.RunningConsumer;
 import dev.inorder.consumer.subscription.Receiver;
@@ -8,6 +9,7 @@ import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,25 @@ class ReplicaWebhookTest extends SubscriptionFixture {
     try (var _ = RunningConsumer.with(production, InstantSource.system())) {
       awaitHandled("mail");
       assertThat(receiver.steps()).containsExactly("A1");
+    }
+  }
+
+  @Test
+  void idleSenderLetsItsLeaseExpireAndStillSendsTheNextEvent() {
+    subscribe("mail", receiver.webhook(""));
+    apply(logged("A", 1));
+    awaitHandled("mail");
+    try (var _ = consumer) {
+      start(InstantSource.system());
+      var expired = "SELECT name FROM subscription WHERE lease_until < now() - interval '1.5 s'";
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> consumer.tables().rows(expired).size() == 1);
+
+      apply(logged("A", 2));
+
+      awaitHandled("mail");
+      assertThat(receiver.steps()).containsExactly("A1", "A2");
     }
   }
 
