@@ -34,7 +34,10 @@ public final class ReaderOption {
 
   /** The readers whose URLs were given. */
   public Set<String> names() {
-    urls.keySet().forEach(name -> given(name).orElseThrow());
+    for (var name : urls.keySet()) {
+      // A faulty option is a usage error, and not an unreachable reader.
+      var _ = given(name);
+    }
     return urls.keySet();
   }
 
