@@ -43,6 +43,9 @@ public final class HandledTable {
         "%s %s %d %s".formatted(event.eventId(), event.kind(), event.schema(), event.payload());
     var source = String.valueOf(event.source());
     Jdbc.run(connection, INSERT, subscription, source, event.flowId(), event.seq(), body);
+    if (subscription.equals(EntryTable.SAGA)) {
+      EntryTable.bookNext(connection, event);
+    }
   }
 
   private void readRequests() {

@@ -13,6 +13,9 @@ import java.util.Set;
 
 /** Compares what handlers recorded with the events that clients committed. */
 public final class Judge {
+  /** The attempt counts up, and {@code resume} commits an event anew. */
+  private static final String CONTEXT = "(,\"committed_at\":\"[^\"]*\")?,\"attempt\":\\d+}$";
+
   private final Map<String, Expected> expected = new LinkedHashMap<>();
 
   private record Expected(Event event, long previousSeq) {
@@ -51,7 +54,7 @@ public final class Judge {
     return withLost(faults, done);
   }
 
-  /** Judges a receiver's log. A request may be repeated, with the same ID and body. */
+  /** Judges a receiver's log. A request may be repeated, with the same ID and event. */
   public List<String> ofReceiver(List<ReceiverLog.Entry> log) {
     List<String> faults = new ArrayList<>();
     Set<String> done = new HashSet<>();
@@ -59,7 +62,7 @@ public final class Judge {
     for (var entry : log) {
       var key = key(entry.flow(), entry.seq());
       var wanted = expected.get(key);
-      var request = entry.id() + " " + entry.text();
+      var request = entry.id() + " " + entry.text().replaceFirst(CONTEXT, "");
       if (wanted == null || !entry.text().contains(wanted.event.body())) {
         faults.add("unexpected: " + request);
       } else if (!wanted.follows(done)) {

@@ -16,6 +16,7 @@ public final class Slot implements AutoCloseable {
   private final Random random;
   private final LongFunction<Handler> starter;
   private volatile Handler handler;
+  private volatile boolean isClosed;
 
   /** Starts the first handler. The starter is given a seed. */
   public Slot(Random random, LongFunction<Handler> starter) {
@@ -44,17 +45,27 @@ public final class Slot implements AutoCloseable {
   }
 
   public void requireAlive() {
-    handler.requireAlive();
+    var current = handler;
+    if (!isClosed) {
+      current.requireAlive();
+    }
+  }
+
+  /** Starts a handler again after {@link #close}. */
+  public void start() {
+    handler = starter.apply(random.nextLong());
+    isClosed = false;
   }
 
   @Override
   public void close() {
+    isClosed = true;
     handler.close();
   }
 
   private void replace() {
-    handler.close();
-    handler = starter.apply(random.nextLong());
+    close();
+    start();
   }
 
   private static void await(String what, Callable<Boolean> condition) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.system.random.Database.Rewrite;
+import dev.inorder.system.random.Play.Step;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -35,11 +36,6 @@ enum Action {
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Step<World> step;
-
-  @FunctionalInterface
-  private interface Step<T> {
-    void run(T subject) throws Exception;
-  }
 
   Action(Step<World> step) {
     this.step = step;

@@ -1,9 +1,7 @@
 package dev.inorder.system.random;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.inorder.event.Event;
-import dev.inorder.event.EventReader;
+import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.handlers.Jdbc;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -31,36 +29,6 @@ final class Application implements AutoCloseable {
   private static final int BURST = 60;
 
   private static final int TRICKLE_ONE_IN = 20;
-
-  private static final String SETUP =
-      """
-      GRANT USAGE ON SCHEMA outbox TO app;
-      GRANT EXECUTE ON FUNCTION outbox.append TO app;
-      CREATE SCHEMA app AUTHORIZATION app;
-      SET ROLE app;
-      CREATE TABLE app.account (id text PRIMARY KEY, entries bigint NOT NULL);
-      CREATE TABLE app.entry (account text, number bigint, event_id text, kind text, version integer, payload text)\
-      """;
-
-  /** Text is sent as bytes, because the driver sends UTF-8 whatever the client encoding is. */
-  private static final String BOOK =
-      """
-      WITH account AS (
-        INSERT INTO app.account VALUES (convert_from(?, 'UTF8'), 1)
-        ON CONFLICT (id) DO UPDATE SET entries = account.entries + 1 RETURNING id, entries
-      ), entry AS (
-        INSERT INTO app.entry SELECT id, entries, nullif(?, ''), ?, ?, convert_from(?, 'UTF8') FROM account RETURNING *
-      ) SELECT outbox.append(account, kind, payload::PAYLOAD_TYPE, event_id, CASE WHEN ? THEN number - 1 END, version) FROM entry\
-      """;
-
-  /** Only an ID that {@code append} generated comes from Inorder's tables. */
-  private static final String ENTRIES =
-      """
-      SELECT format('{"event_id":%s,"flow_id":%s,"seq":%s,"kind":"%s","schema":%s,"payload":%s}',
-        to_json(coalesce(event_id, (SELECT event_id FROM outbox.outbox WHERE flow_id = account AND seq = number), 'missing')),
-        to_json(account), number, kind, version, payload)
-      FROM app.entry ORDER BY account, number\
-      """;
 
   private static final List<String> SETTINGS =
       List.of(
@@ -107,7 +75,7 @@ final class Application implements AutoCloseable {
   Application(Database database, Catalog catalog, Random random) throws SQLException {
     this.database = database;
     this.catalog = catalog;
-    database.run(SETUP);
+    database.run(EntryTable.CREATE);
     for (int i = 0; i < THREADS; i++) {
       var own = new Random(random.nextLong());
       threads.add(Thread.ofPlatform().daemon().start(() -> runSessions(own)));
@@ -130,6 +98,14 @@ final class Application implements AutoCloseable {
     return () -> entries.get() >= start + BURST / 3;
   }
 
+  /** Books an entry on a new account, and leaves the transaction open. */
+  Connection begin(Random random) throws SQLException {
+    var connection = DriverManager.getConnection(database.url("app"));
+    connection.setAutoCommit(false);
+    book(connection, "slow:" + entries.incrementAndGet(), random);
+    return connection;
+  }
+
   /** The errors that were not transient. Every append is valid, so there should be none. */
   List<String> refusals() {
     return List.copyOf(refusals);
@@ -137,7 +113,7 @@ final class Application implements AutoCloseable {
 
   /** The events that the committed entries stand for, those of each flow in order. */
   List<Event> events() throws SQLException {
-    return database.run(ENTRIES).stream().map(EventReader::readStored).toList();
+    return database.events();
   }
 
   @Override
@@ -154,7 +130,8 @@ final class Application implements AutoCloseable {
       } catch (SQLException e) {
         if (!Jdbc.isTransient(e)) {
           var message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-          refusals.add("%s with %s: %s".formatted(e.getSQLState(), settings, message));
+          refusals.add(
+              "%s: %s with %s: %s".formatted(database.name(), e.getSQLState(), settings, message));
         }
         LockSupport.parkNanos(PACE.toNanos());
       } catch (InterruptedException _) {
@@ -207,15 +184,12 @@ final class Application implements AutoCloseable {
   private void book(Connection connection, String account, Random random) throws SQLException {
     int entry = entries.incrementAndGet();
     var kind = catalog.anyKind(random);
-    Jdbc.run(
+    var id = random.nextBoolean() ? "entry-" + entry : "";
+    var payload = anyOf(PAYLOADS, random).formatted(entry);
+    EntryTable.book(
         connection,
-        BOOK.replace("PAYLOAD_TYPE", anyOf(PAYLOAD_TYPES, random)),
-        account.getBytes(UTF_8),
-        random.nextBoolean() ? "entry-" + entry : "",
-        kind,
-        catalog.anyVersion(kind, random),
-        anyOf(PAYLOADS, random).formatted(entry).getBytes(UTF_8),
-        random.nextInt(4) == 0);
+        new EntryTable.Entry(account, id, kind, catalog.anyVersion(kind, random), payload),
+        new EntryTable.Call(anyOf(PAYLOAD_TYPES, random), random.nextInt(4) == 0));
   }
 
   private static String anyOf(List<String> values, Random random) {

@@ -1,6 +1,9 @@
 package dev.inorder.system.random;
 
+import dev.inorder.event.Event;
+import dev.inorder.event.EventReader;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.handlers.Jdbc;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -70,6 +73,11 @@ record Database(PostgresServer server, String name, String schema) {
     try (var connection = DriverManager.getConnection(url(role))) {
       return Jdbc.run(connection, sql, arguments);
     }
+  }
+
+  /** The events that the application's committed entries stand for, those of each flow in order. */
+  List<Event> events() throws SQLException {
+    return run(EntryTable.EVENTS).stream().map(EventReader::readStored).toList();
   }
 
   /** Rewrites each of the service's tables that has a primary key, in a transaction of its own. */

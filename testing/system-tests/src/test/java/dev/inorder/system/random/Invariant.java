@@ -1,43 +1,34 @@
 package dev.inorder.system.random;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
-
-import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.system.handlers.HandledTable;
 import dev.inorder.system.handlers.Judge;
-import dev.inorder.system.handlers.ReceiverLog;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import org.awaitility.core.ConditionTimeoutException;
+import java.util.stream.Stream;
 
 /**
  * What must hold after each round, once the applications have stopped. To add an invariant, add a
  * constant with a function that lists faults, and a predicate for the faults that waiting may cure.
  */
 enum Invariant {
-  APPENDS_ARE_NOT_REFUSED(Invariant::refusals, _ -> false),
+  APPENDS_ARE_NOT_REFUSED(Stage::refusals, _ -> false),
   SERVICES_ARE_READY(Invariant::unready, _ -> true),
   NO_FLOW_IS_BEHIND_OR_DIVERGED(
-      world -> ofEachSource(world, Invariant::unapplied), fault -> fault.startsWith("unapplied")),
+      world -> ofEach(world.added, Invariant::unapplied), fault -> fault.startsWith("unapplied")),
   WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER(
-      world -> ofEachSource(world, source -> tableFaults(world, source)), Invariant::isLoss),
+      world -> ofEach(world.added, source -> tableFaults(world, source)), Invariant::isLoss),
   RECEIVER_GETS_EACH_ENTRY_IN_ORDER(
-      world -> ofEachSource(world, source -> receiverFaults(world, source)), Invariant::isLoss),
+      world -> ofEach(world.added, source -> receiverFaults(world, source)), Invariant::isLoss),
   SUBSCRIPTIONS_HAVE_NO_LAG(Invariant::lagging, _ -> true),
-  CHECK_PASSES(world -> ofEachSource(world, source -> findings(world, source)), _ -> false);
-
-  private static final int FAULTS_SHOWN = 8;
+  CHECK_PASSES(world -> ofEach(world.added, source -> findings(world, source)), _ -> false);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Faults<World> faults;
@@ -46,7 +37,7 @@ enum Invariant {
   private final Predicate<String> mayPass;
 
   @FunctionalInterface
-  private interface Faults<T> {
+  interface Faults<T> {
     List<String> of(T subject) throws Exception;
   }
 
@@ -61,7 +52,7 @@ enum Invariant {
 
   /** Returns when it holds, and fails at once on a fault that waiting cannot cure. */
   void await(World world) {
-    awaitNone(world, name(), () -> faults(world), mayPass);
+    world.awaitNone(name(), () -> faults(world), mayPass);
   }
 
   /** Returns when the consumer has applied all entries of a source whose application is stopped. */
@@ -80,7 +71,7 @@ enum Invariant {
               });
           return flows;
         };
-    awaitNone(world, "the consumer applies the entries of " + source, behind, _ -> true);
+    world.awaitNone("the consumer applies the entries of " + source, behind, _ -> true);
   }
 
   /**
@@ -93,64 +84,22 @@ enum Invariant {
     source.application().start();
   }
 
-  private static void awaitNone(
-      World world, String what, Callable<List<String>> faults, Predicate<String> mayPass) {
-    var last = new AtomicReference<>(List.of("no result yet"));
-    try {
-      world
-          .await(what)
-          .pollInterval(Duration.ofMillis(500))
-          .until(() -> {
-            var found = listed(faults);
-            var permanent = found.stream().filter(mayPass.negate()).toList();
-            last.set(permanent.isEmpty() ? found : permanent);
-            return found.isEmpty() || !permanent.isEmpty();
-          });
-    } catch (ConditionTimeoutException _) {
-      // The faults that remain say more than the timeout does.
-    }
-    var found = last.get();
-    if (!found.isEmpty()) {
-      var shown = String.join("\n  ", found.subList(0, Math.min(FAULTS_SHOWN, found.size())));
-      throw new AssertionError(
-          "%s fails with %d faults:\n  %s".formatted(what, found.size(), shown));
-    }
-  }
-
-  private static List<String> listed(Callable<List<String>> faults) {
-    try {
-      return faults.call();
-    } catch (Exception e) {
-      return List.of(e.toString());
-    }
-  }
-
-  private static boolean isLoss(String fault) {
+  static boolean isLoss(String fault) {
     return fault.startsWith("lost: ");
   }
 
-  private static List<String> ofEachSource(World world, Faults<Source> faults) throws Exception {
+  static <T> List<String> ofEach(List<T> subjects, Faults<T> faults) throws Exception {
     List<String> all = new ArrayList<>();
-    for (var source : world.added) {
-      faults.of(source).forEach(fault -> all.add("%s (from %s)".formatted(fault, source)));
+    for (var subject : subjects) {
+      faults.of(subject).forEach(fault -> all.add("%s (%s)".formatted(fault, subject)));
     }
     return all;
   }
 
-  private static List<String> refusals(World world) {
-    return world.sources.stream()
-        .flatMap(
-            source -> source.application().refusals().stream().map(error -> source + ": " + error))
-        .toList();
-  }
-
   private static List<String> unready(World world) {
-    return world.sites.stream()
-        .flatMap(site -> List.of(Service.PRODUCER, Service.CONSUMER).stream().map(site::client))
-        .map(service -> service.get("/health/ready"))
-        .filter(reply -> reply.status() != 200)
-        .map(reply -> reply.body().toString())
-        .toList();
+    return Stage.unready(
+        world.sites.stream()
+            .flatMap(site -> Stream.of(Service.PRODUCER, Service.CONSUMER).map(site::client)));
   }
 
   /** The producer compares histories when it learns that a flow is applied. */
@@ -171,7 +120,7 @@ enum Invariant {
   }
 
   private static Map<FlowId, Long> entriesPerFlow(Source source) throws SQLException {
-    return source.application().events().stream().collect(groupingBy(Event::flowId, counting()));
+    return Edge.lastSeqs(source.application().events());
   }
 
   private static List<String> tableFaults(World world, Source source) throws SQLException {
@@ -192,20 +141,12 @@ enum Invariant {
 
   private static List<String> receiverFaults(World world, Source source)
       throws SQLException, IOException {
-    var log =
-        ReceiverLog.read(world.receiverLog).stream()
-            .filter(entry -> entry.body().path("source").asText().equals(source.id()))
-            .toList();
-    return new Judge(source.application().events()).ofReceiver(log);
+    return new Judge(source.application().events()).ofReceiver(world.received(source.id()));
   }
 
   private static List<String> lagging(World world) {
     var consumer = world.sites.getFirst().client(Service.CONSUMER);
-    return List.of(World.ALL, World.FILTERED, World.WEBHOOK).stream()
-        .map(name -> consumer.get("/subscriptions/" + name).body())
-        .filter(status -> status.path("lag").asLong(-1) != 0)
-        .map(Object::toString)
-        .toList();
+    return Stage.lagging(consumer, List.of(World.ALL, World.FILTERED, World.WEBHOOK));
   }
 
   private static List<String> findings(World world, Source source) {

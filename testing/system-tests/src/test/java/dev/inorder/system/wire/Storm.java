@@ -49,7 +49,7 @@ final class Storm implements FaultProxy.Plan {
         .flatMap(Stream::of);
   }
 
-  private static final class Deck {
+  static final class Deck {
     private final Random random;
     private final List<Optional<Fault>> cards = new ArrayList<>();
     private int dealt;

@@ -1,0 +1,71 @@
+package dev.inorder.system.random;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.system.experiment.CrashPoint;
+import dev.inorder.system.experiment.OutsideRule;
+import java.util.Map;
+
+/** Byteman rules that halt a reader at the transaction that stores a page with its cursor. */
+enum CursorCrash {
+  BEFORE_COMMIT(halt("SqlIntake", "store")),
+  AFTER_COMMIT(halt("SqlUpstreamInbox", "keep")),
+
+  /** The control: the same crash, in a reader that first commits the cursor by itself. */
+  BEFORE_COMMIT_WITH_CURSOR_FIRST(
+      """
+      RULE commit the cursor without the events
+      CLASS dev.inorder.consumer.upstream.SqlUpstreamInbox
+      METHOD keep
+      AT ENTRY
+      IF !$2.entries().isEmpty()
+      DO $0.keep($1, new dev.inorder.consumer.upstream.Feed$Page($2.source(), $2.cursor(), $2.lag(), $2.isRewound(),
+        $2.definitions(), java.util.Collections.emptyList(), $2.ends()), $3)
+      ENDRULE
+      RULE store the events without the cursor
+      CLASS dev.inorder.consumer.upstream.SqlUpstreamInbox
+      METHOD moveCursor
+      AT ENTRY
+      IF !$3.entries().isEmpty()
+      DO return true
+      ENDRULE
+      """
+          + halt("SqlIntake", "store"));
+
+  private final String rules;
+
+  CursorCrash(String rules) {
+    this.rules = rules;
+  }
+
+  /**
+   * Has a reader of {@code orders} crash on a page, and restarts it. The application appends only
+   * before that, since a flow's next event would make the reader fetch what it lacks.
+   */
+  void play(Network network, Peer reader) {
+    var node = reader.node();
+    node.process().kill();
+    network.awaitTraffic();
+    network.application().stop();
+    node.start(new OutsideRule(rules).settings(node.file().resolveSibling("")));
+    network.await(reader + " reaches its crash point").until(() -> !node.process().isAlive());
+    assertThat(node.process().ended().join())
+        .as("the exit code of %s", reader)
+        .isEqualTo(CrashPoint.CODE);
+    node.start(Map.of());
+    node.awaitStart();
+  }
+
+  private static String halt(String type, String method) {
+    return """
+    RULE halt
+    CLASS dev.inorder.consumer.upstream.%s
+    METHOD %s
+    AT EXIT
+    IF !$2.entries().isEmpty()
+    DO killJVM(%d)
+    ENDRULE
+    """
+        .formatted(type, method, CrashPoint.CODE);
+  }
+}

@@ -1,0 +1,169 @@
+package dev.inorder.system.random;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.inorder.launcher.stack.NodeProcess;
+import dev.inorder.system.handlers.EntryTable;
+import dev.inorder.system.handlers.LibraryWorker;
+import dev.inorder.system.handlers.Slot;
+import dev.inorder.system.handlers.SqlWorker;
+import dev.inorder.system.wire.FeedLinks;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * A saga of three nodes on PostgreSQL, and a fourth on SQLite that joins late. Every fetch goes
+ * through a proxy.
+ *
+ * <pre>
+ * orders (two replicas) -> payments -> shipping (only charges) -> orders
+ * orders -> shipping
+ * orders, payments, and shipping from now on -> audit (webhooks)
+ * </pre>
+ */
+final class Network extends Stage {
+  final Peer orders = peer("orders", ALL);
+  final Peer payments = peer("payments", EntryTable.SAGA);
+  final Peer shipping = peer("shipping", ALL, EntryTable.SAGA);
+  final Peer audit = new Peer("audit", Optional.empty(), List.of(WEBHOOK));
+
+  /** Those that have been started. */
+  final List<Peer> peers = new ArrayList<>(List.of(orders, payments, shipping));
+
+  final List<Edge> edges = new CopyOnWriteArrayList<>();
+  final FeedLinks links;
+  final ProgressWatch watch = new ProgressWatch(edges);
+
+  private final Map<Peer, Slot> workerOf = new HashMap<>();
+  private final List<Application> applications = new ArrayList<>();
+
+  Network(Path folder, long seed) {
+    super(folder, seed);
+    this.links = own(new FeedLinks(seed));
+    for (var peer : List.of(orders, payments, shipping, audit)) {
+      own(peer).addReplica(surroundings(peer.name));
+    }
+    orders.addReplica(surroundings("orders-2"));
+  }
+
+  @Override
+  List<Application> applications() {
+    return applications;
+  }
+
+  /** The one at {@link #orders}. The others append only in their workers. */
+  Application application() {
+    return applications.getFirst();
+  }
+
+  Slot worker(Peer peer) {
+    return Objects.requireNonNull(workerOf.get(peer));
+  }
+
+  List<Edge> readersOf(Peer producer) {
+    return edges.stream().filter(edge -> edge.producer().equals(producer)).toList();
+  }
+
+  /** Starts everything but {@link #audit}. The application is stopped. */
+  void start() throws SQLException {
+    server.query(Database.ROLES);
+    peers.forEach(peer -> peer.database().create());
+    edges.addAll(
+        List.of(
+            edge(orders, payments),
+            edge(orders, shipping),
+            edge(shipping, orders),
+            new Edge(
+                payments,
+                shipping,
+                links.to(payments::anyProducerUrl),
+                Optional.of("charge"),
+                Optional.empty())));
+    start(orders, edges, "all: { from: beginning }");
+    start(payments, edges, "saga: { from: beginning }");
+    start(
+        shipping, edges, "all: { from: beginning }, saga: { from: beginning, kinds: [charge.*] }");
+    peers.forEach(peer -> peer.replicas.forEach(NodeProcess::awaitStart));
+    defineTypes();
+    applications.add(own(new Application(orders.database(), catalog, random)));
+    payments.database().run(EntryTable.CREATE);
+    shipping.database().run(EntryTable.CREATE);
+    for (var peer : peers) {
+      peer.database().run(WORKER_SETUP);
+      var main = peer.equals(payments) ? LibraryWorker.class : SqlWorker.class;
+      workerOf.put(
+          peer,
+          startWorker(
+              main,
+              peer.database(),
+              String.join(",", peer.subscriptions),
+              SqlWorker.Mode.ONE_TRANSACTION.name()));
+    }
+    own(watch).start();
+  }
+
+  /** Starts {@link #audit}, unless it runs, and returns once it has fetched from each upstream. */
+  void join() throws SQLException {
+    if (peers.contains(audit)) {
+      return;
+    }
+    var start = new Edge.Start();
+    var joining =
+        List.of(
+            edge(orders, audit),
+            edge(payments, audit),
+            new Edge(
+                shipping,
+                audit,
+                links.to(shipping::anyProducerUrl),
+                Optional.empty(),
+                Optional.of(start)));
+    start.before.putAll(Edge.lastSeqs(shipping.database().events()));
+    start(
+        audit,
+        joining,
+        "webhook: { from: beginning, %s }"
+            .formatted(startReceiver(audit.consumer()).replace("\":", "\": ")));
+    audit.node().awaitStart();
+    joining.forEach(edge -> await(edge.toString()).until(() -> edge.atReader().has("source")));
+    start.after.putAll(Edge.lastSeqs(shipping.database().events()));
+    peers.add(audit);
+    edges.addAll(joining);
+  }
+
+  private Peer peer(String name, String... subscriptions) {
+    return new Peer(
+        name, Optional.of(new Database(server, name, "outbox")), List.of(subscriptions));
+  }
+
+  private Edge edge(Peer producer, Peer reader) {
+    return new Edge(
+        producer, reader, links.to(producer::anyProducerUrl), Optional.empty(), Optional.empty());
+  }
+
+  private static void start(Peer peer, List<Edge> edges, String subscriptions) {
+    var upstreams =
+        edges.stream()
+            .filter(edge -> edge.reader().equals(peer))
+            .map(Edge::upstream)
+            .collect(joining(", "));
+    peer.start("upstreams: { %s }\nsubscriptions: { %s }".formatted(upstreams, subscriptions));
+  }
+
+  /** Only at the producers: the definitions travel with the events. */
+  private void defineTypes() {
+    put(orders.producer(), "/flow-types/" + Catalog.TYPE, catalog.nextType());
+    catalog.useNextVersion();
+    catalog.useNextKind();
+    Map.of("charge", payments, "receipt", payments, "parcel", shipping)
+        .forEach((type, peer) ->
+            put(peer.producer(), "/flow-types/" + type, "{\"type\":\"%s\"}".formatted(type)));
+  }
+}

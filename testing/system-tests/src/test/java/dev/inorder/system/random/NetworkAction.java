@@ -1,0 +1,167 @@
+package dev.inorder.system.random;
+
+import dev.inorder.launcher.stack.NodeProcess;
+import dev.inorder.system.random.Play.Step;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What happens to the {@link Network} while its application runs, as {@link Action} does to a pipe.
+ */
+enum NetworkAction {
+  JOIN_LATE(Network::join),
+  KILL_REPLICA(network -> restart(network.anyOf(network.orders.replicas))),
+  KILL_NODE(
+      network -> restart(network.anyOf(network.peers.subList(1, network.peers.size())).node())),
+  KILL_WORKER_IN_TRANSACTION(network -> network.worker(anySagaPeer(network)).killInTransaction()),
+  CRASH_BEFORE_CURSOR_COMMIT(network -> crash(network, CursorCrash.BEFORE_COMMIT)),
+  CRASH_AFTER_CURSOR_COMMIT(network -> crash(network, CursorCrash.AFTER_COMMIT)),
+  CRASH_POSTGRES(NetworkAction::crashPostgres),
+  HANG_FETCH(network ->
+      network
+          .await("a fetch hangs")
+          .until(network.anyOf(network.edges).link().hang(network.random))),
+  HOLD_TRANSACTIONS(NetworkAction::holdTransactions),
+  CHANGE_TYPE(NetworkAction::changeType),
+  RESTORE_PRODUCER(NetworkAction::restoreProducer),
+  RESTORE_SAGA_NODE(NetworkAction::restoreSagaNode),
+  RESTORE_SQLITE_READER(NetworkAction::restoreSqliteReader);
+
+  @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+  private final Step<Network> step;
+
+  NetworkAction(Step<Network> step) {
+    this.step = step;
+  }
+
+  void run(Network network) throws Exception {
+    step.run(network);
+  }
+
+  private static Peer anySagaPeer(Network network) {
+    return network.anyOf(List.of(network.payments, network.shipping));
+  }
+
+  private static void restart(NodeProcess node) {
+    node.process().kill();
+    node.start(Map.of());
+    node.awaitStart();
+  }
+
+  private static void crash(Network network, CursorCrash crash) {
+    crash.play(network, network.anyOf(network.readersOf(network.orders)).reader());
+    network.application().start();
+  }
+
+  private static void crashPostgres(Network network) {
+    network.server.crash();
+    network.server.start();
+    NetworkInvariant.NODES_ARE_READY.await(network);
+  }
+
+  /** Later events must overtake two open transactions, of which one then commits. */
+  private static void holdTransactions(Network network) throws SQLException {
+    var edge = network.anyOf(network.readersOf(network.orders));
+    try (var committed = network.application().begin(network.random);
+        var rolledBack = network.application().begin(network.random)) {
+      network.awaitTraffic();
+      awaitApplied(network, edge);
+      rolledBack.rollback();
+      network.awaitTraffic();
+      committed.commit();
+    }
+  }
+
+  private static void changeType(Network network) {
+    network.put(
+        network.anyOf(network.orders.replicas).producer(),
+        "/flow-types/" + Catalog.TYPE,
+        network.catalog.nextType());
+    network.catalog.useNextVersion();
+  }
+
+  /**
+   * Only the outbox goes back, as in {@link Action#RESTORE_PRODUCER}. One reader has all later
+   * events and the others are cut off, so {@code resume} must find the one that is furthest ahead.
+   */
+  private static void restoreProducer(Network network) throws SQLException {
+    var database = network.orders.database();
+    var readers = network.readersOf(network.orders);
+    var ahead = network.anyOf(readers);
+    var copy = database.emptyCopy();
+    database.dumpInto(copy, "--schema=outbox");
+    readers.stream().filter(edge -> !edge.equals(ahead)).forEach(edge -> edge.link().cut());
+    network.awaitTraffic();
+    network.application().stop();
+    awaitApplied(network, ahead);
+    database.dumpInto(copy, "--schema=inbox*|app");
+    replace(network, network.orders, copy);
+    network.application().start();
+  }
+
+  /**
+   * A producer and reader goes back with its application's tables. It handles events again, and
+   * appends those again that {@code resume} has already recovered from its readers.
+   */
+  private static void restoreSagaNode(Network network) throws SQLException {
+    var peer = anySagaPeer(network);
+    var copy = peer.database().emptyCopy();
+    peer.database().dumpInto(copy, "--schema=outbox|inbox*|app");
+    var edge = network.anyOf(network.readersOf(peer));
+    long before = edge.events().size();
+    network.await(peer + " appends").until(() -> edge.events().size() > before);
+    awaitApplied(network, edge);
+    replace(network, peer, copy);
+  }
+
+  /** The worker is stopped meanwhile, because a restored producer refuses its appends. */
+  private static void replace(Network network, Peer peer, Database copy) {
+    network.worker(peer).close();
+    network.watch.excuse(peer);
+    peer.database().replaceWith(copy);
+    for (var edge : network.readersOf(peer)) {
+      edge.link().mend();
+    }
+    for (var edge : network.readersOf(peer)) {
+      network
+          .await(edge + " meets the restored producer")
+          .until(() -> edge.atProducer().has("ahead"));
+    }
+    NetworkInvariant.NODES_ARE_READY.await(network);
+    peer.run("resume");
+    for (var replica : peer.replicas) {
+      network
+          .await(peer + " resumes")
+          .until(
+              () -> replica.producer().get("/epoch"),
+              reply -> reply.status() == 200 && !reply.body().has("restored"));
+    }
+    network.worker(peer).start();
+  }
+
+  private static void restoreSqliteReader(Network network) throws SQLException {
+    network.join();
+    var node = network.audit.node();
+    var backup =
+        node.file().resolveSibling("backup" + network.random.nextLong(Long.MAX_VALUE)).toString();
+    network.audit.run("backup", backup);
+    network.awaitTraffic();
+    network.receivers.getFirst().awaitWork();
+    network.watch.excuse(network.audit);
+    node.process().kill();
+    network.audit.run("restore", "consumer", backup);
+    network.consumerWasRestored();
+    node.start(Map.of());
+    node.awaitStart();
+  }
+
+  /** Returns when a reader has applied what is committed by now. */
+  private static void awaitApplied(Network network, Edge edge) throws SQLException {
+    edge.toApply()
+        .forEach((flow, seq) ->
+            network
+                .await("%s applies %s up to seq %d".formatted(edge, flow, seq))
+                .until(() -> edge.applied(flow).orElse(0L) >= seq));
+  }
+}

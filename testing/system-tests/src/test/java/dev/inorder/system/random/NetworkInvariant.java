@@ -1,0 +1,170 @@
+package dev.inorder.system.random;
+
+import static dev.inorder.system.random.Invariant.ofEach;
+
+import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
+import dev.inorder.system.handlers.EntryTable;
+import dev.inorder.system.handlers.HandledTable;
+import dev.inorder.system.handlers.Judge;
+import dev.inorder.system.handlers.ReceiverLog;
+import dev.inorder.system.random.Invariant.Faults;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What must hold in the {@link Network} after each round, in the manner of {@link Invariant}. */
+enum NetworkInvariant {
+  APPENDS_ARE_NOT_REFUSED(Stage::refusals, _ -> false),
+  NODES_ARE_READY(NetworkInvariant::unready, _ -> true),
+  /** Each worker books the next entry with its row, so when none is missing the saga is over. */
+  WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER(NetworkInvariant::tableFaults, Invariant::isLoss),
+  RECEIVER_GETS_EACH_ENTRY_IN_ORDER(NetworkInvariant::receiverFaults, Invariant::isLoss),
+  READERS_HAVE_NO_LAG_AND_NOTHING_PARKED(
+      network -> ofEach(network.edges, NetworkInvariant::behind), _ -> true),
+  SUBSCRIPTIONS_HAVE_NO_LAG(
+      network -> ofEach(network.peers, peer -> Stage.lagging(peer.consumer(), peer.subscriptions)),
+      _ -> true),
+  PRODUCERS_LEARN_OF_ALL_PROGRESS(
+      network -> ofEach(network.edges, NetworkInvariant::unreported), _ -> true),
+  PROGRESS_IS_NEVER_OVERSTATED(NetworkInvariant::overstated, _ -> false),
+  CHECK_PASSES(network -> ofEach(network.peers, peer -> peer.errorsOf("check")), _ -> false),
+  CHECK_PASSES_AGAINST_EACH_UPSTREAM(
+      network -> ofEach(network.edges, NetworkInvariant::findings), _ -> false);
+
+  @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+  private final Faults<Network> faults;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Predicate<String> mayPass;
+
+  NetworkInvariant(Faults<Network> faults, Predicate<String> mayPass) {
+    this.faults = faults;
+    this.mayPass = mayPass;
+  }
+
+  List<String> faults(Network network) throws Exception {
+    return faults.of(network);
+  }
+
+  void await(Network network) {
+    network.awaitNone(name(), () -> faults(network), mayPass);
+  }
+
+  private static List<String> unready(Network network) {
+    return Stage.unready(
+        network.peers.stream()
+            .flatMap(peer -> peer.replicas.stream())
+            .flatMap(node -> Stream.of(node.producer(), node.consumer())));
+  }
+
+  /**
+   * The tables are read one after another while the saga still runs, and after a restore a reader
+   * may be ahead of its producer's application. So each edge is judged only once those before it
+   * are complete.
+   */
+  private static List<String> tableFaults(Network network) throws Exception {
+    for (var reader : List.of(network.payments, network.shipping, network.orders)) {
+      var edges = network.edges.stream().filter(edge -> edge.reader().equals(reader)).toList();
+      var faults = ofEach(edges, NetworkInvariant::tableFaults);
+      if (!faults.isEmpty()) {
+        return faults;
+      }
+    }
+    return List.of();
+  }
+
+  private static List<String> tableFaults(Edge edge) throws SQLException {
+    var reader = edge.reader();
+    var events = edge.events();
+    List<String> faults = new ArrayList<>();
+    for (var name : reader.subscriptions) {
+      boolean wantsOnlyCharges =
+          name.equals(EntryTable.SAGA) && reader.subscriptions.contains(Stage.ALL);
+      var wanted =
+          events.stream()
+              .filter(event -> !wantsOnlyCharges || event.kind().value().startsWith("charge."))
+              .toList();
+      new Judge(wanted)
+          .ofTable(reader.database().run(HandledTable.SELECT, name, edge.producer().name))
+          .forEach(fault -> faults.add(fault + " in subscription " + name));
+    }
+    return faults;
+  }
+
+  private static List<String> receiverFaults(Network network) throws Exception {
+    return ofEach(
+        network.edges.stream().filter(edge -> !edge.reader().isOnPostgres()).toList(),
+        edge -> {
+          var log = network.received(edge.producer().name);
+          return new Judge(wanted(edge, log)).ofReceiver(log);
+        });
+  }
+
+  /**
+   * With {@code from: now}, each flow starts somewhere between the reader's start and its first
+   * fetch. The log shows where.
+   */
+  private static List<Event> wanted(Edge edge, List<ReceiverLog.Entry> log) throws SQLException {
+    Map<FlowId, Long> skipped = new HashMap<>();
+    edge.start()
+        .ifPresent(start -> {
+          skipped.putAll(start.after);
+          for (var entry : log) {
+            var flow = new FlowId(entry.flow());
+            long before = Math.max(entry.seq() - 1, start.before.getOrDefault(flow, 0L));
+            skipped.computeIfPresent(flow, (_, seq) -> Math.min(seq, before));
+          }
+        });
+    return edge.events().stream()
+        .filter(event -> event.seq() > skipped.getOrDefault(event.flowId(), 0L))
+        .toList();
+  }
+
+  private static List<String> behind(Edge edge) {
+    var upstream = edge.atReader();
+    var reader = edge.atProducer();
+    boolean isDone =
+        upstream.path("state").asText().equals("reading")
+            && Stream.of(
+                    upstream.path("lag"),
+                    upstream.path("parked_flows"),
+                    reader.path("lag"),
+                    reader.path("stalled_flows"))
+                .allMatch(count -> count.asLong(-1) == 0);
+    return isDone ? List.of() : List.of(upstream + " and " + reader);
+  }
+
+  private static List<String> unreported(Edge edge) throws SQLException {
+    return edge.toApply().entrySet().stream()
+        .filter(flow -> edge.claimed(flow.getKey()) != flow.getValue())
+        .map(flow ->
+            "the producer does not say that %s is applied up to seq %d"
+                .formatted(flow.getKey(), flow.getValue()))
+        .toList();
+  }
+
+  private static List<String> findings(Edge edge) {
+    return edge.reader()
+        .errorsOf(
+            "check",
+            "--source=" + edge.producer(),
+            "--producer-db=" + edge.producer().database().serviceUrl());
+  }
+
+  /** What the watch has seen meanwhile, and every flow now. */
+  private static List<String> overstated(Network network) throws SQLException {
+    network.watch.excuseNobody();
+    var faults = new ArrayList<>(network.watch.faults());
+    for (var edge : network.edges) {
+      edge.toApply()
+          .keySet()
+          .forEach(flow -> network.watch.compare(edge, flow).ifPresent(faults::add));
+    }
+    return faults;
+  }
+}

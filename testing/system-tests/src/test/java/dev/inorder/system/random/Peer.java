@@ -1,0 +1,91 @@
+package dev.inorder.system.random;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.stack.NodeProcess;
+import dev.inorder.launcher.stack.Surroundings;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+/** One service of the network: the replicas of its node, and its database unless it uses SQLite. */
+final class Peer implements AutoCloseable {
+  final String name;
+  final List<NodeProcess> replicas = new ArrayList<>();
+  final List<String> subscriptions;
+
+  private final Optional<Database> database;
+
+  Peer(String name, Optional<Database> database, List<String> subscriptions) {
+    this.name = name;
+    this.database = database;
+    this.subscriptions = subscriptions;
+  }
+
+  void addReplica(Surroundings surroundings) {
+    var label = surroundings.folder().getFileName();
+    replicas.add(
+        new NodeProcess(name, surroundings, line -> System.out.println(label + " | " + line)));
+  }
+
+  /** Starts all replicas with more keys in their files, and does not wait. */
+  void start(String keys) {
+    var storage =
+        database.map(own -> "database: \"%s\"\n".formatted(own.url("service"))).orElse("");
+    for (var replica : replicas) {
+      replica.configure(storage + keys);
+      replica.start(Map.of());
+    }
+  }
+
+  boolean isOnPostgres() {
+    return database.isPresent();
+  }
+
+  Database database() {
+    return database.orElseThrow();
+  }
+
+  NodeProcess node() {
+    return replicas.getFirst();
+  }
+
+  Client producer() {
+    return node().producer();
+  }
+
+  Client consumer() {
+    return node().consumer();
+  }
+
+  /** As a load balancer without health checks would choose. */
+  URI anyProducerUrl() {
+    return replicas.get(ThreadLocalRandom.current().nextInt(replicas.size())).producer().url();
+  }
+
+  /** Runs {@code inorder} with its file, and requires success. */
+  void run(String... arguments) {
+    assertThat(errorsOf(arguments)).as("inorder %s at %s", arguments[0], name).isEmpty();
+  }
+
+  List<String> errorsOf(String... arguments) {
+    return Stage.errorsOf(
+        Stream.concat(Stream.of(arguments), Stream.of("--node=" + node().file()))
+            .toArray(String[]::new));
+  }
+
+  @Override
+  public void close() {
+    replicas.forEach(NodeProcess::close);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.inorder.system.random;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.TestSize;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs rounds of random {@link NetworkAction}s under load and network faults, and requires every
+ * {@link NetworkInvariant} after each.
+ */
+@Tag("proof")
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class RandomNetworkIT {
+  /** Each action runs once in this many rounds, which is what CI runs. */
+  private static final int CYCLE = 2;
+
+  private final Play play = new Play();
+  private final Network network;
+
+  RandomNetworkIT(@TempDir Path folder) {
+    this.network = new Network(folder, play.seed);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    network.close();
+  }
+
+  @Test
+  void everyStepOfTheSagaIsHandledOnceAndInOrder() {
+    play.run(
+        TestSize.of(3 * CYCLE, CYCLE),
+        rounds -> {
+          network.start();
+          for (var round : Play.plan(NetworkAction.JOIN_LATE, CYCLE, rounds, network.random)) {
+            network.links.storm();
+            play.act(network, round, action -> action.run(network));
+            network.links.calm();
+            play.note("verify");
+            for (var invariant : NetworkInvariant.values()) {
+              invariant.await(network);
+            }
+          }
+          assertThat(network.links.hasDealtAll()).as("each network fault has occurred").isTrue();
+          assertThat(network.watch.comparisons()).isPositive();
+          for (var edge : network.edges) {
+            assertThat(edge.events()).isNotEmpty();
+            System.out.printf("random: %d events for %s%n", edge.events().size(), edge);
+          }
+        });
+  }
+
+  /** The control. The reader goes on as if nothing were missing, so only the oracle can tell. */
+  @Test
+  void readerThatCommitsTheCursorSeparatelyLosesEntries() {
+    play.run(
+        1,
+        _ -> {
+          network.start();
+          network.application().start();
+          CursorCrash.BEFORE_COMMIT_WITH_CURSOR_FIRST.play(network, network.payments);
+          NetworkInvariant.READERS_HAVE_NO_LAG_AND_NOTHING_PARKED.await(network);
+          NetworkInvariant.SUBSCRIPTIONS_HAVE_NO_LAG.await(network);
+          assertThat(NetworkInvariant.WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER.faults(network))
+              .anyMatch(Invariant::isLoss);
+          assertThat(NetworkInvariant.PROGRESS_IS_NEVER_OVERSTATED.faults(network)).isNotEmpty();
+        });
+  }
+}

@@ -1,0 +1,234 @@
+package dev.inorder.system.random;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.FreePort;
+import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.launcher.InorderCommand;
+import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.stack.Surroundings;
+import dev.inorder.system.StackTest;
+import dev.inorder.system.handlers.HandledTable;
+import dev.inorder.system.handlers.Handler;
+import dev.inorder.system.handlers.Receiver;
+import dev.inorder.system.handlers.ReceiverLog;
+import dev.inorder.system.handlers.Slot;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * What every random test runs on: PostgreSQL, the applications and their handlers. Only the test's
+ * thread draws from {@link #random}.
+ */
+abstract class Stage {
+  static final String ALL = "all";
+  static final String WEBHOOK = "webhook";
+  static final String SIGNATURE = "{\"actor\":\"operator\",\"reason\":\"a test\"}";
+
+  /** Needs the schema {@code app}. */
+  static final String WORKER_SETUP =
+      """
+      GRANT USAGE ON SCHEMA inbox TO app;
+      GRANT EXECUTE ON FUNCTION inbox.take, inbox.fail TO app;
+      SET ROLE app;
+      """
+          + HandledTable.CREATE;
+
+  /** Outlasts the longest backoff of a flow, which is three minutes. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("inorder.timeout", 240));
+
+  private static final int FAULTS_SHOWN = 8;
+
+  final Random random;
+  final Catalog catalog = new Catalog();
+  final PostgresServer server = PostgresServer.with("fsync=off");
+  final List<Slot> workers = new CopyOnWriteArrayList<>();
+  final List<Slot> receivers = new ArrayList<>();
+
+  private final Path folder;
+  private final Path receiverLog;
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>(List.of(server));
+  private volatile boolean wasConsumerRestored;
+
+  Stage(Path folder, long seed) {
+    this.folder = folder;
+    this.random = new Random(seed);
+    this.receiverLog = folder.resolve("receiver.log");
+  }
+
+  abstract List<Application> applications();
+
+  /** For a process that runs in a subfolder. */
+  Surroundings surroundings(String name) {
+    return Surroundings.closed(StackTest.HOME, folder.resolve(name)).forAShortLife();
+  }
+
+  /** The subscriptions are joined by commas. */
+  Slot startWorker(Class<?> main, Database database, String subscriptions, String mode) {
+    var url = database.url("app");
+    workers.add(own(new Slot(random, seed -> new Handler(main, url, subscriptions, seed, mode))));
+    return workers.getLast();
+  }
+
+  /** Returns the member {@code webhook} for the consumer's subscription {@link #WEBHOOK}. */
+  String startReceiver(Client consumer) {
+    int port = FreePort.find();
+    receivers.add(
+        own(new Slot(random, seed -> new Handler(Receiver.class, port, receiverLog, seed))));
+    var timer = own(Executors.newSingleThreadScheduledExecutor());
+    var _ =
+        timer.scheduleWithFixedDelay(() -> resumeWebhook(consumer), 0, 500, TimeUnit.MILLISECONDS);
+    return Receiver.webhook(port);
+  }
+
+  /** What the receiver has logged of one source. */
+  List<ReceiverLog.Entry> received(String source) throws IOException {
+    return ReceiverLog.read(receiverLog).stream()
+        .filter(entry -> entry.body().path("source").asText().equals(source))
+        .toList();
+  }
+
+  /** From now on the operator resumes the webhook whenever it pauses itself, as the manual says. */
+  void consumerWasRestored() {
+    wasConsumerRestored = true;
+  }
+
+  List<String> refusals() {
+    return applications().stream().flatMap(each -> each.refusals().stream()).toList();
+  }
+
+  static List<String> unready(Stream<Client> services) {
+    return services
+        .map(service -> service.get("/health/ready"))
+        .filter(reply -> reply.status() != 200)
+        .map(reply -> reply.body().toString())
+        .toList();
+  }
+
+  /** The states of those subscriptions whose lag is not 0. */
+  static List<String> lagging(Client consumer, List<String> subscriptions) {
+    return subscriptions.stream()
+        .map(name -> consumer.get("/subscriptions/" + name).body())
+        .filter(status -> status.path("lag").asLong(-1) != 0)
+        .map(Object::toString)
+        .toList();
+  }
+
+  <T> T anyOf(List<T> values) {
+    return values.get(random.nextInt(values.size()));
+  }
+
+  /** Returns in the middle of a burst of entries in every application. */
+  void awaitTraffic() {
+    var bursts = applications().stream().map(Application::burst).toList();
+    bursts.forEach(await("the applications append")::until);
+  }
+
+  /** Returns when there is no fault, and fails at once on one that waiting cannot cure. */
+  void awaitNone(String what, Callable<List<String>> faults, Predicate<String> mayPass) {
+    var last = new AtomicReference<>(List.of("no result yet"));
+    try {
+      await(what)
+          .pollInterval(Duration.ofMillis(500))
+          .until(() -> {
+            var found = listed(faults);
+            var permanent = found.stream().filter(mayPass.negate()).toList();
+            last.set(permanent.isEmpty() ? found : permanent);
+            return found.isEmpty() || !permanent.isEmpty();
+          });
+    } catch (ConditionTimeoutException _) {
+      // The faults that remain say more than the timeout does.
+    }
+    var found = last.get();
+    if (!found.isEmpty()) {
+      var shown = String.join("\n  ", found.subList(0, Math.min(FAULTS_SHOWN, found.size())));
+      throw new AssertionError(
+          "%s fails with %d faults:\n  %s".formatted(what, found.size(), shown));
+    }
+  }
+
+  /** Waits for a condition. An exception in it, such as a refused connection, means not yet. */
+  ConditionFactory await(String what) {
+    return Awaitility.await(what)
+        .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(100))
+        .ignoreExceptionsInstanceOf(Exception.class)
+        .failFast(() -> workers.forEach(Slot::requireAlive));
+  }
+
+  /** Sends a request until the service is available, and requires success. */
+  void put(Client service, String path, String body) {
+    requireSuccess(await("PUT " + path).until(() -> service.put(path, body), Stage::isFinal));
+  }
+
+  void post(Client service, String path, String body) {
+    requireSuccess(await("POST " + path).until(() -> service.post(path, body), Stage::isFinal));
+  }
+
+  /** Runs {@code inorder} in this JVM, and returns its output if it fails. */
+  static List<String> errorsOf(String... arguments) {
+    var output = new StringWriter();
+    var writer = new PrintWriter(output, true);
+    return InorderCommand.execute(writer, writer, arguments) == 0
+        ? List.of()
+        : output.toString().lines().toList();
+  }
+
+  void close() throws Exception {
+    for (var resource : resources) {
+      resource.close();
+    }
+  }
+
+  private void resumeWebhook(Client consumer) {
+    var path = "/subscriptions/" + WEBHOOK;
+    try {
+      if (wasConsumerRestored
+          && consumer.get(path).body().path("state").asText().equals("paused")) {
+        consumer.post(path + "/resume", SIGNATURE);
+      }
+    } catch (RuntimeException _) {
+      // The consumer is being restarted.
+    }
+  }
+
+  private static List<String> listed(Callable<List<String>> faults) {
+    try {
+      return faults.call();
+    } catch (Exception e) {
+      return List.of(e.toString());
+    }
+  }
+
+  <T extends AutoCloseable> T own(T resource) {
+    resources.push(resource);
+    return resource;
+  }
+
+  private static boolean isFinal(Client.Reply reply) {
+    return reply.status() != 503;
+  }
+
+  private static void requireSuccess(Client.Reply reply) {
+    assertThat(reply.status()).as("%s", reply.body()).isBetween(200, 299);
+  }
+}
