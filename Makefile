@@ -29,11 +29,15 @@ handlers: ## kill a consumer and webhook receivers on SQLite; ROUNDS=200, SEED=n
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
 random: ROUNDS = 60
+random: TEST = RandomSystemIT
 random: ## mix kills, restores and operator actions on PostgreSQL; ROUNDS=60, SEED=n
-	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='RandomSystemIT#every*' \
-	  -Dfailsafe.timeout=$$((600 + 60 * $(ROUNDS))) \
+network: ROUNDS = 20
+network: TEST = RandomNetworkIT
+network: ## the same for a saga of nodes, with network faults; ROUNDS=20, SEED=n
+random network:
+	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='$(TEST)#every*' \
+	  -Dfailsafe.timeout=$$((600 + 120 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
-	@grep -h '^random: ' testing/system-tests/target/failsafe-reports/*.RandomSystemIT-output.txt
 
 orders: libraries ## kill every process of the example shop; ORDERS=10000, KILLS=100, SEED=n
 	mvn -q -f examples package -DskipTests
@@ -109,4 +113,4 @@ lint: ## lint JavaScript, shell, Python and workflow files, and type-check Pytho
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash handlers random orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples images again licences format
+.PHONY: help check proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples images again licences format
