@@ -17,9 +17,6 @@ final class FaultyReader {
   private static final int TURN_EVENTS = 1_500;
   private static final int WARM_UP_EVENTS = 10_000;
 
-  private static final String COMMITS =
-      "SELECT flow_id || ' ' || seq, %s FROM %s ORDER BY position DESC LIMIT %d";
-
   private final Network network;
   private final Member alone;
   private final Member besideDead;
@@ -94,6 +91,10 @@ final class FaultyReader {
   }
 
   private static Map<String, Long> commits(Member member, String table, int latest) {
-    return member.session().numbers(COMMITS.formatted(Cluster.COMMITTED_MICROS, table, latest));
+    return member
+        .session()
+        .numbers(
+            "SELECT flow_id || ' ' || seq, %s FROM %s ORDER BY position DESC LIMIT %d"
+                .formatted(Cluster.COMMITTED_MICROS, table, latest));
   }
 }

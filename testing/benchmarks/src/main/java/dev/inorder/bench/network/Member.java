@@ -19,12 +19,6 @@ final class Member implements AutoCloseable {
   /** Each flow gets its events a hundred positions apart. */
   private static final int OPEN_FLOWS = 100;
 
-  private static final String IN_ORDER =
-      """
-      SELECT count(*) FILTER (WHERE seq = place) FROM (
-        SELECT seq, row_number() OVER (PARTITION BY flow_id ORDER BY position) AS place FROM inbox_%s.effect) AS effects
-      """;
-
   private final String url;
   private final NodeProcess node;
   private final Session session;
@@ -123,7 +117,13 @@ final class Member implements AutoCloseable {
 
   /** Fails unless each event of an upstream took effect once and in its flow's order. */
   void verify(Member upstream) {
-    long inOrder = session.number(IN_ORDER.formatted(upstream));
+    long inOrder =
+        session.number(
+            """
+            SELECT count(*) FILTER (WHERE seq = place) FROM (
+              SELECT seq, row_number() OVER (PARTITION BY flow_id ORDER BY position) AS place FROM inbox_%s.effect) AS effects
+            """
+                .formatted(upstream));
     if (inOrder != upstream.events) {
       throw new IllegalStateException(
           "%s has %d events, but %s applied %d in order"

@@ -24,11 +24,6 @@ final class Saga {
   private static final int SETTLE_SECONDS = 30;
   private static final int IDLE_SECONDS = 30;
 
-  private static final String HANDLE =
-      """
-      SELECT count(outbox.append(flow_id, '%s', payload::text)) FROM inbox.take('saga', 100)
-      """;
-
   private static final String CONNECTIONS =
       "SELECT count(*) FROM pg_stat_activity WHERE usename = '%s'".formatted(Network.ROLE);
 
@@ -145,7 +140,10 @@ final class Saga {
   private void handle(Step step) {
     try (var session = new Session(step.member.databaseUrl())) {
       while (!isDone) {
-        if (session.number(HANDLE.formatted(step.appended)) == 0) {
+        if (session.number(
+                "SELECT count(outbox.append(flow_id, '%s', payload::text)) FROM inbox.take('saga', 100)"
+                    .formatted(step.appended))
+            == 0) {
           FixedRate.sleep(0.02);
         }
       }

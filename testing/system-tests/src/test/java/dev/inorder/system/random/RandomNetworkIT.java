@@ -63,13 +63,17 @@ class RandomNetworkIT {
         1,
         _ -> {
           network.start();
+          NetworkInvariant.READERS_HAVE_NO_LAG_AND_NOTHING_PARKED.await(network);
           network.application().start();
           CursorCrash.BEFORE_COMMIT_WITH_CURSOR_FIRST.play(network, network.payments);
           NetworkInvariant.READERS_HAVE_NO_LAG_AND_NOTHING_PARKED.await(network);
           NetworkInvariant.SUBSCRIPTIONS_HAVE_NO_LAG.await(network);
           assertThat(NetworkInvariant.WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER.faults(network))
-              .anyMatch(Invariant::isLoss);
+              .anyMatch(
+                  fault -> Invariant.isLoss(fault) && fault.endsWith("(payments reading orders)"));
           assertThat(NetworkInvariant.PROGRESS_IS_NEVER_OVERSTATED.faults(network)).isNotEmpty();
+          assertThat(NetworkInvariant.CHECK_PASSES_AGAINST_EACH_UPSTREAM.faults(network))
+              .anyMatch(fault -> fault.contains("missing from reader"));
         });
   }
 }
