@@ -1,5 +1,6 @@
 # `critical`: requests are rejected, delivery has stopped, or data is at risk.
 # `warning`: some flows are stalled, or will be. Each alert has its section in docs/operations.md.
+# The optional target label `service` tells the nodes of a network apart.
 groups:
   - name: inorder-programs
     rules:
@@ -43,6 +44,7 @@ groups:
           runbook: docs/operations.md#inorderrestored
       - alert: InorderEventsNotSent
         # What a refused event holds back has an alert of its own, unless more and more waits.
+        # Without a relay these gauges are the slowest reader's, which has its own alerts too.
         expr: >-
           inorder_outbox_oldest_seconds > 60
           and on (instance) (
@@ -50,6 +52,7 @@ groups:
             or deriv(inorder_outbox_backlog[5m]) > 1
             or min_over_time(inorder_outbox_backlog[10m]) > 20 + min_over_time(inorder_outbox_backlog[10m] offset 10m)
           )
+          unless on (instance) (inorder_reader_lag unless on (instance) inorder_relay_silent_seconds)
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -83,6 +86,60 @@ groups:
             the consumer is using.
           runbook: docs/operations.md#inordereventslost
 
+  # Replicas report the same gauges, so these rules take the maximum.
+  - name: inorder-network
+    rules:
+      - alert: InorderReaderSilent
+        expr: max by (service, reader) (inorder_reader_silent_seconds) > 60
+        # After a long outage of the producer, its readers need a moment to reconnect.
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            Reader {{ $labels.reader }} has not fetched for {{ $value | humanizeDuration }}. Start it,
+            or delete it if it is gone permanently.
+          runbook: docs/operations.md#inorderreadersilent
+      - alert: InorderReaderBehind
+        # A new reader's oldest unread event is as old as the history, but gets younger quickly.
+        expr: >-
+          max by (service, reader) (
+            inorder_reader_oldest_seconds > 60
+            unless deriv(inorder_reader_oldest_seconds[2m]) < -1
+            unless inorder_reader_silent_seconds > 60
+          )
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The oldest event that reader {{ $labels.reader }} has not read has waited
+            {{ $value | humanizeDuration }}. Check that its database is keeping up.
+          runbook: docs/operations.md#inorderreaderbehind
+      - alert: InorderReaderFlowsStalled
+        expr: max by (service, reader) (inorder_reader_stalled_flows) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Flows stalled at reader {{ $labels.reader }}: {{ $value }}. Read the causes in the console
+            or in GET /readers/{{ $labels.reader }}.
+          runbook: docs/operations.md#inorderreaderflowsstalled
+      - alert: InorderUpstreamFailing
+        expr: max by (service, source) (inorder_upstream_failing) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Upstream {{ $labels.source }} cannot be read. Read the cause in the console or in GET /upstreams."
+          runbook: docs/operations.md#inorderupstreamfailing
+      - alert: InorderFlowsParked
+        expr: max by (service, source) (inorder_flows_parked) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Parked flows of upstream {{ $labels.source }}: {{ $value }}. Read the reasons in the console
+            or in GET /parked?source={{ $labels.source }}.
+          runbook: docs/operations.md#inorderflowsparked
+
   - name: inorder-applying
     rules:
       - alert: InorderGap
@@ -94,7 +151,7 @@ groups:
             ./inorder explain on the flow to find the cause.
           runbook: docs/operations.md#inordergap
       - alert: InorderFlowsBlocked
-        expr: sum by (reason) (inorder_flows_blocked) > 0
+        expr: sum by (service, reason) (inorder_flows_blocked) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -120,13 +177,13 @@ groups:
           runbook: docs/operations.md#inordereventsnotapplied
 
   # Every consumer instance reports the same gauges, so these rules take the maximum, never the sum.
-  # A pause or an outage explains the other symptoms, and silences their alerts.
+  # A pause or an outage explains the other symptoms, and silences their alerts. That is decided per
+  # instance, because two services may each have a subscription of the same name.
   - name: inorder-subscriptions
     rules:
       - alert: InorderSubscriptionDown
         expr: >-
-          max by (subscription) (inorder_subscription_down) == 1
-          unless on (subscription) inorder_subscription_paused == 1
+          max by (service, subscription) (inorder_subscription_down == 1 unless inorder_subscription_paused == 1)
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -135,9 +192,11 @@ groups:
       - alert: InorderSubscriptionFailing
         # On a busy subscription, some flow may always be in its first retries.
         expr: >-
-          max by (subscription) (inorder_subscription_failing_flows) > 0
-          and on (subscription) inorder_subscription_attempts >= 5
-          unless on (subscription) (inorder_subscription_paused == 1 or inorder_subscription_down == 1)
+          max by (service, subscription) (
+            inorder_subscription_failing_flows > 0
+            and inorder_subscription_attempts >= 5
+            unless (inorder_subscription_paused == 1 or inorder_subscription_down == 1)
+          )
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -148,13 +207,14 @@ groups:
       - alert: InorderSubscriptionBehind
         # Events behind a failing one have the alert above, unless the lag keeps growing.
         expr: >-
-          max by (subscription) (inorder_subscription_oldest_seconds) > 300
-          and (
-            max by (subscription) (inorder_subscription_attempts) < 5
-            or max by (subscription) (min_over_time(inorder_subscription_lag[10m]))
-              > 20 + max by (subscription) (min_over_time(inorder_subscription_lag[10m] offset 10m))
+          max by (service, subscription) (
+            inorder_subscription_oldest_seconds > 300
+            and (
+              inorder_subscription_attempts < 5
+              or min_over_time(inorder_subscription_lag[10m]) > 20 + min_over_time(inorder_subscription_lag[10m] offset 10m)
+            )
+            unless (inorder_subscription_paused == 1 or inorder_subscription_down == 1)
           )
-          unless on (subscription) (inorder_subscription_paused == 1 or inorder_subscription_down == 1)
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -163,7 +223,7 @@ groups:
             {{ $value | humanizeDuration }}. Check that its handlers are running and keeping up.
           runbook: docs/operations.md#inordersubscriptionbehind
       - alert: InorderSubscriptionPaused
-        expr: max by (subscription) (inorder_subscription_paused) == 1
+        expr: max by (service, subscription) (inorder_subscription_paused) == 1
         for: 30m
         labels: {severity: warning}
         annotations:
@@ -175,7 +235,7 @@ groups:
   - name: inorder-storage
     rules:
       - alert: InorderSourceUnusable
-        expr: max(max_over_time(inorder_sources_unusable[1m])) > 0
+        expr: max by (service) (max_over_time(inorder_sources_unusable[1m])) > 0
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -184,10 +244,12 @@ groups:
       - alert: InorderGaugesUnreadable
         # Only NaN differs from itself. No other rule fires on it.
         expr: >-
-          count by (job) (
+          count by (service, job) (
             inorder_outbox_backlog != inorder_outbox_backlog
             or inorder_inbox_backlog != inorder_inbox_backlog
             or inorder_subscription_lag != inorder_subscription_lag
+            or inorder_reader_lag != inorder_reader_lag
+            or inorder_flows_parked != inorder_flows_parked
           )
         for: 2m
         labels: {severity: critical}
@@ -205,8 +267,8 @@ groups:
           runbook: docs/operations.md#inorderbacklogfull
       - alert: InorderCallersRefused
         expr: >-
-          sum by (job) (rate(inorder_database_refused_total[1m])) > 0
-          or sum by (job) (rate(inorder_advances_total{outcome="backlog_full"}[1m])) > 0
+          sum by (service, job) (rate(inorder_database_refused_total[1m])) > 0
+          or sum by (service, job) (rate(inorder_advances_total{outcome="backlog_full"}[1m])) > 0
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -21,6 +21,7 @@ class AlertsTest {
   static final Path ALERTS = FOLDER.resolve("prometheus/alerts.yml");
   static final Path DASHBOARD = FOLDER.resolve("grafana/dashboards/inorder.json");
   private static final Path TESTS = FOLDER.resolve("prometheus/alerts.test.yml");
+  private static final Path NETWORK_TESTS = FOLDER.resolve("prometheus/network.test.yml");
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 
   @TempDir Path folder;
@@ -30,7 +31,9 @@ class AlertsTest {
   void eachAlertFiresWhenItShouldAndNotBefore() throws Exception {
     promtool("check", "config", FOLDER.resolve("prometheus/prometheus.yml"));
     promtool("test", "rules", TESTS);
-    assertThat(alerts()).isNotEmpty().allMatch(Files.readString(TESTS)::contains);
+    promtool("test", "rules", NETWORK_TESTS);
+    var tested = Files.readString(TESTS) + Files.readString(NETWORK_TESTS);
+    assertThat(alerts()).isNotEmpty().allMatch(tested::contains);
   }
 
   @Test
