@@ -1,5 +1,6 @@
 package dev.inorder.consumer.inspect;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.event.FlowId;
@@ -14,6 +15,7 @@ import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.types.FlowTypes;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -21,7 +23,15 @@ import java.util.function.Function;
 public record ProjectionRoutes(
     Projections projections, FlowTypes types, Function<FlowId, List<ObjectNode>> subscriptions) {
   private static final Set<String> LIST_PARAMETERS =
-      Set.of("flow_id", "progress", "state", "type", Paging.LIMIT, Paging.CURSOR);
+      Set.of(
+          "flow_id",
+          "progress",
+          "state",
+          "type",
+          "starts_with",
+          "with",
+          Paging.LIMIT,
+          Paging.CURSOR);
   private static final Set<String> EFFECT_PARAMETERS =
       Set.of("flow_id", Paging.AFTER_SEQ, Paging.LIMIT, Paging.CURSOR);
 
@@ -40,9 +50,15 @@ public record ProjectionRoutes(
             .orElseThrow(() ->
                 new Refused(
                     ProblemCode.NOT_FOUND.problem("flow " + id + " has no accepted events")));
+    return Response.json(200, withSubscriptions(flow));
+  }
+
+  private ObjectNode withSubscriptions(FlowProgress flow) {
     var body = ConsumerJson.progress(flow);
-    subscriptions.apply(id).forEach(each -> body.withArrayProperty("subscriptions").add(each));
-    return Response.json(200, body);
+    subscriptions
+        .apply(flow.projection().flowId())
+        .forEach(each -> body.withArrayProperty("subscriptions").add(each));
+    return body;
   }
 
   private Response list(Request request) {
@@ -52,11 +68,26 @@ public record ProjectionRoutes(
             HttpQueries.flow(query),
             HttpQueries.word(query, "progress", Progress.class),
             HttpQueries.state(request, types),
-            HttpQueries.type(request));
+            HttpQueries.type(request),
+            Optional.ofNullable(query.get("starts_with")).map(ProjectionRoutes::prefix));
+    var json = json(request);
     var paging = Paging.of("projection", query);
     var found = projections.list(filter, paging.after(FlowId::parse), paging.toRead());
-    return paging.answer(
-        found, ConsumerJson::progress, ProjectionRoutes::key, FlowProgress::dataText);
+    return paging.answer(found, json, ProjectionRoutes::key, FlowProgress::dataText);
+  }
+
+  private static FlowId prefix(String text) {
+    return FlowId.parse(text).orElseThrow(() -> Request.invalid("starts_with", FlowId.RULE));
+  }
+
+  private Function<FlowProgress, JsonNode> json(Request request) {
+    if (!request.query().containsKey("with")) {
+      return ConsumerJson::progress;
+    }
+    if (!"subscriptions".equals(request.query().get("with"))) {
+      throw Request.invalid("with", "must be subscriptions");
+    }
+    return this::withSubscriptions;
   }
 
   private Response effects(Request request) {

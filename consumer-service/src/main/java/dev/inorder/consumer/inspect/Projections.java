@@ -29,5 +29,6 @@ public interface Projections {
       Optional<FlowId> flow,
       Optional<Progress> progress,
       Optional<String> state,
-      Optional<String> type) {}
+      Optional<String> type,
+      Optional<FlowId> prefix) {}
 }

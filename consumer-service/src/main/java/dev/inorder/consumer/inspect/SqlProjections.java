@@ -70,7 +70,7 @@ public final class SqlProjections implements Projections {
     List<FlowProgress> found = new ArrayList<>();
     var behind = after;
     while (true) {
-      var flows = flows(view, filter, behind);
+      var flows = flowsWithPrefix(view, filter, behind);
       flows.stream()
           .flatMap(flow -> find(view, flow).stream())
           .filter(progress -> isWanted(progress, filter))
@@ -81,6 +81,22 @@ public final class SqlProjections implements Projections {
       }
       behind = Optional.of(flows.getLast());
     }
+  }
+
+  /** The ids with a prefix are the prefix itself and those that directly follow it. */
+  private static List<FlowId> flowsWithPrefix(
+      Snapshot view, Filter filter, Optional<FlowId> after) {
+    if (filter.prefix().isEmpty()) {
+      return flows(view, filter, after);
+    }
+    var prefix = filter.prefix().get();
+    var behind = after.filter(flow -> flow.compareTo(prefix) >= 0);
+    var itself =
+        Stream.of(prefix)
+            .filter(_ -> behind.isEmpty() && filter.flow().stream().allMatch(prefix::equals));
+    var later = flows(view, filter, behind.or(filter::prefix)).stream();
+    return Stream.concat(itself, later.takeWhile(flow -> flow.value().startsWith(prefix.value())))
+        .toList();
   }
 
   /** The next flows that may be wanted, out of the smallest set that holds them all. */

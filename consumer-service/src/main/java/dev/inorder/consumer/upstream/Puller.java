@@ -107,6 +107,7 @@ public final class Puller implements AutoCloseable {
           Optional.empty(),
           Optional.empty(),
           new UpstreamInbox.Contact(contact.at(), contact.lag(), Optional.of(failure)),
+          0,
           0);
     }
   }

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.inbox.SqlInbox;
+import dev.inorder.consumer.inspect.Overview;
 import dev.inorder.consumer.progress.Unhandled;
 import dev.inorder.consumer.recovery.OperatorActionTable;
 import dev.inorder.consumer.source.SqlOrigin;
@@ -34,8 +35,12 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
       """;
 
   private static final String STATUS =
-      "SELECT (SELECT source FROM source WHERE one = 1), from_now, contact_at, lag, error, error_since, %s FROM upstream"
-          .formatted(ParkedTable.STALLED);
+      """
+      SELECT (SELECT source FROM source WHERE one = 1), from_now, contact_at, lag, error, error_since, %s,
+        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason > '' LIMIT %d) AS blocked)
+      FROM upstream\
+      """
+          .formatted(ParkedTable.STALLED, Overview.COUNTED_UP_TO);
 
   private static final String MOVE =
       """
@@ -196,7 +201,8 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
         row.optionalText(1).map(SourceId::new),
         readFrom(row),
         new Contact(row.time(3), row.integer(4), failure),
-        row.integer(7));
+        row.integer(7),
+        row.integer(8));
   }
 
   private static Optional<Definition.From> readFrom(Row row) {

@@ -87,5 +87,6 @@ public interface UpstreamInbox {
       Optional<SourceId> source,
       Optional<Definition.From> from,
       Contact contact,
-      long parkedFlows) {}
+      long parkedFlows,
+      long blockedFlows) {}
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 public abstract class ProjectionsContract extends StoreContract {
   private static final Projections.Filter ALL =
       new Projections.Filter(
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   private static final Optional<Instant> NEVER = Optional.empty();
 
   @Test
@@ -156,15 +156,37 @@ public abstract class ProjectionsContract extends StoreContract {
   }
 
   @Test
+  void prefixFilterListsTheFlowOfThatIdAndLongerOnes() {
+    givenOneOfEach();
+    given(step("new", 1));
+    assertThat(listed(prefix("new", Optional.empty()), "", MANY))
+        .containsExactly("new", "new-blocked", "new-gap", "new-ready");
+    assertThat(listed(prefix("new", Optional.empty()), "done", 1)).containsExactly("new");
+    assertThat(listed(prefix("new", Optional.empty()), "new", 1)).containsExactly("new-blocked");
+    assertThat(listed(prefix("new", Optional.of(Progress.GAP)), "", MANY))
+        .containsExactly("new-gap");
+    assertThat(listed(prefix("do", Optional.empty()), "", MANY)).containsExactly("done");
+    assertThat(listed(prefix("e", Optional.empty()), "", MANY)).isEmpty();
+  }
+
+  @Test
   void theListShowsWhatIsOfBothAProgressAndAState() {
     givenOneOfEach();
     var newGaps =
         new Projections.Filter(
-            Optional.empty(), Optional.of(Progress.GAP), Optional.of("new"), Optional.empty());
+            Optional.empty(),
+            Optional.of(Progress.GAP),
+            Optional.of("new"),
+            Optional.empty(),
+            Optional.empty());
     assertThat(listed(newGaps, "", MANY)).containsExactly("new-gap");
     var idleNew =
         new Projections.Filter(
-            Optional.empty(), Optional.of(Progress.IDLE), Optional.of("new"), Optional.empty());
+            Optional.empty(),
+            Optional.of(Progress.IDLE),
+            Optional.of("new"),
+            Optional.empty(),
+            Optional.empty());
     assertThat(listed(idleNew, "", MANY)).isEmpty();
   }
 
@@ -185,6 +207,7 @@ public abstract class ProjectionsContract extends StoreContract {
     assertThat(listed(Progress.IDLE)).containsExactly("h");
     assertThat(listed(ALL, "f1097", MANY)).containsExactly("f1098", "f1099", "g", "h");
     assertThat(listed(ALL, "", 1_050)).hasSize(1_050).endsWith("f1049");
+    assertThat(listed(prefix("f0", Optional.empty()), "", 1_050)).hasSize(1_000).endsWith("f0999");
   }
 
   @Test
@@ -225,7 +248,11 @@ public abstract class ProjectionsContract extends StoreContract {
   private List<String> listed(Progress progress) {
     return listed(
         new Projections.Filter(
-            Optional.empty(), Optional.of(progress), Optional.empty(), Optional.empty()),
+            Optional.empty(),
+            Optional.of(progress),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
         "",
         MANY);
   }
@@ -238,12 +265,21 @@ public abstract class ProjectionsContract extends StoreContract {
 
   private static Projections.Filter flow(String id, Optional<Progress> progress) {
     return new Projections.Filter(
-        Optional.of(new FlowId(id)), progress, Optional.empty(), Optional.empty());
+        Optional.of(new FlowId(id)),
+        progress,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static Projections.Filter prefix(String prefix, Optional<Progress> progress) {
+    return new Projections.Filter(
+        Optional.empty(), progress, Optional.empty(), Optional.empty(), FlowId.parse(prefix));
   }
 
   private static Projections.Filter state(String state) {
     return new Projections.Filter(
-        Optional.empty(), Optional.empty(), Optional.of(state), Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.of(state), Optional.empty(), Optional.empty());
   }
 
   private static Projection confirmed(String flow) {
