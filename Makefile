@@ -71,7 +71,7 @@ many: ## compare two instances of each service with one on PostgreSQL; SCALE=0.1
 	./inorder bench postgres --only replicas $(if $(SCALE),--scale $(SCALE))
 
 screenshots: ## retake the console screenshots in docs/images; needs pngquant
-	mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test=Screenshots
+	mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='*Screenshots'
 	pngquant --force --ext .png docs/images/console*.png
 
 experiment: ## run the fault scenarios and compare them with the golden file

@@ -114,7 +114,13 @@ class ConsoleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"api/producer/outbox/claims", "api/consumer/inbox", "api/consumer/apply"})
+  @ValueSource(
+      strings = {
+        "api/producer/outbox/claims",
+        "api/consumer/inbox",
+        "api/consumer/apply",
+        "api/producer/readers/billing/fetch"
+      })
   void whatIsNotListedIsNotHandedOn(String path) throws Exception {
     assertThat(send(post(path)).statusCode()).isIn(404, 405);
     assertThat(producer.asked).isEmpty();
@@ -136,6 +142,12 @@ class ConsoleTest {
     var path = "/subscriptions/mail/" + action;
     assertThat(send(post("api/consumer" + path)).statusCode()).isEqualTo(200);
     assertThat(consumer.asked).containsExactly(new Asked(path, REASON));
+  }
+
+  @Test
+  void deletionOfAReaderIsForwardedWithItsReason() throws Exception {
+    send(post("api/producer/readers/billing").method("DELETE", BodyPublishers.ofString(REASON)));
+    assertThat(producer.asked).containsExactly(new Asked("/readers/billing", REASON));
   }
 
   @Test

@@ -1,6 +1,8 @@
 package dev.inorder.console;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.kit.http.PageFiles;
+import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.peer.Contact;
@@ -14,11 +16,13 @@ public final class Console implements AutoCloseable {
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types 'none'";
 
+  private final String host;
   private final Backend producer;
   private final Backend consumer;
   private final Wakeups wakeups;
 
-  private Console(Backend producer, Backend consumer) {
+  private Console(String host, Backend producer, Backend consumer) {
+    this.host = host;
     this.producer = producer;
     this.consumer = consumer;
     this.wakeups = new Wakeups(producer);
@@ -26,21 +30,26 @@ public final class Console implements AutoCloseable {
 
   /** The relay hands on what whoever asks has shown, and lends nobody its own token. */
   public Console(Contact producer, Contact consumer) {
-    this(new HttpBackend("producer", producer), new HttpBackend("consumer", consumer));
+    this("relay", new HttpBackend("producer", producer), new HttpBackend("consumer", consumer));
   }
 
   /** For services in this process, given their routes with the check of tokens. */
   public static Console inProcess(List<Route> producer, List<Route> consumer) {
-    return new Console(new LocalBackend(producer), new LocalBackend(consumer));
+    return new Console("node", new LocalBackend(producer), new LocalBackend(consumer));
   }
 
   public List<Route> routes() {
     return Route.join(
         // First, since the files are asked for under any name.
         List.of(Route.get(Role.READ, "/console/events", wakeups::answer)),
+        List.of(Route.get(Role.READ, "/console/api/host", _ -> host())),
         new PageFiles(Role.READ, "/dev/inorder/console", POLICY).routes(),
         Forwarding.toProducer(producer),
         Forwarding.toConsumer(consumer));
+  }
+
+  private Response host() {
+    return Response.json(200, JsonNodeFactory.instance.objectNode().put("host", host));
   }
 
   /** Ends what pages wait for; they are not answered any more. */

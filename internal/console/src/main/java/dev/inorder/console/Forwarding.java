@@ -24,6 +24,9 @@ record Forwarding(String service, Backend side) {
         to.get("/flows/{flow_id}/explain"),
         to.get("/outbox", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/acts", "flow_id", "limit", "cursor"),
+        to.get("/readers"),
+        to.get("/readers/{name}"),
+        to.act(Role.OPERATE, "DELETE", "/readers/{name}"),
         to.act(Role.WRITE, "POST", "/flows/{flow_id}/advance"),
         to.act(Role.OPERATE, "POST", "/outbox/redeliver"),
         to.act(Role.OPERATE, "POST", "/outbox/{event_id}/acknowledge"),
@@ -36,6 +39,7 @@ record Forwarding(String service, Backend side) {
         Stream.of(
             to.get("/health/ready"),
             to.get("/sources"),
+            to.get("/upstreams"),
             to.get("/subscriptions"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/pause"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/resume"));
@@ -43,6 +47,19 @@ record Forwarding(String service, Backend side) {
         Stream.of(
             to.get("/overview"),
             to.get("/schemas"),
+            to.get("/flow-types"),
+            to.get("/parked", "limit", "cursor"),
+            to.get("/parked/{flow_id}"),
+            to.act(Role.OPERATE, "POST", "/parked/{flow_id}/acknowledge"),
+            to.get(
+                "/projection",
+                "flow_id",
+                "progress",
+                "type",
+                "starts_with",
+                "with",
+                "limit",
+                "cursor"),
             to.get("/projection/{flow_id}"),
             to.get("/inbox", "flow_id", "after_seq", "limit", "cursor"),
             to.get("/inbox/{event_id}"),

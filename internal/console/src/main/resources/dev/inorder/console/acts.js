@@ -31,10 +31,12 @@ export function offered(flow, schemas) {
     acts.push({ name: 'send again', prepare: () => sendNow(flow) });
   }
   if (processing.blocked || processing.progress === 'ready') {
-    acts.push({ name: 'apply now', prepare: () => lookAgain(flow) });
+    acts.push(applyNow(flow));
   }
   return [...acts, ...recommended(flow)];
 }
+
+export const applyNow = flow => ({ name: 'apply now', prepare: () => lookAgain(flow) });
 
 /** Its number, where only one can be meant. */
 function schemaName(schemas) {

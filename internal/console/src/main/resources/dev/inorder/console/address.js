@@ -1,6 +1,9 @@
 // What is shown stands behind the # of the address, so that it can be shared and survives a reload.
 
-/** `{show, type, starts_with, limit, subscription}` for the list, `{flow, from}` for one flow. */
+/**
+ * `{show, type, starts_with, limit, subscription, reader}` for the list, `{flow, from}` for one flow.
+ * With `source`, they are about that upstream's flows instead of the producer's.
+ */
 export const read = () => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 
 export const link = parts => '#' + new URLSearchParams(parts);

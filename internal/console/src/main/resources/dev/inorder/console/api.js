@@ -1,9 +1,11 @@
-// Asks the two services by way of the relay, and the relay itself.
+// Asks the two services by way of the relay or node that serves this page, and that host itself.
+import { read } from './address.js';
 import { parseKeepingData } from './json.js';
 
 const PATIENCE_MS = 10_000;
 const SOURCE_REUSE_MS = 5000;
-const PER_SOURCE = /^api\/consumer\/(overview|schemas|projection|inbox|effects|acts|evicted)\b/;
+const PER_SOURCE =
+  /^api\/consumer\/(overview|schemas|projection|inbox|effects|acts|evicted|parked|flow-types)\b/;
 
 /** The answer was not what was asked for, or there was none (status 0). */
 export class Trouble extends Error {
@@ -16,8 +18,18 @@ export class Trouble extends Error {
 
 export const get = path => ask(path, {});
 
-/** The producer's flow types. In them, `data` and `payload` are ordinary state or event names. */
-export const flowTypes = async () => (await ask('api/producer/flow-types', {}, JSON.parse)).items;
+let hostName;
+
+/** What serves this page: `relay` or `node`. */
+export const host = () => hostName ?? 'server';
+
+export async function loadHost() {
+  hostName ??= (await get('api/host').catch(() => undefined))?.host;
+}
+
+/** A service's flow types. In them, `data` and `payload` are ordinary state or event names. */
+export const flowTypes = async service =>
+  (await ask(`api/${service}/flow-types`, {}, JSON.parse)).items;
 
 /** Up to `limit` items of a list. Pages are also limited in bytes, so this may take several. */
 export async function items(path, filter, limit) {
@@ -68,10 +80,14 @@ export async function ownSource() {
   return source ?? sourceLookup;
 }
 
-/** Names the producer's source in a consumer's path, which would otherwise mean its first source. */
+/**
+ * Names the chosen upstream, or else the producer's source, in a consumer's path, which would
+ * otherwise mean its first source.
+ */
 export async function withOwnSource(path) {
   if (!PER_SOURCE.test(path) || /[?&]source=/.test(path)) return path;
-  const own = await ownSource();
+  if (!read().source && host() === 'node') return path;
+  const own = read().source || (await ownSource());
   if (own) return `${path}${path.includes('?') ? '&' : '?'}source=${encodeURIComponent(own)}`;
   if ((await get('api/consumer/sources')).sources.length === 1) return path;
   throw new Trouble(409, { detail: 'the producer is not responding, so its source is unknown' });
@@ -81,7 +97,7 @@ async function ask(address, options, parse = parseKeepingData) {
   const path = await withOwnSource(address);
   const signal = AbortSignal.timeout(PATIENCE_MS);
   let status = 0;
-  let body = { detail: 'the relay is not responding' };
+  let body = { detail: `the ${host()} is not responding` };
   try {
     const response = await fetch(path, { ...options, signal, cache: 'no-store' });
     body = parse(await response.text());

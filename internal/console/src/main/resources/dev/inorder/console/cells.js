@@ -20,18 +20,29 @@ export const STATES = {
 };
 
 /** The cells of each ledger, as `{from, to, state}`. In a long flow a cell covers many steps. */
-export function standing(flow) {
+export const standing = flow =>
+  Object.fromEntries(aligned(ledgerRows(flow), flow.type ? 1 : BUILT_IN_STEPS));
+
+function ledgerRows(flow) {
   const { rules, special } = classify(flow);
-  const { committed } = flow.ledgers;
-  const length = Math.max(flow.type ? 1 : BUILT_IN_STEPS, committed, ...special);
+  const ends = Object.values(flow.ledgers);
+  return Object.entries(rules).map(([label, stateOf]) => ({ label, stateOf, ends, special }));
+}
+
+/**
+ * Cuts rows into the same columns, and returns `[label, cells]` for each. A row is `{label, stateOf,
+ * ends, special}`: its state may change after each of the `ends`, and around each `special` seq.
+ */
+function aligned(rows, shortest = 1) {
+  const ends = rows.flatMap(row => [...row.ends, ...row.special.flatMap(seq => [seq - 1, seq])]);
+  const length = Math.max(shortest, ...ends);
   const endsRange = seq =>
-    seq === length || Object.values(rules).some(stateOf => stateOf(seq) !== stateOf(seq + 1));
-  const ends = [...Object.values(flow.ledgers), ...special.flatMap(seq => [seq - 1, seq])];
+    seq === length || rows.some(({ stateOf }) => stateOf(seq) !== stateOf(seq + 1));
   const columns = ranges(
     length <= MOST_SINGLE_CELLS ? Array.from({ length }, (_, i) => i + 1) : ends.filter(endsRange),
   );
   const row = stateOf => columns.map(range => ({ ...range, state: stateOf(range.from) }));
-  return Object.fromEntries(Object.entries(rules).map(([ledger, rule]) => [ledger, row(rule)]));
+  return rows.map(({ label, stateOf }) => [label, row(stateOf)]);
 }
 
 /** For each ledger, a function from seq to state; and the seqs that these treat specially. */
@@ -93,13 +104,18 @@ export function cell(from, state, to = from) {
 }
 
 /** All three rows. */
-export function cells(flow) {
-  const rows = Object.entries(standing(flow)).map(([ledger, row]) => {
+export const cells = flow => draw(Object.entries(standing(flow)));
+
+/** Any rows, in the form that `aligned` takes. */
+export const cellRows = rows => draw(aligned(rows));
+
+function draw(labelled) {
+  const rows = labelled.map(([ledger, row]) => {
     const label = `${ledger}: ${row.map(described).join(', ')}`;
     const marks = row.map(({ from, to, state }) => cell(from, state, to));
     const wraps = row.length > MAX_CELLS_PER_LINE && 'wraps';
     return [
-      el('span', { 'aria-hidden': 'true' }, ledger),
+      el('span', { 'aria-hidden': 'true', title: ledger }, ledger),
       el('span', { class: wraps, role: 'img', 'aria-label': label }, marks),
     ];
   });

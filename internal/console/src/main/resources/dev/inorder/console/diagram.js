@@ -2,7 +2,10 @@
 import { el, svg } from './dom.js';
 import { layout } from './layout.js';
 
-/** `projection` is missing while the consumer has nothing of the flow, or does not respond. */
+/**
+ * `projection` is missing while the consumer has nothing of the flow, or does not respond. An
+ * upstream's flow has no committed state here.
+ */
 export function diagram(definition, flow, projection) {
   if (!definition.states) {
     return el('p', { class: 'quiet' }, 'A free stream: any event may follow any other.');
@@ -15,7 +18,7 @@ export function diagram(definition, flow, projection) {
     'svg',
     { ...size, role: 'img', 'aria-label': `State diagram: ${edges.map(described).join('; ')}` },
     arrowhead(),
-    edges.map(edge => transition(edge, committed)),
+    edges.map(edge => transition(edge, committed ?? applied)),
     nodes.map(node => state(node, border, { committed, applied })),
   );
   return el(
@@ -24,7 +27,7 @@ export function diagram(definition, flow, projection) {
     el('div', { tabindex: 0, 'data-scroll': 'diagram' }, picture),
     el(
       'figcaption',
-      el('span', { class: 'committed' }, `committed: ${committed}`),
+      committed && el('span', { class: 'committed' }, `committed: ${committed}`),
       applied && el('span', { class: 'applied' }, `applied: ${applied}`),
     ),
   );

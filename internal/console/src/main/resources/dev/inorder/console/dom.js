@@ -25,6 +25,15 @@ function fill(element, children) {
   return element;
 }
 
+/** A table of rows under a line of headings. */
+export const table = (headings, rows, classes = 'listing') =>
+  el(
+    'table',
+    { class: classes },
+    el('thead', el('tr', headings.map(text => el('th', text)))),
+    el('tbody', rows),
+  );
+
 export const byId = id => document.getElementById(id);
 
 /** Sets a text only where it is another one, so that nothing is announced or selected anew. */

@@ -1,30 +1,31 @@
 // One flow: the three ledgers on one time axis, what is stored of each step, and who did what.
 import { isId } from './address.js';
 import { eventsFrom, find, items } from './api.js';
-import { cells } from './cells.js';
-import { answer, answerOf, buttons } from './doing.js';
+import { answer, answerOf } from './doing.js';
 import { byId, el, list } from './dom.js';
-import { look, one, where } from './flows.js';
+import { readerProgress } from './feed-flows.js';
+import { actionsOf, one, progressOf, statusOf } from './flows.js';
 import { moments } from './axis.js';
 import { diagram } from './diagram.js';
 import { withEarlyEvents } from './early.js';
 import { formatted } from './json.js';
+import { hasRelay } from './network.js';
 import { PAGE, firstShown, pager } from './pager.js';
-import { evictions, steps } from './steps.js';
+import { evictions, ownSteps, steps } from './steps.js';
 import { subscriptionProgress } from './subscriptions.js';
 import { ageOf, dayAndTime, plural } from './words.js';
 
 const NOTHING = { flow: null, outbox: [], inbox: [], effects: [], redeliveries: [], changes: [] };
 const NO_STEP = 'The producer has committed no event of this flow.';
-const MOST_ACTS = 100;
-const MAX_EVICTIONS = 20;
+export const MOST_ACTS = 100;
+export const MAX_EVICTIONS = 20;
 let seen = {};
 
 /** All that both sides have of it; of a side that does not answer, what it said before. */
 export async function everything(id) {
   if (!isId(id)) return { id, from: 1, ...NOTHING };
   const flow = await one(id)
-    .then(async found => (await withEarlyEvents([found]))[0])
+    .then(async found => (hasRelay() ? (await withEarlyEvents([found]))[0] : found))
     .catch(missing)
     .catch(() => (seen.id === id ? seen.flow : undefined));
   const from = firstShown(flow);
@@ -32,21 +33,11 @@ export async function everything(id) {
   const isShown = ({ seq }) => seq < from + PAGE || !(seq <= flow?.seq);
   const page = async path =>
     (await items(path, eventsFrom(id, from), PAGE)).filter(item => isShown(item.event ?? item));
-  const effects = page('consumer/effects');
-  const isAtConsumer = flow?.ledgers[flow.type ? 'accepted' : 'applied'] > 0;
-  // A subscription also gets events that this producer does not know.
-  const projection = async () =>
-    isAtConsumer || (await effects).length > 0
-      ? find(`api/consumer/projection/${encodeURIComponent(id)}`)
-      : undefined;
   const asked = {
     outbox: page('producer/outbox'),
-    inbox: page('consumer/inbox'),
-    effects,
     redeliveries: items('producer/acts', { flow_id: id }, MOST_ACTS),
-    changes: items('consumer/acts', { flow_id: id }, MOST_ACTS),
-    evicted: items('consumer/evicted', { flow_id: id }, MAX_EVICTIONS),
-    projection: projection(),
+    // Without a relay, a flow of this ID in the consumer is another service's.
+    ...(hasRelay() && atConsumer(id, flow, page)),
   };
   const before = seen.id === id && seen.from === from ? seen : {};
   const answers = Object.entries(asked).map(async ([name, answer]) => [
@@ -56,6 +47,23 @@ export async function everything(id) {
   seen = { id, flow, from, ...Object.fromEntries(await Promise.all(answers)) };
   seen.inbox?.push(...(await holder(seen)));
   return seen;
+}
+
+function atConsumer(id, flow, page) {
+  const effects = page('consumer/effects');
+  const isAtConsumer = flow?.ledgers[flow.type ? 'accepted' : 'applied'] > 0;
+  // A subscription also gets events that this producer does not know.
+  const projection = async () =>
+    isAtConsumer || (await effects).length > 0
+      ? find(`api/consumer/projection/${encodeURIComponent(id)}`)
+      : undefined;
+  return {
+    inbox: page('consumer/inbox'),
+    effects,
+    changes: items('consumer/acts', { flow_id: id }, MOST_ACTS),
+    evicted: items('consumer/evicted', { flow_id: id }, MAX_EVICTIONS),
+    projection: projection(),
+  };
 }
 
 function missing(trouble) {
@@ -83,7 +91,7 @@ export function showFlow(all, schemas, types) {
 }
 
 function draw(all, schemas, definition) {
-  const { id, flow, from, projection, outbox, inbox, effects, redeliveries, changes } = all;
+  const { id, flow, from, projection } = all;
   return el(
     'div',
     el('p', { class: 'back' }, el('a', { href: '#' }, '← All flows')),
@@ -91,6 +99,7 @@ function draw(all, schemas, definition) {
     flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
     consumersViolation(flow, projection),
     answer(id),
+    flow?.readers?.length > 0 ? part('Readers', readerProgress(flow)) : '',
     projection?.subscriptions &&
       part('Subscriptions', subscriptionProgress(id, projection.subscriptions)),
     el(
@@ -100,18 +109,27 @@ function draw(all, schemas, definition) {
       projection && mergedData(projection),
     ),
     pager(from, flow?.seq ?? 0),
-    el(
-      'div',
-      { class: 'two' },
-      part('Event history', moments({ flow, outbox, inbox, effects })),
-      part('Operator actions', audit({ producer: redeliveries, consumer: changes })),
-    ),
-    part('Stored events', steps({ id, outbox, inbox })),
-    all.evicted?.length > 0 ? part('Evicted from the inbox', evictions(all.evicted)) : '',
+    hasRelay() ? bothEnds(all) : producerOnly(all),
   );
 }
 
-const part = (title, ...content) => el('section', el('h3', title), content);
+const bothEnds = ({ id, flow, outbox, inbox, effects, redeliveries, changes, evicted }) => [
+  el(
+    'div',
+    { class: 'two' },
+    part('Event history', moments({ flow, outbox, inbox, effects })),
+    part('Operator actions', audit({ producer: redeliveries, consumer: changes })),
+  ),
+  part('Stored events', steps({ id, outbox, inbox })),
+  evicted?.length > 0 ? part('Evicted from the inbox', evictions(evicted)) : '',
+];
+
+const producerOnly = ({ id, outbox, redeliveries }) => [
+  part('Stored events', outbox ? ownSteps(id, outbox) : "Could not load the producer's events."),
+  part('Operator actions', audit({ producer: redeliveries })),
+];
+
+export const part = (title, ...content) => el('section', el('h3', title), content);
 
 /** The consumer's schema can be stricter than the producer's, which then has nothing to name. */
 function consumersViolation(flow, projection) {
@@ -120,7 +138,7 @@ function consumersViolation(flow, projection) {
   return el('p', { class: 'differs' }, `The consumer reports: ${detail}`);
 }
 
-function mergedData({ data, data_error: error, last_seq: seq }) {
+export function mergedData({ data, data_error: error, last_seq: seq }) {
   if (!data && !error) return undefined;
   return el(
     'section',
@@ -132,6 +150,7 @@ function mergedData({ data, data_error: error, last_seq: seq }) {
 
 function standing(flow, schemas) {
   const { explain, delivery } = flow;
+  const { word, where } = statusOf(flow);
   const since = explain.since ? [' for ', ageOf(explain.since)] : [];
   const tried = explain.attempts > 1 ? ` Delivery attempts: ${explain.attempts}.` : '';
   const refused = delivery.refusals
@@ -139,15 +158,15 @@ function standing(flow, schemas) {
     : '';
   return el(
     'div',
-    { class: `standing ${look(flow).replace(' ', '-')}` },
-    cells(flow),
+    { class: `standing ${word.replace(' ', '-')}` },
+    progressOf(flow),
     el(
       'div',
       { class: 'why' },
       el(
         'p',
         { class: 'look' },
-        look(flow) === 'at rest' ? flow.state : `${look(flow)}: ${where(flow)}`,
+        word === 'at rest' ? flow.state : `${word}: ${where}`,
         since,
       ),
       el('p', el('strong', explain.why), tried, refused),
@@ -155,12 +174,12 @@ function standing(flow, schemas) {
         ? ''
         : el('p', { class: 'moved-by' }, explain.moved_by, el('br'), 'Then: ', explain.then),
     ),
-    el('div', { class: 'acts' }, buttons(flow, schemas)),
+    el('div', { class: 'acts' }, actionsOf(flow, schemas)),
   );
 }
 
 /** What people did at either side, the last first. */
-function audit(sides) {
+export function audit(sides) {
   const acts = Object.values(sides)
     .flatMap(acts => acts ?? [])
     .sort((a, b) => b.at.localeCompare(a.at));

@@ -5,11 +5,13 @@ import { curl } from './ask.js';
 import { cells, legend, nextAfter } from './cells.js';
 import { answer, answered, answerOf, buttons } from './doing.js';
 import { byId, command, el, list, say } from './dom.js';
+import { feedCells, feedStatus, readerCells, readerStatus } from './feed-flows.js';
+import { hasRelay } from './network.js';
 import { ageOf, count } from './words.js';
 
 const LIMIT = 50;
 const LARGEST_LIMIT = 200;
-const TYPE_NAME = /^[A-Za-z0-9][\w-]{0,63}$/;
+export const TYPE_NAME = /^[A-Za-z0-9][\w-]{0,63}$/;
 const SHOWS = {
   all: 'All flows',
   attention: 'Flows that need attention',
@@ -29,11 +31,13 @@ const FIRST_STEP = {
 /** Which flows the address names; it may say anything. */
 const chosen = () => (Object.hasOwn(SHOWS, read().show) ? read().show : 'all');
 
+export const listLimit = () => Math.min(Math.max(parseInt(read().limit) || LIMIT, 1), LARGEST_LIMIT);
+
 /** What the producer says of all its flows, and of those that the address names. */
 export async function overview() {
-  const { starts_with: beginning, type, limit = LIMIT } = read();
+  const { starts_with: beginning, type } = read();
   const show = chosen();
-  const query = new URLSearchParams({ show, limit });
+  const query = new URLSearchParams({ show, limit: listLimit() });
   if ((beginning && !isIdPrefix(beginning)) || (type && !TYPE_NAME.test(type))) {
     return { ...(await get(`api/producer/overview?${query}`)), items: [], more: false };
   }
@@ -62,18 +66,39 @@ export async function one(id) {
 export function showFlows(flows, { events, more }, schemas) {
   const { starts_with: beginning, type } = read();
   const show = chosen();
-  say(byId('flows-title'), SHOWS[show]);
   const rows = flows.map(flow => ({ flow, schemas, answer: answerOf(flow.flow_id) }));
-  list(byId('rows'), rows, ({ flow }) => flow.flow_id, row);
-  byId('flows').hidden = flows.length === 0;
-  byId('legend').hidden = flows.length === 0;
   const nothing = { isNew: events.committed === 0, show, beginning, type };
-  list(byId('empty'), flows.length === 0 ? [nothing] : [], () => 'empty', empty);
-  list(byId('more'), more ? [flows.length] : [], () => 'more', tellMore);
+  const title = !hasRelay() && show === 'to_send' ? 'Flows with unread events' : SHOWS[show];
+  showList(title, rows, { row, whenEmpty: () => empty(nothing), emptyKey: nothing, more });
 }
 
+/** Fills the table of flows. `emptyKey` is whatever `whenEmpty` depends on besides the address. */
+export function showList(title, rows, { row, whenEmpty, emptyKey = {}, more }) {
+  say(byId('flows-title'), title);
+  list(byId('rows'), rows, ({ flow }) => flow.flow_id, row);
+  byId('flows').hidden = rows.length === 0;
+  byId('legend').hidden = rows.length === 0;
+  list(byId('empty'), rows.length === 0 ? [emptyKey] : [], () => 'empty', whenEmpty);
+  list(byId('more'), more ? [rows.length] : [], () => 'more', tellMore);
+}
+
+/** `{word, where}`. Beside a relay, the readers decide only when the relay's consumer has it all. */
+export function statusOf(flow) {
+  if (!hasRelay()) return feedStatus(flow);
+  const word = look(flow);
+  return word === 'at rest' ? (readerStatus(flow) ?? { word }) : { word, where: where(flow) };
+}
+
+export function progressOf(flow) {
+  if (!hasRelay()) return feedCells(flow);
+  return flow.readers?.length > 0 ? el('div', cells(flow), readerCells(flow)) : cells(flow);
+}
+
+/** All remedies for what a reader gets are at that reader. */
+export const actionsOf = (flow, schemas) => (hasRelay() ? buttons(flow, schemas) : []);
+
 /** How a flow stands, in one word. */
-export function look(flow) {
+function look(flow) {
   const { delivery, explain, ledgers, processing } = flow;
   if (explain.action === 'repair' || processing.blocked?.reason === 'damaged') return 'damaged';
   if (delivery.state === 'quarantined') return 'quarantined';
@@ -85,7 +110,7 @@ export function look(flow) {
 }
 
 /** The step that it waits for, and the first ledger that this is not in. */
-export function where(flow) {
+function where(flow) {
   const { explain, ledgers, processing } = flow;
   if (look(flow) === 'unhandled') return `event ${explain.unhandled.seq} is not handled`;
   const seq = processing.waiting_for ?? explain.seq;
@@ -95,7 +120,7 @@ export function where(flow) {
 
 function row({ flow, schemas }) {
   const { flow_id: id, explain } = flow;
-  const word = look(flow);
+  const { word, where: place } = statusOf(flow);
   const isAtRest = word === 'at rest';
   return el(
     'tr',
@@ -106,9 +131,9 @@ function row({ flow, schemas }) {
       el('a', { href: link({ flow: id }) }, id),
       flow.type && el('small', { class: 'type' }, flow.type),
       el('span', { class: 'look' }, isAtRest ? flow.state : word),
-      isAtRest ? '' : el('small', where(flow)),
+      isAtRest ? '' : el('small', place),
     ),
-    el('td', cells(flow)),
+    el('td', progressOf(flow)),
     el(
       'td',
       { class: 'why' },
@@ -117,11 +142,13 @@ function row({ flow, schemas }) {
       answer(id),
     ),
     el('td', { class: 'for' }, explain.since ? ageOf(explain.since) : ''),
-    el('td', { class: 'acts' }, buttons(flow, schemas)),
+    el('td', { class: 'acts' }, actionsOf(flow, schemas)),
   );
 }
 
 function empty({ isNew, show, beginning, type }) {
+  // The first step is the built-in flow's, which no reader gets.
+  if (isNew && !hasRelay()) return el('p', 'This service has committed no events yet.');
   if (isNew) {
     return el(
       'div',

@@ -1,20 +1,23 @@
 // The three lamps, what is wrong with a program, and how old is what can be seen.
-import { get } from './api.js';
+import { get, host } from './api.js';
 import { byId, el, list } from './dom.js';
 import { ageOf, now, timeOfDay } from './words.js';
 
-const PROGRAMS = {
-  producer: 'api/producer/health/ready',
-  relay: '../health/ready',
-  consumer: 'api/consumer/health/ready',
-};
+const producer = 'api/producer/health/ready';
+const consumer = 'api/consumer/health/ready';
+
+/** A node's own readiness would only repeat that of its producer and consumer. */
+const programs = () =>
+  host() === 'relay'
+    ? { producer, relay: '../health/ready', consumer }
+    : { [host()]: 'api/host', producer, consumer };
 const lastSeen = new Map();
 
 /** Asks all three how they are, and shows it. */
 export async function showPrograms() {
-  const programs = await Promise.all(Object.entries(PROGRAMS).map(state));
-  list(byId('lamps'), programs, ({ name }) => name, lamp);
-  const troubled = programs.filter(({ trouble }) => trouble);
+  const states = await Promise.all(Object.entries(programs()).map(state));
+  list(byId('lamps'), states, ({ name }) => name, lamp);
+  const troubled = states.filter(({ trouble }) => trouble);
   list(byId('notices'), troubled, ({ name }) => name, notice);
 }
 
@@ -24,8 +27,8 @@ async function state([name, path]) {
     lastSeen.set(name, now());
     return { name, state: 'ready' };
   } catch ({ status, body, message }) {
-    // All is asked by way of the relay: without it nothing is known of the others.
-    if (status === 0 && name !== 'relay') return { name, state: 'unknown' };
+    // All is asked by way of the host: without it nothing is known of the others.
+    if (status === 0 && name !== host()) return { name, state: 'unknown' };
     const isSilent = status === 0 || body.code === 'no_answer';
     return isSilent
       ? {
@@ -45,7 +48,7 @@ const notice = ({ name, trouble, seen }) =>
   el(
     'li',
     trouble,
-    seen ? [` ${name === 'relay' ? 'The' : 'Its'} data on this page is `, ageOf(seen), ' old.'] : [],
+    seen ? [` ${name === host() ? 'The' : 'Its'} data on this page is `, ageOf(seen), ' old.'] : [],
   );
 
 /** Says of when the answer is that is shown, and how old that is. */

@@ -1,15 +1,15 @@
 // Decides when to look again: when the server says that something happened, and otherwise some
 // seconds after the last answer. Never while paused, and never while nobody can see it.
 
-const REST_MS = 5000;
 const BUSY_MS = 1000;
 
 /**
  * Looks now and from then on.
  *
  * @param look asks and draws; its promise is kept when all is drawn
+ * @param restMs gives the time between two looks while the server says nothing
  */
-export function follow(look) {
+export function follow(look, restMs) {
   let isPaused = false;
   let isLooking = false;
   let isOutdated = false;
@@ -33,7 +33,7 @@ export function follow(look) {
     if (isOutdated) {
       now();
     } else if (isWatched()) {
-      timer = setTimeout(now, wokenWhile ? BUSY_MS : REST_MS);
+      timer = setTimeout(now, wokenWhile ? BUSY_MS : restMs());
     }
   }
 

@@ -1,6 +1,6 @@
 // Looks at the programs, and shows what the address names.
 import { read } from './address.js';
-import { flowTypes, get } from './api.js';
+import { flowTypes, get, loadHost } from './api.js';
 import { showBulkRetry } from './bulk.js';
 import { forget } from './doing.js';
 import { byId, say } from './dom.js';
@@ -11,11 +11,21 @@ import { everything, showFlow } from './flow.js';
 import { overview, showFlows, withAnswered } from './flows.js';
 import { showAsOf, showPrograms } from './head.js';
 import { follow } from './live.js';
+import { showMap } from './map.js';
+import { hasMap, hasRelay, loadNetwork, upstreamNamed } from './network.js';
+import { showPeer, stalledFlows } from './peer.js';
+import { showSourceFlow, sourceFlow } from './source-flow.js';
+import { showSourceFlows, sourceFlows } from './source-flows.js';
 import { subscriptions } from './subscription-data.js';
 import { showSubscriptions } from './subscriptions.js';
 import { showTiles } from './tiles.js';
 import { happenings, showTimeline } from './timeline.js';
 import { setClock } from './words.js';
+
+const REST_MS = 5000;
+
+/** Only the producer's own flows wake the page, so upstreams, handlers and readers are polled. */
+const NETWORK_REST_MS = 1500;
 
 /** What was answered last. It is kept, and shown, where a program does not answer any more. */
 const last = {};
@@ -23,20 +33,51 @@ const last = {};
 /** Asks for all that is shown, and shows it unless the address has changed meanwhile. */
 async function look() {
   const address = location.hash;
-  const { flow } = read();
-  const asked = {
-    producer: overview().then(timed),
-    consumer: get('api/consumer/overview'),
-    schemas: get('api/consumer/schemas').then(({ schemas }) => schemas),
-    types: flowTypes(),
-    ...(flow ? { flow: everything(flow) } : { timeline: happenings(), subscriptions: subscriptions() }),
-  };
-  if (!flow) asked.flows = asked.producer.then(withAnswered).then(withEarlyEvents);
+  await loadHost();
+  const network = loadNetwork();
+  // What else to ask depends on the network. Later looks at a pipe need not wait for it.
+  if (!last.producer || hasMap()) await network;
+  const asked = read().source ? ofSource() : ofProducer();
   const answers = await Promise.all([...Object.entries(asked).map(settle), showPrograms()]);
+  await network;
   if (address === location.hash) {
     answers.filter(Boolean).forEach(([name, answer]) => (last[name] = answer));
     show();
   }
+}
+
+function ofProducer() {
+  const { flow } = read();
+  const asked = {
+    producer: overview().then(timed),
+    types: flowTypes('producer'),
+    ...(hasRelay() && {
+      consumer: get('api/consumer/overview'),
+      schemas: get('api/consumer/schemas').then(({ schemas }) => schemas),
+    }),
+  };
+  if (flow) return { ...asked, flow: everything(flow) };
+  const flows = asked.producer.then(withAnswered);
+  return {
+    ...asked,
+    flows: hasRelay() ? flows.then(withEarlyEvents) : flows,
+    timeline: happenings(),
+    subscriptions: subscriptions(),
+    stalled: stalledFlows(),
+  };
+}
+
+function ofSource() {
+  const { source, flow } = read();
+  const producer = get('api/producer/overview?limit=1').then(timed);
+  if (!upstreamNamed(source)) return { producer };
+  const asked = { producer, consumer: get('api/consumer/overview'), types: flowTypes('consumer') };
+  if (flow) return { ...asked, flow: sourceFlow(flow) };
+  const handlers = subscriptions();
+  const flows = Promise.all([asked.consumer, handlers]).then(([totals, { items }]) =>
+    sourceFlows(totals, items),
+  );
+  return { ...asked, subscriptions: handlers, flows };
 }
 
 const settle = ([name, promise]) =>
@@ -52,24 +93,35 @@ function timed(answer) {
 }
 
 function show() {
-  const { flow } = read();
+  const { flow, source } = read();
   const { producer, consumer, flows, timeline, schemas = [], types = [] } = last;
   byId('overview').hidden = Boolean(flow);
   byId('flow').hidden = !flow;
   showChoice(types);
-  const needsALook = showTiles(producer, consumer);
+  const needsALook = [showMap(producer), showTiles(producer, consumer)].includes(true);
+  showPeer(last.stalled);
   document.title = `${needsALook ? '(!) ' : ''}${flow ? `${escaped(flow)} · ` : ''}Inorder`;
   if (producer) showAsOf(producer.as_of);
   showState();
-  if (flow && last.flow) showFlow(last.flow, schemas, types);
   byId('flows').hidden = !flows;
-  if (flows) showFlows(flows, producer, schemas);
-  showBulkRetry(flows);
+  byId('activity').hidden = Boolean(source);
+  byId('columns').classList.toggle('single', Boolean(source));
+  // Otherwise the title and legend of another source's list would stay.
+  byId('columns').hidden = !flows && hasMap();
+  if (source) {
+    if (flow) showSourceFlow(last.flow, types);
+    if (flows) showSourceFlows(flows);
+  } else {
+    if (flow && last.flow) showFlow(last.flow, schemas, types);
+    if (flows) showFlows(flows, producer, schemas);
+  }
+  showBulkRetry(source ? [] : flows);
   showSubscriptions(last.subscriptions);
   if (timeline) showTimeline(timeline, last.subscriptions?.actions);
 }
 
-const live = follow(look);
+const live = follow(look, () => (hasMap() ? NETWORK_REST_MS : REST_MS));
+let shownSource = read().source;
 
 addEventListener('acted', live.now);
 addEventListener('hashchange', () => {
@@ -77,6 +129,12 @@ addEventListener('hashchange', () => {
   // They are another address's.
   delete last.flows;
   delete last.flow;
+  delete last.stalled;
+  if (shownSource !== read().source) {
+    delete last.consumer;
+    delete last.types;
+  }
+  shownSource = read().source;
   delete last.subscriptions?.failing;
   live.now();
 });

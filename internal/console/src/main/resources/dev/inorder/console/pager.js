@@ -17,7 +17,8 @@ export function firstShown(flow) {
   return Math.max(0, Math.min(committed - PAGE, applied - CONTEXT)) + 1;
 }
 
-export function pager(from, length) {
+/** A length of `countedUpTo` is a lower bound. */
+export function pager(from, length, countedUpTo) {
   if (from === 1 && length <= PAGE) return undefined;
   const to = Math.min(length, from + PAGE - 1);
   const range = from <= to ? `Events ${count(from)} to ${count(to)}` : `No event ${count(from)}`;
@@ -25,7 +26,7 @@ export function pager(from, length) {
   return el(
     'nav',
     { class: 'pager', 'aria-label': 'Event pages' },
-    el('strong', `${range} of ${count(length)}`),
+    el('strong', `${range} of ${count(length, countedUpTo)}`),
     from > 1 ? [link('First', 1), link('Earlier', from - PAGE)] : [],
     to < length ? [link('Later', to + 1), link('Last', length - PAGE + 1)] : [],
     read().from ? el('a', { href: changed({ from: '' }) }, 'Follow') : '',

@@ -31,6 +31,20 @@ export function steps({ id, outbox, inbox }) {
   );
 }
 
+/** The events of an outbox or an inbox whose other end is in another service. */
+export function ownSteps(id, entries) {
+  const items = entries.map(entry => {
+    const times = [['Committed', entry.committed_at], ['Accepted', entry.received_at]]
+      .filter(([, at]) => at)
+      .map(([word, at]) => `${word} at ${dayAndTime(at)} UTC.`);
+    const state = entry.state ? [`It is ${status(entry)}.`] : [];
+    const names = entry.state ? remedies(entry, [entry]) : [];
+    const actions = names.map(name => button(id, remedy(name, entry.event.event_id)));
+    return el('li', title(entry), same([...times, ...state].join(' ')), stored(entry), actions);
+  });
+  return el('ol', { class: 'steps' }, items);
+}
+
 function ofOneSide(entries, silent) {
   const items = entries.map(entry => el('li', title(entry), stored(entry)));
   return el('div', same(`Could not load the ${silent}'s events.`), el('ol', { class: 'steps' }, items));

@@ -1,6 +1,7 @@
 // Loads the overview's subscriptions. Counting their backlogs is expensive, so a result is reused.
 import { read } from './address.js';
-import { get, items, ownSource } from './api.js';
+import { get, host, items, ownSource } from './api.js';
+import { hasRelay } from './network.js';
 
 const REUSE_MS = 2000;
 const UNSUPPORTED_REUSE_MS = 60_000;
@@ -19,14 +20,14 @@ export async function subscriptions() {
   const all = await list();
   if (all.length === 0) return { items: [], actions: [] };
   const [{ sources }, id] = await Promise.all([get('api/consumer/sources'), ownSource()]);
-  const names = sources.map(({ source }) => source);
+  const names = sources.map(({ name, source }) => name ?? source);
   // An unnamed first source may be any producer's. With null, no source is known to be ours.
   const isFirst = id ? !names[0] && !names.includes(id) : names.length === 1;
-  const own = isFirst ? names[0] : (id ?? null);
+  const own = !hasRelay() ? null : isFirst ? names[0] : (id ?? null);
   const chosen = all.find(({ name }) => name === read().subscription);
   return {
     items: all,
-    actions: await operatorActions(names, own),
+    actions: read().source ? [] : await operatorActions(names, own),
     own,
     failing: chosen && { name: chosen.name, items: await failingFlows(chosen, names) },
   };
@@ -34,7 +35,8 @@ export async function subscriptions() {
 
 /** Pauses and resumes are stored with the first source, retries and skips with their flow's. */
 async function operatorActions(sources, own) {
-  const wanted = sources.filter((source, index) => source === own || (index === 0 && source));
+  const isFirst = (source, index) => index === 0 && (source || host() === 'node');
+  const wanted = sources.filter((source, index) => source === own || isFirst(source, index));
   const lists = wanted.map(async source =>
     (await items('consumer/acts', source ? { source } : {}, MAX_ACTIONS)).filter(
       action => action.subscription && (source === own || !action.flow_id),

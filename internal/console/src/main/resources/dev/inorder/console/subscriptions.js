@@ -1,7 +1,8 @@
 // Subscriptions in the overview, their failing flows, and their progress on a flow's page.
 import { changed, link } from './address.js';
 import { answer, answerOf, button } from './doing.js';
-import { byId, el, list, say } from './dom.js';
+import { byId, el, list, say, table } from './dom.js';
+import { upstreamNamed } from './network.js';
 import { pauseOrResume, retryAndSkip } from './subscription-actions.js';
 import { ageOf, count, plural, timeOfDay } from './words.js';
 
@@ -38,12 +39,8 @@ function showFailing({ name, state, failing_flows: total }, failures, own) {
 /** The table for a flow's page. */
 export function subscriptionProgress(id, subscriptions) {
   const headings = ['subscription', 'progress', 'status', 'oldest unhandled', 'actions'];
-  return el(
-    'table',
-    { class: 'listing subscriptions' },
-    el('thead', el('tr', headings.map(text => el('th', text)))),
-    el('tbody', subscriptions.map(subscription => progressRow(id, subscription))),
-  );
+  const rows = subscriptions.map(subscription => progressRow(id, subscription));
+  return table(headings, rows, 'listing subscriptions');
 }
 
 function overviewRow({ subscription, own }) {
@@ -98,11 +95,14 @@ const failingRow = ({ subscription, failure, own }) =>
     ),
   );
 
-/** A flow's page shows the source of this relay's producer, so only its flows are links. */
-const flowName = ({ flow_id: id, source }, own) =>
-  source === own
-    ? el('a', { class: 'id', href: link({ flow: id }) }, id)
-    : el('span', el('span', { class: 'id' }, id), el('small', ` of source ${source}`));
+/** Only the flows of this relay's producer and of upstreams have a page. */
+function flowName({ flow_id: id, source }, own) {
+  if (source === own) return el('a', { class: 'id', href: link({ flow: id }) }, id);
+  const name = upstreamNamed(source)
+    ? el('a', { class: 'id', href: link({ source, flow: id }) }, id)
+    : el('span', { class: 'id' }, id);
+  return el('span', name, el('small', ` of source ${source}`));
+}
 
 const attempts = ({ seq, attempts, at }) =>
   `event ${seq} failed ${plural(attempts, 'time')}, last at ${timeOfDay(at)} UTC`;

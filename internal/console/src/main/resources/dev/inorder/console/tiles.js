@@ -1,6 +1,7 @@
 // The numbers at the top. Each is a link to the flows that it counts.
 import { changed, read } from './address.js';
 import { byId, el, list } from './dom.js';
+import { hasRelay, upstreamNamed } from './network.js';
 import { ageOf, count, now } from './words.js';
 
 const UNKNOWN = '–';
@@ -13,21 +14,69 @@ const UNHANDLED_COUNTED_UP_TO = 500;
  * @returns whether something needs a look
  */
 export function showTiles(producer, consumer) {
+  const { source, show: current } = read();
+  const own = hasRelay() ? pipeTiles : feedTiles;
+  const tiles = source ? sourceTiles(upstreamNamed(source), consumer) : own(producer, consumer);
+  const shown = tiles.map(tile => ({ ...tile, isCurrent: tile.show === current }));
+  list(byId('tiles'), shown, ({ name }) => name, draw);
+  return tiles.some(({ level }) => level);
+}
+
+const number = (value, upTo) => (value === undefined ? UNKNOWN : count(value, upTo));
+
+const oldest = (name, show, response, since) => ({
+  name,
+  show,
+  value: response ? 'none' : UNKNOWN,
+  since,
+  level: since && Date.parse(now()) - Date.parse(since) > LONG_UNSENT_MS ? 'gap' : undefined,
+});
+
+const stalled = (show, flows, upTo) => ({
+  show,
+  value: number(flows, upTo),
+  level: flows > 0 && (['gap', 'quarantined'].includes(show) ? show : 'blocked'),
+});
+
+const committed = producer => ({
+  name: 'committed',
+  show: 'all',
+  value: number(producer?.events.committed),
+  note: producer?.restored && 'restored: run inorder resume',
+  level: producer?.restored && 'blocked',
+});
+
+function feedTiles(producer) {
+  const { events = {}, flows, counted_up_to: most } = producer ?? {};
+  const note = 'at readers';
+  return [
+    committed(producer),
+    { name: 'unread', show: 'to_send', value: number(events.to_send), note: 'slowest reader' },
+    oldest('oldest unread', 'to_send', producer, events.oldest_to_send),
+    { name: 'gaps', note, ...stalled('gap', flows?.gap, most) },
+    { name: 'blocked or parked', note, ...stalled('blocked', flows?.blocked, most) },
+    { name: 'unhandled', note, ...stalled('unhandled', flows && (flows.unhandled ?? 0), most) },
+  ];
+}
+
+function sourceTiles(upstream, consumer) {
+  const { events = {}, flows = {}, counted_up_to: most } = consumer ?? {};
+  return [
+    { name: 'accepted', show: 'all', value: number(events.accepted) },
+    { name: 'applied', show: 'all', value: number(events.applied) },
+    { name: 'waiting', show: 'to_apply', value: number(events.to_apply, most) },
+    oldest('oldest unapplied', 'attention', consumer, events.oldest_to_apply),
+    { name: 'gaps', ...stalled('gap', flows.gap, most) },
+    { name: 'blocked', ...stalled('blocked', flows.blocked, most) },
+    { name: 'parked', ...stalled('parked', upstream?.parked_flows) },
+  ];
+}
+
+function pipeTiles(producer, consumer) {
   const most = (producer ?? consumer)?.counted_up_to;
-  const number = (value, upTo) => (value === undefined ? UNKNOWN : count(value, upTo));
-  const stuck = name => {
-    const flows = producer?.flows[name];
-    return { show: name, value: number(flows, most), level: flows > 0 ? name : undefined };
-  };
-  const unsent = producer?.events.oldest_to_send;
+  const stuck = name => stalled(name, producer?.flows[name], most);
   const tiles = [
-    {
-      name: 'committed',
-      show: 'all',
-      value: number(producer?.events.committed),
-      note: producer?.restored && 'restored: run inorder resume',
-      level: producer?.restored && 'blocked',
-    },
+    committed(producer),
     {
       name: 'accepted',
       show: 'to_send',
@@ -40,13 +89,7 @@ export function showTiles(producer, consumer) {
       value: number(consumer?.events.applied),
       note: `${number(consumer?.events.to_apply, most)} waiting`,
     },
-    {
-      name: 'oldest unsent',
-      show: 'to_send',
-      value: producer ? 'none' : UNKNOWN,
-      since: unsent,
-      level: unsent && Date.parse(now()) - Date.parse(unsent) > LONG_UNSENT_MS ? 'gap' : undefined,
-    },
+    oldest('oldest unsent', 'to_send', producer, producer?.events.oldest_to_send),
     { name: 'gaps', ...stuck('gap') },
     { name: 'blocked', ...stuck('blocked') },
     { name: 'quarantined', ...stuck('quarantined') },
@@ -56,14 +99,11 @@ export function showTiles(producer, consumer) {
     const value = count(unhandled, UNHANDLED_COUNTED_UP_TO);
     tiles.push({ name: 'unhandled', show: 'unhandled', value, level: 'blocked' });
   }
-  const current = read().show;
-  const shown = tiles.map(tile => ({ ...tile, isCurrent: tile.show === current }));
-  list(byId('tiles'), shown, ({ name }) => name, draw);
-  return tiles.some(({ level }) => level);
+  return tiles;
 }
 
 function draw({ name, show, value, note, since, level, isCurrent }) {
   const link = { href: changed({ show }), class: level, 'aria-current': isCurrent && 'true' };
   const figure = el('strong', since ? ageOf(since) : value);
-  return el('li', el('a', link, el('span', name), figure, el('small', note ?? '')));
+  return el('li', el('a', link, el('span', name), figure, el('small', note || '')));
 }

@@ -43,7 +43,7 @@ public record Served(int port, List<Route> routes, Runnable stop) implements Aut
     return producer(database, most, Map.of());
   }
 
-  static Served producer(Path database, int most, Map<String, String> more) {
+  public static Served producer(Path database, int most, Map<String, String> more) {
     var settings =
         with(
             more,
@@ -61,7 +61,7 @@ public record Served(int port, List<Route> routes, Runnable stop) implements Aut
     return consumer(database, most, Map.of());
   }
 
-  static Served consumer(Path database, int most, Map<String, String> more) {
+  public static Served consumer(Path database, int most, Map<String, String> more) {
     var settings =
         with(
             more,

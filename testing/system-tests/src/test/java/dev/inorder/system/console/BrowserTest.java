@@ -10,29 +10,15 @@ import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Services;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Looks at the console of the three programs. They and the browser are started once for all. */
-@ExtendWith(NeedsBrowser.class)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("proof")
-@ResourceLock(value = StackTest.NETWORK_INTERFACES, mode = ResourceAccessMode.READ)
-abstract class BrowserTest implements Services {
+abstract class BrowserTest extends PageTest implements Services {
   Stack stack = new Stack(Surroundings.closed(StackTest.HOME, Path.of("")), (_, _) -> {});
-  final Browser browser = new Browser();
 
   @BeforeAll
   void start(@TempDir Path folder) {
@@ -41,15 +27,8 @@ abstract class BrowserTest implements Services {
     stack.startAll();
   }
 
-  /** Changing only the fragment keeps the page, with any dialog that a failed test left open. */
-  @AfterEach
-  void closeDialog() {
-    browser.clickAtOnce("#ask-no");
-  }
-
   @AfterAll
   void stop() {
-    browser.close();
     stack.close();
   }
 
@@ -103,42 +82,5 @@ abstract class BrowserTest implements Services {
   void quarantine(String flow) {
     consumer().post("/inbox", Step.of(flow, 99).getFirst().event());
     advance(flow);
-  }
-
-  /** Until it holds; the page may be drawn anew while it is looked at. */
-  static void eventually(ThrowingRunnable claim) {
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
-        .pollInterval(Duration.ofMillis(50))
-        .ignoreExceptions()
-        .untilAsserted(claim);
-  }
-
-  void awaitText(String css, String... parts) {
-    eventually(() -> assertThat(browser.text(css)).contains(parts));
-  }
-
-  static String row(String flow) {
-    return "#rows tr[data-key='%s']".formatted(flow);
-  }
-
-  void assertThatAllCanUseIt() {
-    browser.show(1280, 900, "light");
-    assertThat(browser.barriers()).isEmpty();
-    browser.show(1280, 900, "dark");
-    assertThat(browser.illegible()).isEmpty();
-  }
-
-  /** Presses a button in an element, and says who and why. */
-  void ask(String css, String act, String why) {
-    eventually(() -> browser.press(css, act));
-    eventually(() -> assertThat(browser.text("#ask")).contains(act));
-    browser.type("#ask-actor", "tester");
-    browser.type("#ask-reason", why);
-  }
-
-  void act(String css, String act, String why) {
-    ask(css, act, why);
-    browser.press("#ask", act);
   }
 }

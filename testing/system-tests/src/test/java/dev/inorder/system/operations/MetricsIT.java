@@ -7,8 +7,10 @@ import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.system.StackTest;
+import dev.inorder.system.api.ServedNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +60,21 @@ class MetricsIT extends StackTest {
         .containsEntry("inorder_relay_failing{side=\"consumer\"}", 0.0)
         .containsEntry("inorder_relay_most", 500.0);
     var everything = told(producer()).keySet() + "" + told(consumer()).keySet() + relay.keySet();
-    assertThat(everything).contains(metricsThatAreWatched());
+    assertThat(everything + metricsOfANode()).contains(metricsThatAreWatched());
+  }
+
+  /** Of a node that reads its own feed, and so has a reader and an upstream. */
+  private String metricsOfANode() throws IOException {
+    var upstreams = "upstreams: { orders: { from: beginning } }";
+    try (var node = ServedNode.start(folder, "orders", upstreams, InstantSource.system())) {
+      await()
+          .until(() -> told(node.producer()).containsKey("inorder_reader_lag{reader=\"orders\"}"));
+      var producer = told(node.producer());
+      // The alerts for a relay must find nothing to fire on.
+      assertThat(producer)
+          .doesNotContainKeys("inorder_relay_silent_seconds", "inorder_outbox_backlog_limit");
+      return producer.keySet() + "" + told(node.consumer()).keySet();
+    }
   }
 
   private void assertSubscriptionIsFailing() {

@@ -1,0 +1,142 @@
+// The status of an upstream's flow in this service, and its remedies. A flow here is its projection
+// with the progress of each subscription, plus `parked` while it is parked.
+import { applyNow } from './acts.js';
+import { eventsFrom, items } from './api.js';
+import { cellRows } from './cells.js';
+import { button } from './doing.js';
+import { remedy } from './remedies.js';
+import { retryAndSkip } from './subscription-actions.js';
+import { count, plural } from './words.js';
+
+const CONFLICTS = ['id_conflict', 'sequence_conflict'];
+
+const failing = ({ subscriptions = [] }) => subscriptions.filter(({ last_error: error }) => error);
+
+/** Everything that holds a flow, as `{word, seq, since, why, advice}`, worst first. */
+export function holds(flow) {
+  const { parked, blocked, progress, since, last_seq: applied, subscriptions = [] } = flow;
+  return [
+    parked && {
+      ...parked,
+      word: 'parked',
+      why: `Event ${count(parked.seq)} is parked: ${parked.reason}.`,
+      advice: parked.detail,
+    },
+    blocked && {
+      word: 'blocked',
+      seq: blocked.seq,
+      since,
+      why: `Event ${count(blocked.seq)} cannot be applied: ${blocked.reason}. ${blocked.detail ?? ''}`,
+      advice:
+        blocked.reason === 'damaged'
+          ? 'Evict it, so that it is fetched again.'
+          : 'Fix the cause, or void the event.',
+    },
+    progress === 'gap' && {
+      word: 'gap',
+      seq: flow.waiting_for,
+      since,
+      why: `Event ${count(flow.waiting_for)} is missing, and later ones wait for it.`,
+    },
+    ...failing(flow).map(({ name, oldest_unhandled_at: oldest, last_error: last }) => ({
+      word: 'unhandled',
+      seq: last.seq,
+      since: oldest,
+      why: `${name} failed ${plural(last.attempts, 'time')} at event ${count(last.seq)}: ${last.error}`,
+    })),
+    progress === 'ready' && {
+      word: 'to apply',
+      seq: applied + 1,
+      why: 'Accepted events wait to be applied.',
+    },
+    ...subscriptions
+      .filter(({ lag, last_error: error }) => lag > 0 && !error)
+      .map(({ name, state, lag, oldest_unhandled_at: oldest }) => ({
+        word: 'to handle',
+        since: oldest,
+        why: `${name} ${state === 'active' ? '' : `is ${state} and `}has ${plural(lag, 'event')} to handle.`,
+      })),
+  ].filter(Boolean);
+}
+
+export const atRest = ({ subscriptions }) =>
+  `All accepted events are applied${subscriptions?.length ? ' and handled' : ''}.`;
+
+/** A row of cells for what is applied, and one for each subscription. */
+export function sourceCells(flow) {
+  const { last_seq: applied, parked, blocked, waiting_for: missing, subscriptions = [] } = flow;
+  const next = flow.progress === 'ready' ? applied + 1 : undefined;
+  function stateOf(seq) {
+    if (seq === blocked?.seq || seq === parked?.seq) return 'stopped';
+    if (seq === missing) return 'missing';
+    if (seq === next) return 'waiting';
+    return seq <= applied ? 'done' : 'yet';
+  }
+  const special = [blocked?.seq, parked?.seq, missing, next].filter(Boolean);
+  const handlers = subscriptions.map(subscription => handlerRow(subscription, applied));
+  return cellRows([{ label: 'applied', stateOf, ends: [applied], special }, ...handlers]);
+}
+
+/** An event of a kind that the subscription does not take counts as done. */
+function handlerRow({ name, lag, handled_seq: handled, last_error: last }, applied) {
+  const done = lag > 0 ? (last ? last.seq - 1 : handled) : applied;
+  function stateOf(seq) {
+    if (seq === last?.seq) return 'stopped';
+    if (seq <= done) return 'done';
+    return seq <= applied ? 'waiting' : 'yet';
+  }
+  return { label: name, stateOf, ends: [done], special: last ? [last.seq] : [] };
+}
+
+/** The remedies for a parked or blocked flow. */
+export function sourceButtons(flow) {
+  const { flow_id: id, parked, blocked } = flow;
+  const isConflict = CONFLICTS.includes(parked?.reason);
+  const isApplied = parked?.reason === 'sequence_conflict' && parked.seq <= flow.last_seq;
+  const acts = [
+    isConflict &&
+      !isApplied && {
+        name: 'evict',
+        prepare: async () => remedy('evict', await rival(parked)).prepare(),
+      },
+    (isConflict || parked?.reason === 'diverged') && acknowledgement(id),
+    (blocked || flow.progress === 'ready') && applyNow(flow),
+    blocked && remedy(blocked.reason === 'damaged' ? 'evict' : 'void', blocked.event_id),
+  ];
+  return acts.filter(Boolean).map(act => button(id, act));
+}
+
+/** Retry and skip, where it is clear which subscription they are for. */
+export function handlerButtons(flow) {
+  const [only, other] = failing(flow);
+  if (!only || other) return [];
+  return retryAndSkip(only, only.last_error).map(act => button(flow.flow_id, act));
+}
+
+/** The ID of the inbox event that a parked event conflicts with. */
+async function rival({ flow_id: id, seq, reason, event_id: event }) {
+  if (reason === 'id_conflict') return event;
+  const [entry] = await items('consumer/inbox', eventsFrom(id, seq), 1);
+  if (entry?.event.seq === seq) return entry.event.event_id;
+  throw new Error(`The inbox has no event ${seq} of flow ${id} any more.`);
+}
+
+const acknowledgement = id => ({
+  name: 'acknowledge',
+  prepare: () => ({
+    title: `Acknowledge the conflict of flow ${id}?`,
+    effects: [
+      "The events that this service has applied stay in effect, in place of the producer's.",
+      "The producer's later events are fetched and applied. This cannot be undone.",
+      "A later event that does not fit this service's state will block the flow.",
+    ],
+    method: 'POST',
+    path: `api/consumer/parked/${encodeURIComponent(id)}/acknowledge`,
+    body: {},
+    hasDryRun: true,
+    told: ({ dry_run: isDryRun, detail }) => ({
+      kind: 'told',
+      text: `The conflict of flow ${id} ${isDryRun ? 'would be' : 'is'} acknowledged. ${detail}`,
+    }),
+  }),
+});

@@ -1,0 +1,33 @@
+package dev.inorder.system.console;
+
+import dev.inorder.system.StackTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Makes the picture of a node's console; {@code make screenshots} runs it. */
+class MapScreenshots extends NetworkPageTest {
+  MapScreenshots() throws IOException {}
+
+  @Test
+  void take() throws IOException {
+    var orders = node("orders");
+    var payments = node("payments", upstream("orders", orders.producer()), brokenUpstream("stock"));
+    node("shipping", upstream("payments", payments.producer()));
+    subscribe(payments, "charge");
+    fetchOnce(payments.producer(), "billing");
+    forge(payments, "order-1063", 1, "placed");
+    for (var flow : List.of("order-1061", "order-1062", "order-1063", "order-1064")) {
+      orders.append(flow, "placed", EMPTY);
+      orders.append(flow, "paid", EMPTY);
+      payments.append(flow, "placed", EMPTY);
+    }
+    browser.show(1280, 1040, "light");
+    open(payments, "#source=orders");
+    awaitText(row("order-1063"), "parked");
+    awaitText(row("order-1064"), "applied and handled");
+    awaitText(onMap("readers", "shipping"), "lag 0");
+    Files.write(StackTest.HOME.resolve("docs/images/console-map.png"), browser.picture());
+  }
+}

@@ -1,0 +1,151 @@
+package dev.inorder.system.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.inorder.launcher.client.Client;
+import dev.inorder.system.api.ServedNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Looks at the consoles of services in this process, which each test starts for itself. */
+abstract class NetworkPageTest extends PageTest {
+  static final String MARKUP = "<img src=x onerror=alert(1)>";
+  static final String EMPTY = "{}";
+
+  /** The webhook fails for a request that contains one of these. */
+  final Set<String> refused = ConcurrentHashMap.newKeySet();
+
+  /** How far the nodes' clock is ahead. */
+  final AtomicReference<Duration> elapsed = new AtomicReference<>(Duration.ZERO);
+
+  Path folder = Path.of("");
+
+  private final List<AutoCloseable> running = new ArrayList<>();
+  private final HttpServer other;
+
+  NetworkPageTest() throws IOException {
+    other = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    other.createContext("/hook", this::receive);
+    other.createContext("/", exchange -> respond(exchange, 502, "<title>Bad Gateway</title>"));
+    other.start();
+  }
+
+  @BeforeEach
+  void reset(@TempDir Path empty) {
+    folder = empty;
+    refused.clear();
+    elapsed.set(Duration.ZERO);
+    browser.show(1280, 900, "light");
+    browser.complaints();
+  }
+
+  @AfterEach
+  void stopServices() throws Exception {
+    browser.open("about:blank");
+    while (!running.isEmpty()) {
+      running.removeLast().close();
+    }
+  }
+
+  @AfterAll
+  void stopOther() {
+    other.stop(0);
+  }
+
+  <T extends AutoCloseable> T closedLater(T service) {
+    running.add(service);
+    return service;
+  }
+
+  ServedNode node(String name, String... upstreams) throws IOException {
+    var lines = upstreams.length == 0 ? "" : "upstreams:\n" + String.join("", upstreams);
+    return closedLater(
+        ServedNode.start(folder, name, lines, () -> Instant.now().plus(elapsed.get())));
+  }
+
+  static String upstream(String name, Client producer) {
+    return "  %s: { url: '%s', from: beginning }\n".formatted(name, producer.url());
+  }
+
+  /** An upstream behind a proxy that cannot reach it. */
+  String brokenUpstream(String name) {
+    return "  %s: { url: '%s', from: beginning }\n".formatted(name, otherUrl());
+  }
+
+  void subscribe(ServedNode node, String name) {
+    var definition =
+        """
+        {"from":"beginning","webhook":{"url":"%s/hook","secrets":["whsec_%s"]}}\
+        """
+            .formatted(otherUrl(), "A".repeat(32));
+    assertThat(node.consumer().put("/subscriptions/" + name, definition).status()).isEqualTo(201);
+  }
+
+  /** Adds a reader that fetches once and never again. */
+  static void fetchOnce(Client producer, String reader) {
+    var fetch = "{\"consumer\":\"%s\",\"from\":\"beginning\"}".formatted(reader);
+    assertThat(producer.post("/readers/" + reader + "/fetch", fetch).status()).isEqualTo(200);
+  }
+
+  /** Puts an event that no producer has committed into the inbox of the upstream orders. */
+  void forge(ServedNode reader, String flow, int seq, String event) {
+    var body =
+        """
+        {"event_id":"%s-forged-%d","flow_id":"%s","seq":%d,"kind":"order.%s","schema":1,"payload":{}}\
+        """
+            .formatted(flow, seq, flow, seq, event);
+    eventually(() ->
+        assertThat(reader.consumer().post("/inbox?source=orders", body).status()).isIn(200, 202));
+  }
+
+  void open(ServedNode node, String address) {
+    browser.open(node.node().consoleUrl() + "/console/" + address);
+  }
+
+  static String onMap(String side, String name) {
+    return "#map .%s li[data-name='%s']".formatted(side, name);
+  }
+
+  void click(String css) {
+    eventually(() -> browser.find(css).click());
+  }
+
+  void assertThatAllCanUseItOnAnyScreen() {
+    assertThatAllCanUseIt();
+    browser.show(360, 800, "light");
+    assertThat(browser.number("document.documentElement.scrollWidth")).isEqualTo(360);
+    browser.show(1280, 900, "light");
+  }
+
+  private String otherUrl() {
+    return "http://127.0.0.1:" + other.getAddress().getPort();
+  }
+
+  private void receive(HttpExchange exchange) throws IOException {
+    var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+    respond(exchange, refused.stream().anyMatch(body::contains) ? 500 : 200, MARKUP);
+  }
+
+  private static void respond(HttpExchange exchange, int status, String body) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(body.getBytes(UTF_8));
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.inorder.system.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.kit.http.server.HttpServer;
+import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.stack.Step;
+import dev.inorder.system.api.Served;
+import dev.inorder.system.api.ServedNode;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A relay's console shows a map only if its services have readers or upstreams. */
+class RelayMapIT extends NetworkPageTest {
+  private static final int LIMIT = 1000;
+
+  RelayMapIT() throws IOException {}
+
+  @Test
+  void relayBesideAReaderShowsBoth() throws IOException {
+    var producer = client(producer().port());
+    var consumer = client(consumer().port());
+    for (var service : List.of(producer, consumer)) {
+      assertThat(service.put("/flow-types/order", ServedNode.ORDER).status()).isEqualTo(201);
+    }
+    openRelay(producer.url().getPort(), consumer.url().getPort());
+    producer.post("/flows/A/advance?event_id=new", "{\"kind\":\"order.placed\",\"payload\":{}}");
+    awaitText(row("A"), "All committed events are applied");
+    assertThat(browser.find("#map").isDisplayed()).isFalse();
+
+    fetchOnce(producer, "billing");
+    awaitText(onMap("readers", "consumer"), "by relay", "lag 0");
+    awaitText(onMap("readers", "billing"), "lag 1");
+    awaitText(row("A"), "accepted", "applied", "event 1 at billing");
+    awaitText("#lamps", "relay");
+    assertThatAllCanUseItOnAnyScreen();
+    click(row("A") + " a");
+    awaitText("#flow", "Identical in outbox and inbox", "accepted 0, applied 0 of 1");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void servicesWithoutTheNewRoutesShowThePipe() {
+    var producer = producer();
+    openRelay(asReleased(producer), asReleased(consumer()));
+    var step = Step.of("A", 3).getFirst();
+    client(producer.port()).post(step.advancePath(), step.advance());
+    awaitText(row("A"), "All committed events are applied");
+    assertThat(browser.find("#map").isDisplayed()).isFalse();
+    assertThat(browser.text("#notices")).isEmpty();
+    assertThat(browser.complaints())
+        .isNotEmpty()
+        .allMatch(line -> line.matches(".*/(readers|upstreams) .* 404 .*"));
+  }
+
+  private Served producer() {
+    return closedLater(
+        Served.producer(folder.resolve("producer.db"), LIMIT, Map.of("PRODUCER_NAME", "orders")));
+  }
+
+  private Served consumer() {
+    return closedLater(
+        Served.consumer(folder.resolve("consumer.db"), LIMIT, Map.of("CONSUMER_APPLY", "auto")));
+  }
+
+  private int asReleased(Served service) {
+    var routes =
+        service.routes().stream()
+            .filter(route -> !route.path().matches("/(readers|upstreams|parked).*"));
+    return closedLater(HttpServer.start("127.0.0.1", 0, routes.toList(), _ -> {})).port();
+  }
+
+  private void openRelay(int producer, int consumer) {
+    browser.open(client(closedLater(Served.relay(producer, consumer)).port()).url() + "/console/");
+  }
+
+  private static Client client(int port) {
+    return new Client(URI.create("http://127.0.0.1:" + port));
+  }
+}
