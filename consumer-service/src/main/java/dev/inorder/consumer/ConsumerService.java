@@ -74,11 +74,12 @@ public final class ConsumerService implements AutoCloseable {
           .show(pipelines::totals, () -> pipelines.unusable().size());
       DatabaseGauges.register(kit, pipelines::databases);
       var upstreams = new UpstreamReaders(pipelines, subscriptions, shared);
+      var routing = new SourceRouting(pipelines);
       var routes =
           Route.join(
-                  pipelines.routes(subscriptions),
+                  routing.routes(subscriptions),
                   new SubscriptionRoutes(subscriptions).routes(),
-                  pipelines.typeRoutes(),
+                  routing.typeRoutes(),
                   upstreams.routes(),
                   new SourceRoutes(pipelines::listed, pipelines::add).routes(),
                   new ApiRoutes(ConsumerService.class, Event.class, FlowTypeRoutes.class).routes(),

@@ -5,18 +5,13 @@ import static dev.inorder.consumer.source.SourceRoutes.SOURCE;
 import dev.inorder.consumer.inspect.Overview.Totals;
 import dev.inorder.consumer.progress.ChangeFeed;
 import dev.inorder.consumer.source.SourceRoutes;
-import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.SourceId;
-import dev.inorder.flowtypes.FlowTypeRoutes;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
-import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
-import dev.inorder.kit.http.Route;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.SqlFailure;
@@ -30,10 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -118,17 +111,6 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
         .map(pipeline -> additionalSource(pipeline.queue).orElse(source.value()));
   }
 
-  /** The flow types of the source that a request names. Those of a named one can only be read. */
-  List<Route> typeRoutes() {
-    var shared = new FlowTypeRoutes(this).routes();
-    return IntStream.range(0, shared.size())
-        .mapToObj(at ->
-            shared.get(at).role() == Role.READ
-                ? route(pipeline -> new FlowTypeRoutes(pipeline.types).routes(), at)
-                : shared.get(at))
-        .toList();
-  }
-
   @Override
   public Optional<FlowType> find(String name) {
     return first.types.find(name);
@@ -158,14 +140,14 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
                 .orElseThrow());
   }
 
-  /** What each pipeline has, which of them answers being said by a parameter. */
-  List<Route> routes(Subscriptions subscriptions) {
-    Map<SourceQueue, List<Route>> made = new ConcurrentHashMap<>();
-    Function<SourcePipeline, List<Route>> routes =
-        pipeline -> made.computeIfAbsent(pipeline.queue, _ -> pipeline.routes(subscriptions));
-    return IntStream.range(0, routes.apply(first).size())
-        .mapToObj(at -> route(routes, at))
-        .toList();
+  SourcePipeline first() {
+    return first;
+  }
+
+  /** Notes that a request to a pipeline has failed in its database. */
+  void failed(SourcePipeline pipeline, SqlFailure cause) {
+    additionalSource(pipeline.queue)
+        .ifPresent(source -> faults.report(source, SqlFailure.reason(cause)));
   }
 
   /** The one that holds what all sources share. */
@@ -268,38 +250,8 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
     return all().flatMap(pipeline -> attempt(pipeline.queue, _ -> work.apply(pipeline)).stream());
   }
 
-  private Route route(Function<SourcePipeline, List<Route>> routes, int at) {
-    return routes
-        .apply(first)
-        .get(at)
-        .with(SOURCE, request -> answer(request, pipeline -> routes.apply(pipeline).get(at)));
-  }
-
-  /**
-   * An unnamed pipeline can become another source's during a request. Its response, even an error,
-   * is then discarded, and the request goes to the source's own pipeline or is refused.
-   */
-  private Response answer(Request request, Function<SourcePipeline, Route> route)
-      throws InterruptedException {
-    var pipeline = pipeline(request);
-    try {
-      var answer = route.apply(pipeline).endpoint().answer(request);
-      if (pipeline(request).equals(pipeline)) {
-        return answer;
-      }
-    } catch (Refused e) {
-      if (pipeline(request).equals(pipeline)) {
-        throw e;
-      }
-    } catch (SqlFailure e) {
-      additionalSource(pipeline.queue)
-          .ifPresent(source -> faults.report(source, SqlFailure.reason(e)));
-      throw e;
-    }
-    return answer(request, route);
-  }
-
-  private SourcePipeline pipeline(Request request) {
+  /** The pipeline that a request's parameter names. */
+  SourcePipeline pipeline(Request request) {
     var key = request.query().get(SOURCE);
     if (key == null) {
       return first;

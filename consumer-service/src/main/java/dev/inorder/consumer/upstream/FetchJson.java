@@ -13,7 +13,7 @@ import dev.inorder.event.History;
 import dev.inorder.event.Limits;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
-import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Timestamp;
@@ -49,7 +49,7 @@ final class FetchJson {
                 .put("after_seq", parked.seq() - 1));
     var report = state.report();
     body.put("complete", report.isComplete()).put("stalled_flows", report.stalledFlows());
-    report.behind().stream().map(BehindFlow::report).forEach(body.putArray("behind")::add);
+    report.behind().stream().map(BehindFlowJson::reported).forEach(body.putArray("behind")::add);
     var decisions = body.putArray("decisions");
     for (var action : state.actions()) {
       var target = action.target().orElseThrow();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.append.Flow;
@@ -54,7 +55,7 @@ public final class ProducerJson {
             .put("name", reader.name())
             .put("accepted", reader.accepted())
             .put("applied", reader.applied());
-    reader.stalled().ifPresent(flow -> body.set("stalled", flow.json()));
+    reader.stalled().ifPresent(flow -> body.set("stalled", BehindFlowJson.shown(flow)));
     reader.voided().forEach(seq -> body.withArrayProperty("voided_seqs").add(seq));
     reader.acknowledged().forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
     return body;

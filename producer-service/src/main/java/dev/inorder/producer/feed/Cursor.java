@@ -1,6 +1,6 @@
 package dev.inorder.producer.feed;
 
-import dev.inorder.kit.database.Sha256;
+import dev.inorder.event.Digest;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,12 +33,13 @@ record Cursor(long epoch, long number, String check, TypeFilter filter) {
   }
 
   static String hash(String text) {
-    return Sha256.of(text).substring(0, HASH_CHARACTERS);
+    var digest = Digest.of(text).value();
+    return digest.substring(digest.length() - HASH_CHARACTERS);
   }
 
   /** The text ends with a signature, which only this database and its copies can make. */
   String text(String key) {
     var unsigned = epoch + "." + number + "." + check + "." + filter;
-    return unsigned + "." + hash(key + Sha256.of(key + unsigned));
+    return unsigned + "." + hash(key + Digest.of(key + unsigned));
   }
 }

@@ -7,7 +7,7 @@ import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
-import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.ProblemCode;
@@ -125,7 +125,7 @@ final class FetchRequests {
   /** A request without {@code complete} proves nothing. */
   private ReaderReport report() {
     return new ReaderReport(
-        JsonRequests.objects(fields, "behind", FeedLimits.REPORTED_FLOWS, BehindFlow::read),
+        JsonRequests.objects(fields, "behind", FeedLimits.REPORTED_FLOWS, BehindFlowJson::read),
         fields.has("complete") && fields.flag("complete").orElse(false),
         whole("stalled_flows", 0, Integer.MAX_VALUE).orElse(0),
         JsonRequests.objects(fields, "decisions", FeedLimits.DECISIONS, FetchRequests::decision));

@@ -1,6 +1,7 @@
 package dev.inorder.producer.reader;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.kit.http.ProblemCode;
@@ -89,7 +90,7 @@ public record ReaderRoutes(
         .put("silent_seconds", secondsSince(Optional.of(seenAt)));
     reader.isAhead(recovery.epoch()).ifPresent(isAhead -> body.put("ahead", isAhead));
     var stalled = body.put("stalled_flows", reader.progress().stalledFlows()).putArray("stalled");
-    status.stalled().forEach(flow -> stalled.add(flow.json()));
+    status.stalled().forEach(flow -> stalled.add(BehindFlowJson.shown(flow)));
     return body;
   }
 

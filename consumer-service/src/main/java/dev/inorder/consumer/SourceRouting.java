@@ -1,0 +1,72 @@
+package dev.inorder.consumer;
+
+import static dev.inorder.consumer.source.SourceRoutes.SOURCE;
+
+import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.queue.SourceQueue;
+import dev.inorder.flowtypes.FlowTypeRoutes;
+import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Route;
+import dev.inorder.storage.SqlFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Sends each request to the pipeline that its parameter {@code source} names. */
+record SourceRouting(SourcePipelines pipelines) {
+  /** What each pipeline has, which of them answers being said by a parameter. */
+  List<Route> routes(Subscriptions subscriptions) {
+    Map<SourceQueue, List<Route>> made = new ConcurrentHashMap<>();
+    Function<SourcePipeline, List<Route>> routes =
+        pipeline -> made.computeIfAbsent(pipeline.queue, _ -> pipeline.routes(subscriptions));
+    return IntStream.range(0, routes.apply(pipelines.first()).size())
+        .mapToObj(at -> route(routes, at))
+        .toList();
+  }
+
+  /** The flow types of the source that a request names. Those of a named one can only be read. */
+  List<Route> typeRoutes() {
+    var shared = new FlowTypeRoutes(pipelines).routes();
+    return IntStream.range(0, shared.size())
+        .mapToObj(at ->
+            shared.get(at).role() == Role.READ
+                ? route(pipeline -> new FlowTypeRoutes(pipeline.types).routes(), at)
+                : shared.get(at))
+        .toList();
+  }
+
+  private Route route(Function<SourcePipeline, List<Route>> routes, int at) {
+    return routes
+        .apply(pipelines.first())
+        .get(at)
+        .with(SOURCE, request -> answer(request, pipeline -> routes.apply(pipeline).get(at)));
+  }
+
+  /**
+   * An unnamed pipeline can become another source's during a request. Its response, even an error,
+   * is then discarded, and the request goes to the source's own pipeline or is refused.
+   */
+  private Response answer(Request request, Function<SourcePipeline, Route> route)
+      throws InterruptedException {
+    var pipeline = pipelines.pipeline(request);
+    try {
+      var answer = route.apply(pipeline).endpoint().answer(request);
+      if (pipelines.pipeline(request).equals(pipeline)) {
+        return answer;
+      }
+    } catch (Refused e) {
+      if (pipelines.pipeline(request).equals(pipeline)) {
+        throw e;
+      }
+    } catch (SqlFailure e) {
+      pipelines.failed(pipeline, e);
+      throw e;
+    }
+    return answer(request, route);
+  }
+}
