@@ -65,7 +65,15 @@ final class AdditionalSources implements AutoCloseable {
   synchronized void discover() {
     var known = new HashSet<>(configured);
     first.engine.database().others().stream().filter(name -> !isNamed(name)).forEach(known::add);
-    known.addAll(new NamedSourceTable(first.engine.database()).list());
+    var names = new NamedSourceTable(first.engine.database()).list();
+    known.addAll(names);
+    // A restore of the first database may have lost a name, without which take finds no events.
+    pipelines.keySet().stream()
+        .filter(source -> isNamed(source) && !names.contains(source))
+        .forEach(source -> {
+          known.add(source);
+          incomplete.add(source);
+        });
     incomplete.retainAll(known);
     known.stream().filter(source -> !pipelines.containsKey(source)).forEach(incomplete::add);
     incomplete.forEach(source -> faults.attempt(source, () -> open(source)));

@@ -58,6 +58,7 @@ class TraceTest {
   @Test
   void commitTimeOfTheFirstDeliveryIsKeptInMilliseconds() {
     consumer.post("/inbox?committed_at=2026-01-02T04:04:05.6789%2B01:00", step("A", 1).body());
+    @SuppressWarnings("InlineFormatString")
     var batch =
         "{\"events\":[%s,%s,%s],\"committed_at\":[\"2027-01-01T00:00:00Z\",null,\"2028-01-01T00:00:00Z\"]}";
     consumer.post("/inbox/batch", batch.formatted(step("A", 1), step("A", 2), step("A", 3)));

@@ -129,7 +129,7 @@ public final class ProducerService implements AutoCloseable {
     var fetching =
         new Fetching(
             self,
-            new SqlFeed(database),
+            new SqlFeed(database, database.incarnations()),
             head,
             readers,
             recovery,

@@ -108,7 +108,7 @@ final class ProducerTelemetry {
 
   void rewound(String reader) {
     log.warn(
-        "the cursor of reader {} is not of this feed, so it reads again; events that only it has may conflict with new ones",
+        "the cursor of reader {} is from before a restore or from another feed, so it reads again from an earlier point",
         reader);
   }
 

@@ -42,13 +42,15 @@ public interface Feed extends AutoCloseable {
    * What a fetch returned.
    *
    * @param isRewound whether it begins before the cursor that was given
-   * @param ends of a fetch by seq, the last committed seq of each flow that was looked at
+   * @param hasForgotten whether the producer may lack operator actions that it was told of
+   * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
    */
   record Page(
       SourceId source,
       String cursor,
       long lag,
       boolean isRewound,
+      boolean hasForgotten,
       List<Definition> definitions,
       List<Entry> entries,
       Map<FlowId, Long> ends) {}

@@ -77,6 +77,7 @@ final class FetchJson {
             fields, "cursor", "must be a cursor", text -> text.matches("[!-~]{1,16384}"));
     var lag = fields.whole("lag", "must not be negative", number -> number >= 0);
     var isRewound = fields.flag("rewound");
+    var hasForgotten = fields.flag("forgotten");
     // A page without its events must not move the cursor.
     var _ = fields.value("events");
     var definitions =
@@ -94,6 +95,7 @@ final class FetchJson {
         cursor.orElseThrow(),
         lag.orElseThrow(),
         isRewound.orElseThrow(),
+        hasForgotten.orElseThrow(),
         definitions,
         entries,
         ends.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max)));

@@ -128,13 +128,17 @@ final class SqlIntake {
     for (var entry : entries) {
       var flow = entry.flow();
       long kept = acknowledged.getOrDefault(flow, 0L);
-      if (parked.contains(flow) || stopped.containsKey(flow) || (kept > 0 && entry.seq() <= kept)) {
+      if (parked.contains(flow) || stopped.containsKey(flow)) {
         continue;
       }
       var link =
           links.computeIfAbsent(
               flow, _ -> start(projections.getOrDefault(flow, Projection.unknown(flow))));
-      link = fold(flow, link, entry.seq() - 1);
+      link = fold(flow, link, Math.max(entry.seq() - 1, Math.min(entry.seq(), kept)));
+      links.put(flow, link);
+      if (kept > 0 && entry.seq() <= Math.min(kept, link.seq())) {
+        continue;
+      }
       if (link.seq() == 0 && entry.seq() > 1 && isFromFeed && from == Definition.From.NOW) {
         starts.add(List.of(flow.value(), entry.seq() - 1));
       }

@@ -10,6 +10,7 @@ import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.consumer.upstream.parking.ParkedTable;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.peer.Contact;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Sql;
@@ -155,7 +156,7 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
   private static boolean moveCursor(
       Transaction tx, State state, Feed.Page page, Definition.From from) {
     long reported =
-        page.isRewound()
+        page.hasForgotten()
             ? 0
             : state.actions().isEmpty() ? -1 : state.actions().getLast().position();
     return tx.change(

@@ -26,16 +26,15 @@ record Reading(
   private static final String HAS_READ =
       "SELECT 1 FROM upstream, source WHERE from_now IS NOT NULL OR name IS NOT NULL";
   private static final String CURSOR = "SELECT cursor FROM upstream";
-  private static final String FROM_NOW = "SELECT 1 FROM upstream WHERE from_now = 1";
-  private static final String START = "SELECT start FROM reader WHERE consumer = ?";
+
   private static final String EPOCH = "SELECT max(number) FROM epoch";
   private static final String PARKED = "SELECT flow_id, seq FROM parked";
   private static final String ACKNOWLEDGED =
       "SELECT flow_id, max(seq) FROM act WHERE act = 'acknowledge' GROUP BY flow_id";
 
-  /** Epoch, number, check, types and signature. */
+  /** It begins with epoch, number, start and types. */
   private static final Pattern CURSOR_TEXT =
-      Pattern.compile("(\\d+)\\.(\\d{1,18})\\.\\w+\\.([^.]*)\\.\\w+");
+      Pattern.compile("(\\d+)\\.(\\d{1,18})\\.(\\d{1,18})\\.([^.]*)\\..+");
 
   /** Whether a source's database is filled from a feed. */
   static boolean isReader(FrozenDatabase source) {
@@ -52,25 +51,15 @@ record Reading(
             .map(CURSOR_TEXT::matcher)
             .filter(parts -> parts.matches() && epoch.equals(Optional.of(parts.group(1))));
     return new Reading(
-        cursor.flatMap(_ -> producer).map(each -> start(each, source)).orElse(0L),
+        cursor.map(parts -> Long.valueOf(parts.group(3))).orElse(0L),
         cursor.map(parts -> Long.valueOf(parts.group(2))).orElse(0L),
         cursor
-            .map(parts -> parts.group(3))
+            .map(parts -> parts.group(4))
             .filter(text -> !text.isEmpty())
             .map(text -> List.of(text.split(",", -1)))
             .orElse(List.of()),
         byFlow(source, PARKED),
         byFlow(source, ACKNOWLEDGED));
-  }
-
-  /** Only the producer knows where {@code from: now} was, and forgets it with the reader. */
-  private static long start(FrozenDatabase producer, FrozenDatabase source) {
-    return producer
-        .find(
-            START,
-            row -> row.integer(1),
-            Sources.text(source, "SELECT id FROM identity").orElse(""))
-        .orElseGet(() -> Sources.text(source, FROM_NOW).isPresent() ? Long.MAX_VALUE : 0L);
   }
 
   private static Map<String, Long> byFlow(FrozenDatabase source, String sql) {

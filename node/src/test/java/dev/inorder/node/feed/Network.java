@@ -81,7 +81,7 @@ abstract class Network {
     var copy =
         node.database().isPresent()
             ? nameOf(newDatabase(nameOf(node.database().get())))
-            : copy(data, node.folder.resolve("copy"));
+            : copy(data, node.folder.resolve("copy" + DATABASES.incrementAndGet()));
     node.restart();
     return () -> {
       node.stop();
@@ -89,7 +89,7 @@ abstract class Network {
         onServer("DROP DATABASE " + nameOf(node.database().get()) + " WITH (FORCE)");
         onServer("ALTER DATABASE " + copy + " RENAME TO " + nameOf(node.database().get()));
       } else {
-        Files.move(data, node.folder.resolve("lost"));
+        Files.move(data, node.folder.resolve("lost" + DATABASES.incrementAndGet()));
         Files.move(Path.of(copy), data);
       }
       return node.restart();

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A flow that the inbox cannot take stops no other, and continues after the operator's action. */
 class ParkingTest extends Network {
-  private static final String PLACEHOLDER =
-      "{'event_id':'%s','flow_id':'A','seq':%d,'kind':'order.noted','schema':1,'payload':{}}";
+  private static final String RIVAL =
+      "{'event_id':'rival','flow_id':'A','seq':1,'kind':'order.noted','schema':1,'payload':{}}";
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
@@ -110,11 +110,7 @@ class ParkingTest extends Network {
       throws Exception {
     var orders = orders(engine);
     var payments = reader(engine, "payments", orders, BEGINNING);
-    assertThat(
-            payments
-                .consumer("POST", "/inbox?source=orders", PLACEHOLDER.formatted("rival", 1))
-                .status())
-        .isEqualTo(202);
+    assertThat(payments.consumer("POST", "/inbox?source=orders", RIVAL).status()).isEqualTo(202);
     eventually(() -> assertThat(payments.handled("orders", "A")).containsExactly("rival"));
     orders.append("order.noted", "A", 1, 2);
     eventually(() ->
@@ -131,6 +127,12 @@ class ParkingTest extends Network {
     var first = orders.producer("GET", "/flows/A?wait=applied:1&timeout_ms=0", "");
     assertThat(first.status()).isEqualTo(202);
     assertThat(first.json().path("acknowledged").asBoolean()).isTrue();
+
+    orders.producer("DELETE", "/readers/payments", SIGNED);
+    orders.append("order.noted", "B", 1);
+    eventually(() ->
+        assertThat(orders.producer("/flows/A").at("/readers/0/acknowledged_seqs").toString())
+            .isEqualTo("[1]"));
   }
 
   /** Only the SQL function {@code append} commits a payload that its schema forbids. */
@@ -162,5 +164,27 @@ class ParkingTest extends Network {
         assertThat(orders.producer("/flows/A/explain").path("why").asText())
             .contains("shipping", "invalid_payload"));
     assertThat(shipping.handled("orders", "A")).isEmpty();
+  }
+
+  @Test
+  void acknowledgedEventThatIsEvictedIsReplacedByTheProducers() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    var payments = node(Engine.SQLITE, "payments");
+    payments.variables.put("CONSUMER_APPLY", "manual");
+    payments
+        .start(upstreams(orders.asUpstream(BEGINNING)))
+        .consumer("POST", "/inbox?source=orders", RIVAL);
+    orders.append("order.noted", "A", 1);
+    eventually(() ->
+        assertThat(
+                payments.consumer("POST", "/parked/A/acknowledge?source=orders", SIGNED).status())
+            .isEqualTo(200));
+
+    assertThat(payments.consumer("POST", "/inbox/rival/evict?source=orders", SIGNED).status())
+        .isEqualTo(200);
+
+    eventually(() ->
+        assertThat(payments.consumer("GET", "/inbox/A-1?source=orders", "").status())
+            .isEqualTo(200));
   }
 }

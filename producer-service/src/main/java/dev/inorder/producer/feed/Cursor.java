@@ -1,35 +1,52 @@
 package dev.inorder.producer.feed;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.inorder.event.Digest;
+import dev.inorder.producer.reader.Reader;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.function.IntToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * How far a reader has read. Readers store its text and never look inside.
  *
- * @param check identifies the commit that has this number, so that a reused number is noticed
- * @param filter what was read up to here
+ * @param incarnation a hash that tells the database that issued it from its copies
+ * @param furthest the last event that the reader has got, which is after {@code number} while it
+ *     reads again. If the feed still has it, it has everything before it too.
+ * @param filter what was read up to {@code number}
  */
-record Cursor(long epoch, long number, String check, TypeFilter filter) {
-  /** The check of a number whose event is no longer stored. */
-  static final String UNCHECKED = "0";
-
+record Cursor(
+    long epoch,
+    long number,
+    Point furthest,
+    Reader.Start start,
+    TypeFilter filter,
+    String incarnation) {
   static final int LONGEST = 16_384;
 
-  private static final int HASH_CHARACTERS = 24;
+  private static final int HASH_CHARACTERS = 16;
   private static final Pattern TEXT =
-      Pattern.compile("(\\d{1,18})\\.(\\d{1,18})\\.([0-9a-f]+)\\.([^.]*)\\.[0-9a-f]+");
+      Pattern.compile(
+          "(N)\\.(N)\\.(N)\\.([^.]*)\\.(N)\\.(N)\\.(\\w+)\\.(\\w+)\\.\\w+"
+              .replace("N", "\\d{1,18}"));
 
   static Optional<Cursor> parse(String text) {
-    return Optional.of(TEXT.matcher(text))
-        .filter(Matcher::matches)
-        .map(parts ->
+    var parts = TEXT.matcher(text);
+    IntToLongFunction number = group -> Long.parseLong(parts.group(group));
+    return parts.matches()
+        ? Optional.of(
             new Cursor(
-                Long.parseLong(parts.group(1)),
-                Long.parseLong(parts.group(2)),
-                parts.group(3),
-                TypeFilter.parse(parts.group(4))));
+                number.applyAsLong(1),
+                number.applyAsLong(2),
+                new Point(number.applyAsLong(6), parts.group(7)),
+                new Reader.Start(
+                    number.applyAsLong(3), Instant.ofEpochMilli(number.applyAsLong(5))),
+                TypeFilter.parse(parts.group(4)),
+                parts.group(8)))
+        : Optional.empty();
   }
 
   static String hash(String text) {
@@ -39,7 +56,18 @@ record Cursor(long epoch, long number, String check, TypeFilter filter) {
 
   /** The text ends with a signature, which only this database and its copies can make. */
   String text(String key) {
-    var unsigned = epoch + "." + number + "." + check + "." + filter;
+    var unsigned =
+        Stream.of(
+                epoch,
+                number,
+                start.number(),
+                filter,
+                start.at().toEpochMilli(),
+                furthest.number(),
+                furthest.check(),
+                incarnation)
+            .map(String::valueOf)
+            .collect(joining("."));
     return unsigned + "." + hash(key + Digest.of(key + unsigned));
   }
 }

@@ -94,7 +94,7 @@ public record FeedRoutes(Fetching fetching) {
 
   private ObjectNode json(Page page) {
     var body = ProducerJson.object().put("source", fetching.producer().source().value());
-    body.put("cursor", page.cursor()).put("lag", page.lag());
+    body.put("cursor", page.cursor()).put("lag", page.lag()).put("forgotten", page.hasForgotten());
     var definitions = body.putArray("definitions");
     page.definitions()
         .forEach(each ->

@@ -1,17 +1,19 @@
 package dev.inorder.producer.feed;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /** The table {@code feed_run}, which maps the feed's numbers to the outbox's positions. */
 public final class FeedRunTable {
   /** The last number, as a scalar query. */
-  public static final String HEAD =
+  static final String HEAD =
       "coalesce((SELECT first_number + length - 1 FROM feed_run ORDER BY first_number DESC LIMIT 1), 0)";
 
   private static final String FROM_NUMBER =
@@ -33,11 +35,11 @@ public final class FeedRunTable {
       ) AS step\
       """;
 
-  private static final String COMMIT =
+  private static final String COMMITTED_AT =
       """
-      SELECT event_id, committed_at FROM outbox WHERE position = ?1
+      SELECT committed_at FROM outbox WHERE position = ?1
       UNION ALL
-      SELECT event_id, committed_at FROM typed_archive WHERE position = ?1\
+      SELECT committed_at FROM typed_archive WHERE position = ?1\
       """;
 
   private FeedRunTable() {}
@@ -60,30 +62,70 @@ public final class FeedRunTable {
     return view.list(FROM_NUMBER, clipped, first, last).stream().flatMap(List::stream).toList();
   }
 
-  /** See {@link Cursor#check}. */
-  static String check(Snapshot view, long number) {
-    return slots(view, number, number).stream()
-        .findFirst()
-        .flatMap(slot ->
-            view.find(
-                COMMIT,
-                row -> Cursor.hash(slot.token + " " + row.text(1) + " " + row.integer(2)),
-                slot.position))
-        .orElse(Cursor.UNCHECKED);
+  /** The time of a commit identifies it where the run has no token, as on SQLite. */
+  static Point point(Snapshot view, long number) {
+    var check =
+        slots(view, number, number).stream()
+            .findFirst()
+            .flatMap(slot ->
+                slot.token.isEmpty()
+                    ? view.find(COMMITTED_AT, row -> "at " + row.integer(1), slot.position)
+                    : Optional.of(slot.token));
+    return new Point(number, check.map(Cursor::hash).orElse(Point.UNCHECKED));
+  }
+
+  /**
+   * Requires that the feed has not been rolled back behind a point.
+   *
+   * @throws StorageUnavailable if it has
+   */
+  public static void require(Snapshot view, Point point) {
+    var found = point(view, point.number());
+    boolean isUnchecked = List.of(found.check(), point.check()).contains(Point.UNCHECKED);
+    if (isUnchecked ? point.number() > head(view) : !found.equals(point)) {
+      throw new StorageUnavailable("the database was replaced during the request");
+    }
+  }
+
+  public static long head(Snapshot view) {
+    return view.one("SELECT " + HEAD, row -> row.integer(1));
   }
 
   /** When the event with a number was committed. */
   public static Optional<Instant> committedAt(Snapshot view, long number) {
     return slots(view, number, number).stream()
         .findFirst()
-        .flatMap(slot -> view.find(COMMIT, row -> row.time(2), slot.position))
+        .flatMap(slot -> view.find(COMMITTED_AT, row -> row.time(1), slot.position))
         .flatMap(time -> time);
   }
 
-  /** The number of an event; the largest one while it has none. */
+  /** The last of the first numbers whose event was committed by a time. */
+  static long lastCommittedBy(Snapshot view, Instant time, long numbers) {
+    return last(numbers, number -> committedAt(view, number).filter(time::isBefore).isEmpty());
+  }
+
+  /** The number of an event: the largest one while it has none, and 0 if its row is gone. */
   public static long numberOf(Snapshot view, FlowId flow, long seq) {
     return view.find(NUMBER_OF_STEP, row -> row.integer(1), flow.value(), seq)
-        .filter(number -> number > 0)
-        .orElse(Long.MAX_VALUE);
+        .map(number -> number == 0 ? Long.MAX_VALUE : number)
+        .orElse(0L);
+  }
+
+  /**
+   * A binary search for the last of 1 to {@code most} that passes a test which the later ones fail;
+   * 0 if none does.
+   */
+  public static long last(long most, LongPredicate test) {
+    long low = most == 0 || test.test(most) ? most : 0;
+    long high = most;
+    while (high - low > 1) {
+      long middle = (low + high) / 2;
+      if (test.test(middle)) {
+        low = middle;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 }

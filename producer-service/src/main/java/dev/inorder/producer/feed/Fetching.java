@@ -7,6 +7,7 @@ import dev.inorder.producer.reader.Readers;
 import dev.inorder.producer.recovery.Recovery;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -44,15 +45,20 @@ public record Fetching(
       return new FetchOutcome.AnotherSource(caller.source().get());
     }
     long seen = head.begin();
+    if (request.cursor().isEmpty()) {
+      head.catchUp();
+    }
     var place = feed.locate(request);
-    var reader = place.reader().or(() -> create(request, place));
+    var reader = place.reader().or(() -> readers.create(newReader(request, place)));
     if (reader.isEmpty()) {
       return new FetchOutcome.TooManyReaders();
     }
     if (!reader.get().consumer().equals(caller.consumer())) {
       return new FetchOutcome.AnotherConsumer(reader.get());
     }
-    place.lostIn().ifPresent(epoch -> recovery.lost(epoch, "reader " + caller.name()));
+    if (place.status() == Feed.Status.LOST) {
+      recovery.lost(place.cursor().orElseThrow().epoch(), "reader " + caller.name());
+    }
     return isRestored(request, place)
         ? new FetchOutcome.Restored()
         : serve(request, place, reader.get(), seen);
@@ -72,25 +78,18 @@ public record Fetching(
     }
   }
 
-  private Optional<Reader> create(Fetch request, Feed.Place place) {
-    boolean isNew = request.cursor().isEmpty();
-    long start = 0;
-    if (request.isFromNow() && isNew) {
-      head.catchUp();
-      start = feed.locate(request).head();
-    } else if (request.isFromNow()) {
-      start = place.shared();
-    }
+  private Reader newReader(Fetch request, Feed.Place place) {
+    var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    long start = request.isFromNow() ? place.start() : 0;
     var caller = request.caller();
-    return readers.create(
-        new Reader(
-            caller.name(),
-            caller.consumer(),
-            request.filter(),
-            caller.url(),
-            start,
-            new Reader.Progress(isNew ? start : place.shared(), start, 0, clock.instant()),
-            Optional.empty()));
+    return new Reader(
+        caller.name(),
+        caller.consumer(),
+        request.filter(),
+        caller.url(),
+        new Reader.Start(start, now),
+        new Reader.Progress(start, start, 0, now),
+        Optional.empty());
   }
 
   /** A restored producer serves nobody, and notes who has events that it lost. */
@@ -99,11 +98,10 @@ public record Fetching(
         .epoch()
         .restored()
         .ifPresent(restored -> {
-          boolean isAhead = !request.cursor().isEmpty() && place.held().isEmpty();
           readers.compared(
               request.caller().name(),
               request.caller().url(),
-              new Reader.Comparison(restored.since(), isAhead),
+              new Reader.Comparison(restored.since(), place.isAhead()),
               clock.instant());
           confirmUpgrade();
         });
@@ -113,13 +111,15 @@ public record Fetching(
   private FetchOutcome serve(Fetch request, Feed.Place place, Reader reader, long seen)
       throws InterruptedException {
     boolean isWidened =
-        place.held().filter(cursor -> !cursor.filter().covers(request.filter())).isPresent();
-    boolean isLost = place.held().isEmpty() && !request.cursor().isEmpty();
+        place.cursor().filter(cursor -> !cursor.filter().covers(request.filter())).isPresent();
     long after =
-        place.held().isPresent() && !isWidened
-            ? place.shared()
-            : Math.max(reader.start(), isWidened ? 0 : place.shared());
-    if (isLost) {
+        isWidened
+            ? reader.start().number()
+            : place.status() == Feed.Status.HELD
+                ? place.shared()
+                : Math.max(
+                    reader.start().number(), Math.min(place.shared(), reader.progress().fetched()));
+    if (place.isAhead()) {
       rewinds.accept(reader.name());
     }
     var contact =
@@ -128,18 +128,18 @@ public record Fetching(
             request.filter(),
             request.caller().url(),
             after,
+            place.anchor(),
             request.report(),
             clock.instant());
     var delay = delay(reader, contact);
     if (!delay.isPositive()) {
       record(contact);
     }
-    var idle =
-        place.idle().filter(_ -> after >= place.head() && !isWidened && request.flows().isEmpty());
-    if (idle.isPresent() && !await(seen, request.longestWait(), delay, contact)) {
-      return new FetchOutcome.Served(idle.get(), false);
+    if (place.idle().isPresent() && !await(seen, request.longestWait(), delay, contact)) {
+      return new FetchOutcome.Served(place.idle().get(), false);
     }
-    return new FetchOutcome.Served(feed.read(request, after), isLost || isWidened);
+    return new FetchOutcome.Served(
+        feed.read(request, place, reader, after), place.isAhead() || isWidened);
   }
 
   /** Waits for events, and records a contact that was put off when its time has come. */

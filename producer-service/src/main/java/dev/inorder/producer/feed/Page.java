@@ -12,11 +12,13 @@ import java.util.Optional;
  *
  * @param cursor where the reader goes on
  * @param lag how many numbers of the feed follow that cursor
- * @param ends of a fetch by seq, the last committed seq of each flow that was looked at
+ * @param hasForgotten whether the reader's voids and acknowledgements may be missing here
+ * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
  */
 record Page(
     String cursor,
     long lag,
+    boolean hasForgotten,
     List<Definition> definitions,
     List<Entry> entries,
     Map<FlowId, Long> ends) {

@@ -2,6 +2,7 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.producer.reader.Reader;
 import dev.inorder.producer.reader.ReaderTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -9,9 +10,15 @@ import dev.inorder.storage.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** The feed in the producer's database. */
-public record SqlFeed(Database database) implements Feed {
+/**
+ * The feed in the producer's database.
+ *
+ * @param incarnation that of the database
+ */
+public record SqlFeed(Database database, Supplier<String> incarnation) implements Feed {
   private static final String STATE =
       "SELECT cursor_key, (SELECT max(number) FROM epoch), " + FeedRunTable.HEAD + " FROM feed";
 
@@ -22,7 +29,9 @@ public record SqlFeed(Database database) implements Feed {
       WHERE epoch > ?1 AND EXISTS (SELECT 1 FROM epoch WHERE number = ?1)\
       """;
 
-  /** No reader's recorded cursor has moved since the state that was restored. */
+  /**
+   * The recorded cursor of a reader that is ahead has not moved since the state that was restored.
+   */
   private static final String OPEN_EPOCH =
       "INSERT INTO feed_epoch (epoch, start) SELECT ?, coalesce(min(fetched), 0) FROM reader";
 
@@ -45,58 +54,114 @@ public record SqlFeed(Database database) implements Feed {
     return database.poll(view -> locate(view, request), _ -> false);
   }
 
-  @Override
-  public Page read(Fetch request, long after) {
-    return database.read(view -> read(view, request, after));
-  }
-
-  private static Place locate(Snapshot view, Fetch request) {
+  private Place locate(Snapshot view, Fetch request) {
     var state = State.find(view);
-    var cursor = Cursor.parse(request.cursor());
-    var signed = cursor.filter(given -> given.text(state.key).equals(request.cursor()));
-    var held = signed.filter(given -> given.number() <= state.head && matches(view, given));
-    var lost = signed.filter(_ -> held.isEmpty());
-    long shared =
-        held.map(Cursor::number)
-            .or(() ->
-                lost.map(given ->
-                    Math.min(
-                        given.number(),
-                        view.one(SHARED_WITH_EPOCH, row -> row.integer(1), given.epoch()))))
-            .orElse(0L);
-    var idle =
-        held.filter(given -> given.number() == state.head && given.epoch() == state.epoch)
-            .filter(given ->
-                given.filter().equals(request.filter()) && missingTypes(view, request).isEmpty())
-            .map(_ -> new Page(request.cursor(), 0, List.of(), List.of(), Map.of()));
     var reader = ReaderTable.find(view, request.caller().name());
-    return new Place(reader, held, lost.map(Cursor::epoch), shared, state.head, idle);
+    var given = Cursor.parse(request.cursor());
+    var signed = given.filter(cursor -> cursor.text(state.key).equals(request.cursor()));
+    var held = signed.filter(cursor -> isHeld(view, state, cursor));
+    if (held.isPresent()) {
+      var cursor = held.get();
+      var idle =
+          reader
+              .filter(known ->
+                  cursor.equals(
+                      new Cursor(
+                          state.epoch,
+                          state.head,
+                          cursor.furthest(),
+                          known.start(),
+                          request.filter(),
+                          own())))
+              .filter(_ -> request.flows().isEmpty() && missingTypes(view, request).isEmpty())
+              .map(_ -> new Page(request.cursor(), 0, false, List.of(), List.of(), Map.of()));
+      return new Place(
+          reader,
+          signed,
+          Status.HELD,
+          cursor.number(),
+          cursor.start().number(),
+          cursor.furthest(),
+          idle);
+    }
+    boolean isLost =
+        signed
+            .filter(cursor -> cursor.incarnation().equals(own()) && cursor.epoch() >= state.epoch)
+            .isPresent();
+    var status = request.cursor().isEmpty() ? Status.NEW : isLost ? Status.LOST : Status.FOREIGN;
+    long shared =
+        signed.map(cursor -> Math.min(cursor.number(), sharedWith(view, cursor))).orElse(0L);
+    // Only a reader that joined after the backup lacks a row. What was committed since the restore
+    // is news to it.
+    long start =
+        given
+            .filter(_ -> reader.isEmpty())
+            .map(cursor ->
+                FeedRunTable.lastCommittedBy(
+                    view, cursor.start().at(), Math.min(cursor.start().number(), state.head)))
+            .orElse(status == Status.NEW ? state.head : 0);
+    return new Place(
+        reader,
+        signed,
+        status,
+        shared,
+        start,
+        FeedRunTable.point(view, state.head),
+        Optional.empty());
   }
 
-  private static boolean matches(Snapshot view, Cursor cursor) {
-    var check = FeedRunTable.check(view, cursor.number());
-    return check.equals(cursor.check())
-        || List.of(check, cursor.check()).contains(Cursor.UNCHECKED);
+  private static boolean isHeld(Snapshot view, State state, Cursor cursor) {
+    var furthest = cursor.furthest();
+    if (furthest.number() > state.head) {
+      return false;
+    }
+    var check = FeedRunTable.point(view, furthest.number()).check();
+    return List.of(check, furthest.check()).contains(Point.UNCHECKED)
+        ? cursor.epoch() == state.epoch || furthest.number() <= sharedWith(view, cursor)
+        : check.equals(furthest.check());
+  }
+
+  private static long sharedWith(Snapshot view, Cursor cursor) {
+    return view.one(SHARED_WITH_EPOCH, row -> row.integer(1), cursor.epoch());
   }
 
   /** Events follow only once the reader has every definition. */
-  private static Page read(Snapshot view, Fetch request, long after) {
-    var state = State.find(view);
-    var missing = missingTypes(view, request);
-    var definitions = definitions(view, missing);
-    var events = new SqlFeedEvents(view, request);
-    long last = after;
-    if (definitions.size() == missing.size()) {
-      request.flows().forEach(events::addFlow);
-      last = request.flows().isEmpty() ? events.addAfter(after) : after;
-    }
-    var cursor = new Cursor(state.epoch, last, FeedRunTable.check(view, last), request.filter());
-    return new Page(
-        cursor.text(state.key),
-        Math.max(0, state.head - last),
-        definitions,
-        events.entries(),
-        events.ends());
+  @Override
+  public Page read(Fetch request, Place place, Reader reader, long after) {
+    return database.read(view -> {
+      FeedRunTable.require(view, place.anchor());
+      var state = State.find(view);
+      var missing = missingTypes(view, request);
+      var definitions = definitions(view, missing);
+      var events = new SqlFeedEvents(view, request);
+      long last = after;
+      if (definitions.size() == missing.size()) {
+        request.flows().forEach((flow, seq) -> events.addFlow(flow, seq, after));
+        last = request.flows().isEmpty() ? events.addAfter(after) : after;
+      }
+      var furthest =
+          place.status() == Status.HELD && place.anchor().number() >= last
+              ? place.anchor()
+              : FeedRunTable.point(view, last);
+      var cursor = new Cursor(state.epoch, last, furthest, reader.start(), request.filter(), own());
+      boolean hasForgotten =
+          place.status() != Status.NEW
+              && place
+                  .cursor()
+                  .filter(old -> old.epoch() == state.epoch && old.start().equals(reader.start()))
+                  .isEmpty();
+      return new Page(
+          cursor.text(state.key),
+          Math.max(0, state.head - last),
+          hasForgotten,
+          definitions,
+          events.entries(),
+          events.ends());
+    });
+  }
+
+  private String own() {
+    return Cursor.hash(incarnation.get());
   }
 
   private static List<Map.Entry<String, String>> missingTypes(Snapshot view, Fetch request) {

@@ -123,15 +123,18 @@ final class SqlFeedEvents {
     return last;
   }
 
-  /** Adds a flow's share of the page. A flow that the filter excludes has no events. */
-  void addFlow(FlowId id, long afterSeq) {
+  /** Adds a flow's share of the events up to a cursor. A flow that the filter excludes has none. */
+  void addFlow(FlowId id, long afterSeq, long cursor) {
     if (isFull()) {
       return;
     }
     var flow = FlowTable.find(view, id).filter(found -> matches(found.type().orElse("")));
-    ends.put(id, flow.map(Flow::seq).orElse(0L));
-    if (flow.isPresent()) {
-      long last = afterSeq + Math.max(1, request.limit() / request.flows().size());
+    long end =
+        FeedRunTable.last(
+            flow.map(Flow::seq).orElse(0L), seq -> FeedRunTable.numberOf(view, id, seq) <= cursor);
+    ends.put(id, end);
+    if (end > afterSeq) {
+      long last = Math.min(end, afterSeq + Math.max(1, request.limit() / request.flows().size()));
       view.list(ROWS_OF_FLOW, Stored::read, id.value(), afterSeq + 1, last).stream()
           .sorted(comparingLong(Stored::seq))
           .takeWhile(_ -> !isFull())

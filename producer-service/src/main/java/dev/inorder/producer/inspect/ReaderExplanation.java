@@ -19,7 +19,7 @@ final class ReaderExplanation {
         .filter(reader -> reader.stalled().isPresent() || reader.applied() < report.flow().seq())
         .min(
             comparing((ReaderProgress reader) -> reader.stalled().isEmpty())
-                .thenComparing(ReaderProgress::applied))
+                .thenComparingLong(ReaderProgress::applied))
         .map(reader ->
             reader
                 .stalled()

@@ -11,18 +11,23 @@ import java.util.Optional;
  *
  * @param consumer the identity of its database
  * @param url where its consumer listens, as seen from here
- * @param start it reads the events after this number
  */
 public record Reader(
     String name,
     String consumer,
     TypeFilter filter,
     Optional<String> url,
-    long start,
+    Start start,
     Progress progress,
     Optional<Comparison> comparison) {
   /** A live reader fetches more often than this. */
   public static final Duration SILENCE = Duration.ofSeconds(30);
+
+  /**
+   * The reader reads the events after a number. Its row was created at that time, in whole
+   * milliseconds.
+   */
+  public record Start(long number, Instant at) {}
 
   /**
    * What it last reported.

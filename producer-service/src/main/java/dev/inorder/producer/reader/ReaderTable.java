@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class ReaderTable {
   private static final String SELECT =
       """
-      SELECT name, consumer, types, url, start, fetched, proven, stalled_flows, seen_at, restored_at, ahead FROM reader\
+      SELECT name, consumer, types, url, start, fetched, proven, stalled_flows, seen_at, restored_at, ahead, created_at FROM reader\
       """;
 
   private static final String FIND = SELECT + " WHERE name = ?";
@@ -20,8 +20,8 @@ public final class ReaderTable {
 
   private static final String ADD =
       """
-      INSERT INTO reader (name, consumer, types, url, start, fetched, proven, stalled_flows, seen_at)
-      VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?)\
+      INSERT INTO reader (name, consumer, types, url, start, fetched, proven, stalled_flows, seen_at, created_at)
+      VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?, ?)\
       """;
 
   private static final String MOVE =
@@ -49,10 +49,11 @@ public final class ReaderTable {
         reader.consumer(),
         reader.filter().toString(),
         reader.url(),
-        reader.start(),
+        reader.start().number(),
         progress.fetched(),
         progress.proven(),
-        progress.seenAt().toEpochMilli());
+        progress.seenAt().toEpochMilli(),
+        reader.start().at().toEpochMilli());
   }
 
   static void move(Transaction tx, Readers.Contact contact, long proven) {
@@ -92,7 +93,7 @@ public final class ReaderTable {
         row.text(2),
         TypeFilter.parse(row.text(3)),
         row.optionalText(4),
-        row.integer(5),
+        new Reader.Start(row.integer(5), row.time(12).orElseThrow()),
         new Reader.Progress(
             row.integer(6), row.integer(7), row.integer(8), row.time(9).orElseThrow()),
         row.time(10).map(at -> new Reader.Comparison(at, row.flag(11))));

@@ -2,6 +2,7 @@ package dev.inorder.producer.reader;
 
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.producer.feed.Point;
 import dev.inorder.producer.feed.TypeFilter;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +35,7 @@ public interface Readers {
       TypeFilter filter,
       Optional<String> url,
       long fetched,
+      Point anchor,
       ReaderReport report,
       Instant at) {}
 

@@ -31,8 +31,8 @@ public final class SqlReaderProgress {
   private List<ReaderProgress> ofType(String type) {
     var readers =
         ReaderTable.all(view).stream()
-            .filter(
-                reader -> reader.filter().matches(type) && numberOf(flow.seq()) > reader.start())
+            .filter(reader ->
+                reader.filter().matches(type) && numberOf(flow.seq()) > reader.start().number())
             .toList();
     if (readers.isEmpty()) {
       return List.of();
@@ -46,9 +46,9 @@ public final class SqlReaderProgress {
 
   private ReaderProgress progress(
       Reader reader, Optional<BehindFlow> behind, List<ReaderFlowTable.Decided> decisions) {
-    long seq = lastSeqUpTo(reader.progress().proven());
+    long seq = FeedRunTable.last(flow.seq(), each -> numberOf(each) <= reader.progress().proven());
     // A reader that started midway has none of the flow until it has met a later event.
-    long read = seq > 0 && numberOf(seq) > reader.start() ? seq : 0;
+    long read = seq > 0 && numberOf(seq) > reader.start().number() ? seq : 0;
     long accepted = Math.min(read, behind.map(BehindFlow::accepted).orElse(read));
     long applied = Math.min(accepted, behind.map(BehindFlow::applied).orElse(read));
     Function<String, List<Long>> seqs =
@@ -64,21 +64,6 @@ public final class SqlReaderProgress {
         behind.filter(BehindFlow::isStalled),
         seqs.apply(ReaderProgress.VOID),
         seqs.apply(ReaderProgress.ACKNOWLEDGE));
-  }
-
-  /** A binary search, since a flow's numbers rise with its seqs. */
-  private long lastSeqUpTo(long number) {
-    long low = numberOf(flow.seq()) <= number ? flow.seq() : 0;
-    long high = flow.seq();
-    while (high - low > 1) {
-      long middle = (low + high) / 2;
-      if (numberOf(middle) <= number) {
-        low = middle;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
   }
 
   private long numberOf(long seq) {

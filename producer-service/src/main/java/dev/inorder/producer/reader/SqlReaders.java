@@ -19,7 +19,6 @@ import java.util.Optional;
 
 /** The readers in the producer's database. */
 public record SqlReaders(Database database, FeedHead head) implements Readers {
-  private static final String HEAD = "SELECT " + FeedRunTable.HEAD;
 
   @Override
   public List<Reader> all() {
@@ -37,7 +36,7 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
   }
 
   private static List<Status> list(Snapshot view, Optional<String> name, int flowLimit) {
-    long head = view.one(HEAD, row -> row.integer(1));
+    long head = FeedRunTable.head(view);
     return ReaderTable.all(view).stream()
         .filter(reader -> name.orElse(reader.name()).equals(reader.name()))
         .map(reader -> status(view, reader, head, flowLimit))
@@ -95,6 +94,10 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
    * unless the reader has gone back.
    */
   private static boolean record(Transaction tx, Reader reader, Contact contact) {
+    // A cursor that has not moved was checked when it was recorded.
+    if (contact.fetched() != reader.progress().fetched()) {
+      FeedRunTable.require(tx, contact.anchor());
+    }
     var report = contact.report();
     var progress = reader.progress();
     boolean isEarlierProofKept = !report.isComplete() && contact.fetched() >= progress.fetched();

@@ -91,11 +91,14 @@ public final class Recovery {
     compared = true;
   }
 
-  /** Notes that a reader has a signed cursor of some epoch whose event is not here. */
+  /**
+   * Notes that a reader has a cursor that this database issued in some epoch, and whose event is
+   * not here.
+   */
   public synchronized void lost(long inEpoch, String reader) {
     lookAgain();
     latestEpoch = Math.max(latestEpoch, inEpoch);
-    if (inEpoch == epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
+    if (inEpoch >= epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
       takeUp(
           epochs.restored(
               epoch, reader + " has read events that are no longer in the feed", clock.instant()));

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * number: of two that do so at once, one violates the primary key and runs again.
  */
 public final class SharedNumbering implements Numbering {
-  /** Positions after the numbered ones that one transaction looks at. */
+  /** Positions that one statement looks at. */
   private static final int POSITIONS = 100_000;
 
   private static final String STATE =
@@ -54,13 +54,15 @@ public final class SharedNumbering implements Numbering {
           ) AS first\
           """);
 
-  /** Each hole ends where a numbered run begins. */
+  /** The holes from position ?3 on that end where a run begins after ?1 and up to ?2. */
   private static final String IN_HOLES =
       RUNS.formatted(
           """
-          SELECT greatest(lag(first_position + length) OVER (ORDER BY first_position), ?1) AS first, first_position - 1 AS last
-          FROM feed_run
-          WHERE first_position BETWEEN coalesce((SELECT max(first_position) FROM feed_run WHERE first_position <= ?1), 0) AND ?2 + 1\
+          SELECT * FROM (
+            SELECT greatest(lag(first_position + length) OVER (ORDER BY first_position), ?3) AS first, first_position - 1 AS last
+            FROM feed_run
+            WHERE first_position BETWEEN coalesce((SELECT max(first_position) FROM feed_run WHERE first_position <= ?1), 0) AND ?2
+          ) AS hole WHERE first <= last AND last >= ?1\
           """);
 
   private static final String OWN_ID = "SELECT CAST(CAST(pg_current_xact_id() AS text) AS bigint)";
@@ -132,12 +134,12 @@ public final class SharedNumbering implements Numbering {
   private static Pass number(Transaction tx) {
     tx.reusePlans();
     var state = tx.one(STATE, State::read);
-    Row.Reader<Run> reader = row -> new Run(row.integer(1), row.integer(2));
+
     List<Run> runs = new ArrayList<>();
     state.open.spans().stream()
         .filter(span -> span.mayHaveGrown(state.seen))
-        .forEach(span -> runs.addAll(tx.list(IN_HOLES, reader, span.first(), span.last())));
-    var tail = tx.list(AFTER_TOP, reader, state.open.top(), POSITIONS);
+        .forEach(span -> runs.addAll(search(tx, span)));
+    var tail = tx.list(AFTER_TOP, SharedNumbering::run, state.open.top(), POSITIONS);
     runs.addAll(tail);
     if (runs.isEmpty()) {
       return new Pass(state, state.head, false);
@@ -159,5 +161,24 @@ public final class SharedNumbering implements Numbering {
     }
     tx.deferAll(ADD, rows);
     return new Pass(state, head, open.top() < state.lastPosition);
+  }
+
+  /** In parts, because the span of a transaction that was open for hours has millions of runs. */
+  private static List<Run> search(Transaction tx, OpenSpans.Span span) {
+    List<Run> runs = new ArrayList<>();
+    for (long from = span.first(); from <= span.last(); from += POSITIONS) {
+      runs.addAll(
+          tx.list(
+              IN_HOLES,
+              SharedNumbering::run,
+              from,
+              Math.min(from + POSITIONS, span.last() + 1),
+              span.first()));
+    }
+    return runs;
+  }
+
+  private static Run run(Row row) {
+    return new Run(row.integer(1), row.integer(2));
   }
 }

@@ -31,6 +31,7 @@ CREATE TABLE reader (
   fetched       bigint   NOT NULL,
   proven        bigint   NOT NULL,
   stalled_flows bigint   NOT NULL,
+  created_at    bigint   NOT NULL,
   seen_at       bigint   NOT NULL,
   restored_at   bigint,
   ahead         smallint NOT NULL DEFAULT 0

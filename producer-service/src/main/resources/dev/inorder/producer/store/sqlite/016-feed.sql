@@ -29,6 +29,7 @@ CREATE TABLE reader (
   fetched       INTEGER NOT NULL,
   proven        INTEGER NOT NULL,
   stalled_flows INTEGER NOT NULL,
+  created_at    INTEGER NOT NULL,
   seen_at       INTEGER NOT NULL,
   restored_at   INTEGER,
   ahead         INTEGER NOT NULL DEFAULT 0

@@ -92,6 +92,26 @@ class SharedNumberingTest {
     assertThat(numbering.catchUp()).isEqualTo(31);
   }
 
+  @Test
+  void spanWiderThanOneStatementIsSearchedWhole() throws SQLException {
+    var slow = open();
+    var session = open();
+    for (int i = 0; i < 4; i++) {
+      append(slow, "slow" + i);
+      execute(
+          session,
+          "SELECT setval(pg_get_serial_sequence('outbox_log', 'position'), %d)"
+              .formatted((i + 1) * 99_999L));
+      append(slow, "far" + i);
+      append(session, "quick" + i).commit();
+      assertThat(numbering.catchUp()).isEqualTo(i + 1);
+    }
+    slow.commit();
+
+    assertThat(numbering.catchUp()).isEqualTo(12);
+    assertThat(numbered()).doesNotHaveDuplicates().hasSize(12);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void interleavedTransactionsAreNumberedOnceAndAfterWhatWasCommittedBeforeThem(long seed)
@@ -102,21 +122,23 @@ class SharedNumberingTest {
     Map<String, Integer> committedBefore = new HashMap<>();
     List<String> committed = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      open.put(open(), new ArrayList<>());
+      open();
     }
     for (int step = 0; step < 400; step++) {
       var session = sessions.get(random.nextInt(sessions.size()));
+      var own = open.computeIfAbsent(session, _ -> new ArrayList<>());
       int action = random.nextInt(10);
       if (action < 4) {
         append(session, "e" + step);
-        open.get(session).add("e" + step);
+        own.add("e" + step);
         committedBefore.put("e" + step, committed.size());
       } else if (action < 7) {
         session.commit();
-        committed.addAll(open.put(session, new ArrayList<>()));
+        committed.addAll(own);
+        own.clear();
       } else if (action < 8) {
         session.rollback();
-        open.get(session).clear();
+        own.clear();
       } else {
         assertThat(replicas.get(action % 2).catchUp()).isEqualTo(committed.size());
       }
@@ -129,7 +151,8 @@ class SharedNumberingTest {
       assertThat(
               numbered
                   .subList(0, i)
-                  .containsAll(committed.subList(0, committedBefore.get(numbered.get(i)))))
+                  .containsAll(
+                      committed.subList(0, committedBefore.getOrDefault(numbered.get(i), -1))))
           .isTrue();
     }
   }
