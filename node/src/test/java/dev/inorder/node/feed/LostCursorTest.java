@@ -100,7 +100,7 @@ class LostCursorTest extends Network {
     eventually(() -> assertThat(orders.producer("/readers/r").path("lag").asInt()).isZero());
 
     orders.inOutbox(
-        "DELETE FROM feed_run; DELETE FROM outbox_log; DELETE FROM flow_state; SELECT append('new', 'order.placed', '{}')");
+        "DELETE FROM feed_run; DELETE FROM outbox_log; DELETE FROM flow_state; SELECT append('new', 'order.placed', '{}') FROM generate_series(1, 2)");
 
     assertThat(waiting.join().status()).isEqualTo(503);
     assertThat(fetch(orders, cursor, "'max':1").json().path("code").asText()).isEqualTo("restored");
