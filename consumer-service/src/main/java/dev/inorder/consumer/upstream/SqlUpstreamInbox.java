@@ -10,7 +10,6 @@ import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.consumer.upstream.parking.ParkedTable;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FeedLimits;
-import dev.inorder.peer.Contact;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Sql;
