@@ -10,7 +10,6 @@ import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.LogMembers;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.InstantSource;
@@ -75,10 +74,7 @@ final class SubscriptionTelemetry {
   private void show(List<Subscription> all) {
     var names = all.stream().map(Subscription::name).collect(toSet());
     if (shown.retainAll(names)) {
-      registry.getMeters().stream()
-          .map(Meter::getId)
-          .filter(id -> id.getTag(LABEL) != null && !names.contains(id.getTag(LABEL)))
-          .forEach(registry::remove);
+      Gauges.retain(registry, LABEL, names);
     }
     names.stream().filter(shown::add).forEach(this::show);
   }

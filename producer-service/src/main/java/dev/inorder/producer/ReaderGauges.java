@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.producer.reader.Readers;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.InstantSource;
@@ -46,10 +45,7 @@ final class ReaderGauges {
 
   synchronized void show(Set<String> names) {
     if (shown.retainAll(names)) {
-      registry.getMeters().stream()
-          .map(Meter::getId)
-          .filter(id -> id.getTag(LABEL) != null && !names.contains(id.getTag(LABEL)))
-          .forEach(registry::remove);
+      Gauges.retain(registry, LABEL, names);
     }
     names.stream().filter(shown::add).forEach(this::show);
   }

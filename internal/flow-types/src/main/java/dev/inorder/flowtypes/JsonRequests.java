@@ -87,4 +87,10 @@ public final class JsonRequests {
         faults.stream().map(fault -> new Problem.At(fault.pointer(), fault.detail())).toList();
     return ProblemCode.INVALID_REQUEST.problem(where + " " + first.detail()).at(errors);
   }
+
+  /** An integer within bounds. */
+  public static Optional<Long> whole(Fields fields, String name, int least, int most) {
+    var rule = "must be an integer from " + least + " to " + most;
+    return fields.whole(name, rule, number -> least <= number && number <= most);
+  }
 }

@@ -74,16 +74,11 @@ public record RelayRoutes(
 
   private Response claim(Request request) throws InterruptedException {
     var fields = JsonRequests.fields(request, Set.of("max", "wait_ms"));
-    var most = whole(fields, "max", 1, Limits.BATCH_EVENTS);
-    var wait = whole(fields, "wait_ms", 0, LONGEST_WAIT_MS);
+    var most = JsonRequests.whole(fields, "max", 1, Limits.BATCH_EVENTS);
+    var wait = JsonRequests.whole(fields, "wait_ms", 0, LONGEST_WAIT_MS);
     JsonRequests.requireNone(fields.faults());
     return answer(
         dispatch.claim(Math.toIntExact(most.orElseThrow()), Duration.ofMillis(wait.orElseThrow())));
-  }
-
-  private static Optional<Long> whole(Fields fields, String name, int least, int most) {
-    var rule = "must be an integer from " + least + " to " + most;
-    return fields.whole(name, rule, number -> least <= number && number <= most);
   }
 
   private Response answer(Claim claim) {

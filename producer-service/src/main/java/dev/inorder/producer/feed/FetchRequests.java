@@ -150,12 +150,7 @@ final class FetchRequests {
 
   private Optional<Integer> whole(String name, int least, int most) {
     return fields.has(name)
-        ? fields
-            .whole(
-                name,
-                "must be an integer from " + least + " to " + most,
-                number -> least <= number && number <= most)
-            .map(Math::toIntExact)
+        ? JsonRequests.whole(fields, name, least, most).map(Math::toIntExact)
         : Optional.empty();
   }
 

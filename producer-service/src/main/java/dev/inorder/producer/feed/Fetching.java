@@ -112,13 +112,7 @@ public record Fetching(
       throws InterruptedException {
     boolean isWidened =
         place.cursor().filter(cursor -> !cursor.filter().covers(request.filter())).isPresent();
-    long after =
-        isWidened
-            ? reader.start().number()
-            : place.status() == Feed.Status.HELD
-                ? place.shared()
-                : Math.max(
-                    reader.start().number(), Math.min(place.shared(), reader.progress().fetched()));
+    long after = isWidened ? reader.start().number() : continuation(place, reader);
     if (place.isAhead()) {
       rewinds.accept(reader.name());
     }
@@ -140,6 +134,15 @@ public record Fetching(
     }
     return new FetchOutcome.Served(
         feed.read(request, place, reader, after), place.isAhead() || isWidened);
+  }
+
+  /**
+   * A cursor that is not held goes back to what is known to be shared, but not behind the start.
+   */
+  private static long continuation(Feed.Place place, Reader reader) {
+    return place.status() == Feed.Status.HELD
+        ? place.shared()
+        : Math.max(reader.start().number(), Math.min(place.shared(), reader.progress().fetched()));
   }
 
   /** Waits for events, and records a contact that was put off when its time has come. */

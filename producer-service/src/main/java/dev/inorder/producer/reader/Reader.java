@@ -2,7 +2,6 @@ package dev.inorder.producer.reader;
 
 import dev.inorder.producer.feed.TypeFilter;
 import dev.inorder.producer.recovery.Epoch;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -20,8 +19,6 @@ public record Reader(
     Start start,
     Progress progress,
     Optional<Comparison> comparison) {
-  /** A live reader fetches more often than this. */
-  public static final Duration SILENCE = Duration.ofSeconds(30);
 
   /**
    * The reader reads the events after a number. Its row was created at that time, in whole

@@ -1,12 +1,14 @@
 package dev.inorder.kit.operations;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -81,5 +83,13 @@ public final class Gauges<T> {
                     ? last
                     : CompletableFuture.failedFuture(failure));
     return reading;
+  }
+
+  /** Removes the meters that have a label with any other value than these. */
+  public static void retain(MeterRegistry registry, String label, Set<String> values) {
+    registry.getMeters().stream()
+        .map(Meter::getId)
+        .filter(id -> id.getTag(label) != null && !values.contains(id.getTag(label)))
+        .forEach(registry::remove);
   }
 }
