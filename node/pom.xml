@@ -33,6 +33,15 @@
       <groupId>dev.inorder</groupId>
       <artifactId>node-file</artifactId>
     </dependency>
+    <!-- Test fixtures need these two as well, and would otherwise move them in the jar's class path. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
