@@ -1,12 +1,12 @@
 package dev.inorder.client;
 
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An applied event, as a subscription hands it out. The last three components are its context,
- * which {@link #equals} ignores, so that all attempts at one event are equal.
+ * An applied event, as a subscription hands it out. Its context ({@link #committedAt}, {@link
+ * #traceparent} and {@link #attempt}) is not among its components, so all attempts at one event are
+ * equal.
  *
  * @param source the upstream's name, or else the producer's ID; null until a relay has named it
  * @param flowId the flow, unique within its source
@@ -15,10 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param kind such as {@code order.paid}
  * @param schema the version of the payload's schema
  * @param payload a JSON object in canonical form, with exact numbers
- * @param committedAt when the producer committed it; null if that is not known
- * @param traceparent the W3C trace context of its append; null if it has none
- * @param attempt 1, plus the failed attempts that the consumer has counted; 0 if the consumer is
- *     too old to tell
  */
 public record ReceivedEvent(
     @Nullable String source,
@@ -27,12 +23,9 @@ public record ReceivedEvent(
     String eventId,
     String kind,
     int schema,
-    String payload,
-    @Nullable Instant committedAt,
-    @Nullable String traceparent,
-    int attempt) {
+    String payload) {
 
-  /** An event whose context is not known. */
+  /** An event with its context. */
   public ReceivedEvent(
       @Nullable String source,
       String flowId,
@@ -40,24 +33,26 @@ public record ReceivedEvent(
       String eventId,
       String kind,
       int schema,
-      String payload) {
-    this(source, flowId, seq, eventId, kind, schema, payload, null, null, 0);
+      String payload,
+      @Nullable Instant committedAt,
+      @Nullable String traceparent,
+      int attempt) {
+    this(source, flowId, seq, eventId, kind, schema, payload);
+    new ReceivedContext(committedAt, traceparent, attempt).attachTo(this);
   }
 
-  @Override
-  public boolean equals(@Nullable Object object) {
-    return object instanceof ReceivedEvent other
-        && Objects.equals(source, other.source)
-        && Objects.equals(flowId, other.flowId)
-        && seq == other.seq
-        && Objects.equals(eventId, other.eventId)
-        && Objects.equals(kind, other.kind)
-        && schema == other.schema
-        && Objects.equals(payload, other.payload);
+  /** When the producer committed it; null if that is not known. */
+  public @Nullable Instant committedAt() {
+    return ReceivedContext.of(this).committedAt();
   }
 
-  @Override
-  public int hashCode() {
-    return Objects.hash(source, flowId, seq, eventId, kind, schema, payload);
+  /** The W3C trace context of its append; null if it has none. */
+  public @Nullable String traceparent() {
+    return ReceivedContext.of(this).traceparent();
+  }
+
+  /** 1, plus the failed attempts that the consumer has counted; 0 if it is too old to tell. */
+  public int attempt() {
+    return ReceivedContext.of(this).attempt();
   }
 }
