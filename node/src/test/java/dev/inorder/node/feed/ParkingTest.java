@@ -63,6 +63,38 @@ class ParkingTest extends Network {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
+  void lastEventWithDamagedFlowIdAndBodyParksItsFlow(Engine engine) throws Exception {
+    var orders = orders(engine);
+    orders.append("order.noted", "A", 1, 2);
+    orders.inOutbox(
+        "UPDATE outbox SET flow_id = 'Z', body = substr(body, 1, 20) WHERE event_id = 'A-2'");
+
+    var payments = reader(engine, "payments", orders, BEGINNING);
+
+    eventually(() ->
+        assertThat(payments.consumer("/health/ready").path("parked_flows").asInt()).isEqualTo(1));
+    assertThat(payments.consumer("/parked/A?source=orders").path("seq").asInt()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void damagedSeqKeepsNoEventFromAReaderThatStartsNow(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var payments = reader(engine, "payments", orders, "from: now");
+    payments.stop();
+    orders.append("order.noted", "A", 1, 2);
+    orders.inOutbox("UPDATE outbox SET seq = 7 WHERE event_id = 'A-1'");
+    payments.restart();
+    eventually(() ->
+        assertThat(payments.consumer("/health/ready").path("parked_flows").asInt()).isEqualTo(1));
+
+    orders.inOutbox("UPDATE outbox SET seq = 1 WHERE event_id = 'A-1'");
+
+    eventually(() -> assertThat(payments.handled("orders", "A")).containsExactly("A-1", "A-2"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
   void overfullFlowIsFetchedBySeqOnceItCanBeApplied(Engine engine) throws Exception {
     var orders = orders(engine);
     var payments = node(engine, "payments");

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparingLong;
 
 import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Digest;
+import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
@@ -58,6 +59,9 @@ final class SqlFeedEvents {
       SELECT digest, actor, reason, 1 FROM reader_decision WHERE flow_id IN (?1) AND reader = ?2 AND act = 'void'
       ORDER BY 4\
       """;
+
+  private static final String FLOW_OF_HISTORY =
+      "SELECT flow_id, coalesce(type, '') FROM flow WHERE history = ? LIMIT 1";
 
   private final Snapshot view;
   private final Fetch request;
@@ -171,17 +175,7 @@ final class SqlFeedEvents {
 
   private Optional<Page.Entry> entry(Stored row, String body, Map<String, Signature> voids) {
     if (row.type.isEmpty()) {
-      // The row's flow ID is damaged, so only the body can say which flow has to wait.
-      return StoredBody.parse(body)
-          .filter(event -> matches(event.kind().type().orElse("")))
-          .map(event ->
-              new Page.Entry(
-                  event.flowId(),
-                  event.seq(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty()));
+      return withoutFlow(row, body);
     }
     var flow = new FlowId(row.flow);
     var intact =
@@ -196,11 +190,42 @@ final class SqlFeedEvents {
     return Optional.of(
         new Page.Entry(
             flow,
-            row.seq,
+            intact.isPresent() ? row.seq : lowestSeq(row, body),
             intact,
             row.history,
             row.committedAt,
             row.trace.flatMap(TraceParent::parse)));
+  }
+
+  /**
+   * The row's flow ID is damaged, so the body or the history has to say which flow must wait. The
+   * history finds only a flow's last event, but a later one shows the gap by itself.
+   */
+  private Optional<Page.Entry> withoutFlow(Stored row, String body) {
+    record Owner(FlowId flow, String type) {}
+    return StoredBody.parse(body)
+        .map(event -> new Owner(event.flowId(), event.kind().type().orElse("")))
+        .or(() ->
+            view.find(
+                FLOW_OF_HISTORY,
+                found -> new Owner(new FlowId(found.text(1)), found.text(2)),
+                row.history))
+        .filter(owner -> matches(owner.type))
+        .map(owner ->
+            new Page.Entry(
+                owner.flow,
+                lowestSeq(row, body),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
+  }
+
+  /**
+   * Either may be the damaged one, and a reader from now hands out nothing before its first seq.
+   */
+  private static long lowestSeq(Stored row, String body) {
+    return Math.min(row.seq, StoredBody.parse(body).map(Event::seq).orElse(row.seq));
   }
 
   private boolean matches(String type) {
