@@ -3,6 +3,7 @@ package dev.inorder.producer.dispatch.postgres;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.storage.TextArray;
+import dev.inorder.storage.postgres.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,15 +36,6 @@ record CommitCursor(List<Range> ranges) {
     }
   }
 
-  /** A PostgreSQL snapshot: the first transaction ID in the future, and the open ones before. */
-  record Visibility(long next, List<Long> open) {
-    static Visibility parse(String snapshot) {
-      var parts = snapshot.split(":", -1);
-      var open = Stream.of(parts[2].split(",", -1)).filter(id -> !id.isEmpty());
-      return new Visibility(Long.parseLong(parts[1]), open.map(Long::valueOf).toList());
-    }
-  }
-
   static CommitCursor parse(String text) {
     if (text.isEmpty()) {
       return START;
@@ -62,14 +54,14 @@ record CommitCursor(List<Range> ranges) {
 
   /** The cursor after a query that has read everything it could see. */
   CommitCursor afterAll(Visibility seen) {
-    return after(seen.next, 0, seen);
+    return after(seen.next(), 0, seen);
   }
 
   /** The cursor after a query that has read what it could see up to a row. */
   CommitCursor after(long transaction, long position, Visibility seen) {
     List<Range> left = new ArrayList<>();
     for (var range : ranges) {
-      for (long open : seen.open) {
+      for (long open : seen.open()) {
         if (range.first <= open && open <= range.last && open < transaction) {
           left.add(new Range(open, 0, open));
         }

@@ -2,6 +2,7 @@ package dev.inorder.producer.feed.postgres;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.storage.postgres.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,21 +23,6 @@ record OpenSpans(long top, List<Span> spans) {
   record Span(long first, long last, long bound, long open) {
     boolean mayHaveGrown(Visibility seen) {
       return seen.openBelow(bound) != open;
-    }
-  }
-
-  /**
-   * A PostgreSQL snapshot: no transaction from {@code next} on has ended, nor have the listed ones.
-   */
-  record Visibility(long next, List<Long> open) {
-    static Visibility parse(String snapshot) {
-      var parts = snapshot.split(":", -1);
-      var open = Stream.of(parts[2].split(",", -1)).filter(id -> !id.isEmpty());
-      return new Visibility(Long.parseLong(parts[1]), open.map(Long::valueOf).toList());
-    }
-
-    long openBelow(long bound) {
-      return open.stream().filter(id -> id < bound).count() + Math.max(0, bound - next);
     }
   }
 

@@ -2,10 +2,10 @@ package dev.inorder.producer.feed.postgres;
 
 import dev.inorder.producer.feed.Numbering;
 import dev.inorder.producer.feed.postgres.OpenSpans.Run;
-import dev.inorder.producer.feed.postgres.OpenSpans.Visibility;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.postgres.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
