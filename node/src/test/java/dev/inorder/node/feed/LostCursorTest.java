@@ -85,6 +85,42 @@ class LostCursorTest extends Network {
     assertThat(orders.producer("/readers/r").path("ahead").asBoolean()).isTrue();
   }
 
+  @Test
+  void readerThatAResumeSentBackStillCountsAsAhead() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    orders.append("order.placed", "A", 1);
+    var first = backUp(orders);
+    var second = backUp(orders);
+    orders.append("order.placed", "lost", 1);
+    var lost = fetch(orders, "", "'max':9").json().path("cursor").asText();
+    first.call();
+    assertThat(fetch(orders, lost, "'max':1").status()).isEqualTo(503);
+    resume(orders);
+    orders.append("order.placed", "lost", 1);
+    var again = fetch(orders, lost, "'max':1").json();
+    assertThat(again.path("lag").asInt()).isEqualTo(1);
+
+    second.call();
+
+    assertThat(fetch(orders, again.path("cursor").asText(), "'max':1").status()).isEqualTo(503);
+    assertThat(orders.producer("/readers/r").path("ahead").asBoolean()).isTrue();
+  }
+
+  /** The statements leave what an upgrade does once the readers have confirmed it. */
+  @Test
+  void returnToTheDatabaseFromBeforeAnUpgradeIsNoticed() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    var restore = backUp(orders);
+    orders.stop();
+    orders.inOutbox("UPDATE identity SET incarnation = 'upgraded'");
+    orders.inOutbox("UPDATE epoch SET incarnation = 'upgraded'");
+    orders.restart().append("order.placed", "lost", 1);
+    var cursor = fetch(orders, "", "'max':1").json().path("cursor").asText();
+    assertThat(restore.call().producer("/epoch").has("restored")).isFalse();
+
+    assertThat(fetch(orders, cursor, "'max':1").json().path("code").asText()).isEqualTo("restored");
+  }
+
   /** The statements leave what a promoted asynchronous standby would have. */
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")

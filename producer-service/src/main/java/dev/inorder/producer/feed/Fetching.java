@@ -49,7 +49,7 @@ public record Fetching(
       head.catchUp();
     }
     var place = feed.locate(request);
-    var reader = place.reader().or(() -> readers.create(newReader(request, place)));
+    var reader = place.reader().or(() -> readers.create(newReader(request, place), place.anchor()));
     if (reader.isEmpty()) {
       return new FetchOutcome.TooManyReaders();
     }

@@ -84,9 +84,13 @@ public record SqlFeed(Database database, Supplier<String> incarnation) implement
           cursor.furthest(),
           idle);
     }
+    // A copy serves nobody before it has a later epoch. Another incarnation in this epoch is this
+    // database after an upgrade or a move.
     boolean isLost =
         signed
-            .filter(cursor -> cursor.incarnation().equals(own()) && cursor.epoch() >= state.epoch)
+            .filter(cursor ->
+                cursor.epoch() == state.epoch
+                    || (cursor.epoch() > state.epoch && cursor.incarnation().equals(own())))
             .isPresent();
     var status = request.cursor().isEmpty() ? Status.NEW : isLost ? Status.LOST : Status.FOREIGN;
     long shared =
@@ -139,8 +143,9 @@ public record SqlFeed(Database database, Supplier<String> incarnation) implement
         request.flows().forEach((flow, seq) -> events.addFlow(flow, seq, after));
         last = request.flows().isEmpty() ? events.addAfter(after) : after;
       }
+      // A reader that is sent back may have any event up to the head, which is then the anchor.
       var furthest =
-          place.status() == Status.HELD && place.anchor().number() >= last
+          place.status() != Status.NEW && place.anchor().number() >= last
               ? place.anchor()
               : FeedRunTable.point(view, last);
       var cursor = new Cursor(state.epoch, last, furthest, reader.start(), request.filter(), own());

@@ -16,7 +16,7 @@ public interface Readers {
   List<Status> list(Optional<String> name, int flowLimit);
 
   /** Returns the reader of that name, which may be an earlier one; empty if there are too many. */
-  Optional<Reader> create(Reader reader);
+  Optional<Reader> create(Reader reader, Point anchor);
 
   /** Returns whether the progress of any flow may have changed. */
   boolean record(Contact contact);

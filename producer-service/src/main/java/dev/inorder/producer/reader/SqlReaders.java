@@ -4,8 +4,10 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.peer.Contact;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRunTable;
+import dev.inorder.producer.feed.Point;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -43,8 +45,9 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
   }
 
   @Override
-  public Optional<Reader> create(Reader reader) {
+  public Optional<Reader> create(Reader reader, Point anchor) {
     return database.write(tx -> {
+      FeedRunTable.require(tx, anchor);
       var known = ReaderTable.find(tx, reader.name());
       if (known.isPresent() || ReaderTable.all(tx).size() >= FeedLimits.READERS) {
         return known;
