@@ -58,6 +58,7 @@ public final class Puller implements AutoCloseable {
   private long version = -1;
   private boolean isBusy = true;
   private boolean wasBySeq;
+  private boolean isFilterChecked;
   private Duration backoff = FIRST_BACKOFF;
 
   /** The pipeline that an upstream's events go into. */
@@ -112,6 +113,16 @@ public final class Puller implements AutoCloseable {
     }
   }
 
+  /**
+   * The types in the filter that the producer has not sent. They are mistyped, or still to come.
+   */
+  List<String> unknownTypes() {
+    return upstream.types().stream()
+        .filter(type -> target.get().types().findCached(type).isEmpty())
+        .sorted()
+        .toList();
+  }
+
   /** Ends the fetch, without waiting for the thread. */
   public void stop() {
     isClosed = true;
@@ -151,6 +162,10 @@ public final class Puller implements AutoCloseable {
       into.requireOnly(page.source());
     }
     page.definitions().forEach(definition -> register(into.types(), definition));
+    if (!isFilterChecked && page.definitions().isEmpty()) {
+      isFilterChecked = true;
+      unknownTypes().forEach(type -> events.accept(new UpstreamEvent.TypeUnknown(type)));
+    }
     isBusy =
         !page.cursor().equals(state.cursor())
             || !request.flows().isEmpty()

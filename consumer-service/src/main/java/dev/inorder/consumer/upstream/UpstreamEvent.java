@@ -13,6 +13,9 @@ public sealed interface UpstreamEvent {
   /** The filter was widened or the producer restored, so events are read again. */
   record Rewound() implements UpstreamEvent {}
 
+  /** The filter names a type that the producer does not have. */
+  record TypeUnknown(String type) implements UpstreamEvent {}
+
   record FlowParked(Parked flow) implements UpstreamEvent {}
 
   record DefinitionRefused(String type, String detail) implements UpstreamEvent {}

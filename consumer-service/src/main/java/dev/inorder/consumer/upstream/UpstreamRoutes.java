@@ -21,16 +21,21 @@ public record UpstreamRoutes(Optional<String> reader, Supplier<List<Puller>> pul
     var body = ConsumerJson.object();
     reader.ifPresent(name -> body.put("name", name));
     var items = body.putArray("items");
-    pullers.get().forEach(puller -> items.add(json(puller.upstream(), puller.status())));
+    pullers.get().forEach(puller -> items.add(json(puller)));
     return Response.json(200, body);
   }
 
-  private static ObjectNode json(Upstream upstream, UpstreamInbox.Status status) {
+  private static ObjectNode json(Puller puller) {
+    var upstream = puller.upstream();
+    var status = puller.status();
     var contact = status.contact();
     var body = ConsumerJson.object().put("name", upstream.name());
     upstream.remote().ifPresent(remote -> body.put("url", remote.url().toString()));
     body.put("from", status.from().orElse(upstream.from()).word());
     new TreeSet<>(upstream.types()).forEach(type -> body.withArrayProperty("types").add(type));
+    if (contact.at().isPresent() && contact.failure().isEmpty()) {
+      puller.unknownTypes().forEach(type -> body.withArrayProperty("unknown_types").add(type));
+    }
     status.source().ifPresent(source -> body.put("source", source.value()));
     body.put(
         "state",

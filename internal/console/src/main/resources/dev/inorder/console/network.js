@@ -51,11 +51,13 @@ export function upstreamTroubles(upstream) {
     error_since: since,
     parked_flows: parked,
     blocked_flows: blocked,
+    unknown_types: unknown,
   } = upstream;
   return [
     state === 'failing' && stopped('failing', { since, cause: error }),
     parked > 0 && stopped(plural(parked, 'parked flow')),
     blocked > 0 && stopped(plural(blocked, 'blocked flow')),
+    unknown && { level: 'gap', word: 'unknown type', cause: `It has no ${unknown.join(' or ')}.` },
     state === 'connecting' && { level: 'gap', word: 'connecting' },
   ].filter(Boolean);
 }

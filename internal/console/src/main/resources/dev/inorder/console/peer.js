@@ -102,7 +102,7 @@ const missing = (kind, name) =>
     answer(RESULT),
   );
 
-const filter = types => (types ? `the flow types ${types.join(', ')}` : 'all flow types');
+const filter = types => (types ? `the flow types ${types.join(', ')}` : 'all permitted types');
 
 const lastContact = at =>
   at ? el('span', 'Last contact ', ageOf(at), ' ago.') : 'No contact yet.';

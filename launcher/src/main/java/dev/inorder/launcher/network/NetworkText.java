@@ -92,9 +92,20 @@ public record NetworkText(Terminal terminal) {
                     each.has("last_contact") ? ago(each.path("last_contact")) + " ago" : "never"),
             Column.number("parked flows").at("/parked_flows"),
             Column.id("url").of(each -> each.path("url").asText("(own feed)")))
-        .withNote(NetworkText::failure)
+        .withNote(each -> each.has("unknown_types") ? unknownTypes(each) : failure(each))
         .add(upstreams)
         .linesOr("No upstreams.", terminal);
+  }
+
+  private static String unknownTypes(JsonNode upstream) {
+    return "Upstream %s has no flow type %s; check the spelling in its types."
+        .formatted(
+            upstream.path("name").asText(),
+            upstream
+                .path("unknown_types")
+                .valueStream()
+                .map(JsonNode::asText)
+                .collect(joining(" or ")));
   }
 
   /** Why an upstream cannot be read; empty if it can. */

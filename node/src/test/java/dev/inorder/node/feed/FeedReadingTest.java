@@ -115,6 +115,22 @@ class FeedReadingTest extends Network {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
+  void filterTypeThatTheProducerLacksIsNamedUntilItIsRegistered(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var payments = reader(engine, "payments", orders, "from: beginning, types: [order, refunds]");
+    assertThat(CommandRun.at(payments, "upstreams").ok()).contains("has no flow type refunds;");
+
+    orders.define("refunds", "").restart();
+
+    eventually(() -> {
+      var upstream = payments.upstream();
+      assertThat(upstream.path("state").asText()).isEqualTo("reading");
+      assertThat(upstream.has("unknown_types")).isFalse();
+    });
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
   void ownFeedAndAnUpstreamKeepEqualIdsAndTypesApart(Engine engine) throws Exception {
     var orders = orders(engine);
     var shop =
