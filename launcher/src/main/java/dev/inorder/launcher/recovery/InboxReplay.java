@@ -16,14 +16,13 @@ import dev.inorder.launcher.terminal.Output;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Commits the events in one consumer's inbox at a restored producer, with their flow types. */
 final class InboxReplay {
+  private static final Query ADVANCE = new Query("/flows/advance");
   private static final int BATCH_BYTES = Limits.BATCH_BYTES / 4;
   private static final int REFUSALS_SHOWN = 10;
 
@@ -31,12 +30,11 @@ final class InboxReplay {
 
   private final Server producer;
   private final Holder holder;
-  private final Output output;
+  private final TypeCopy types;
 
   /** By flow, the seq up to which a reader's events may be its own and not the producer's. */
   private final Map<String, Long> acknowledged = new HashMap<>();
 
-  private final Set<String> typesSeen = new HashSet<>();
   private long committed;
 
   // These describe the current pass only.
@@ -59,7 +57,7 @@ final class InboxReplay {
   InboxReplay(Server producer, Holder holder, Output output) {
     this.producer = producer;
     this.holder = holder;
-    this.output = output;
+    this.types = new TypeCopy(producer, holder, output);
     if (holder.reader.isPresent()) {
       holder
           .consumer
@@ -101,7 +99,7 @@ final class InboxReplay {
       open = open.stream().filter(each -> each.refused > 0).toList();
     } while (!open.isEmpty() && total(replays) > before);
     if (!open.isEmpty()) {
-      throw open.getFirst().refusal();
+      throw open.getFirst().refusal(total(replays));
     }
   }
 
@@ -114,24 +112,28 @@ final class InboxReplay {
    * order.
    */
   private void pass() {
-    var inbox = new Query("/inbox").with("source", holder.source);
     Map.copyOf(refusedAfterSeq)
-        .forEach((flow, seq) -> replay(inbox.with("flow_id", flow).with("after_seq", seq)));
+        .forEach((flow, seq) -> replay(inbox().with("flow_id", flow).with("after_seq", seq)));
     refused = 0;
     refusedIds.clear();
     refusedAfterSeq.clear();
-    replay(inbox);
+    replay(inbox());
   }
 
-  private CommandFailed refusal() {
+  private Query inbox() {
+    return new Query("/inbox").with("source", holder.source);
+  }
+
+  private CommandFailed refusal(long recommitted) {
     return refused(
-        ("the producer rejected %d of %s's events, such as %s (first error: %s); resolve"
-                + " them (see docs/stalled-flows.md) and run resume again, or use %s--as-it-is to resume without them")
+        ("the producer rejected %d of %s's events, such as %s (first error: %s), and recommitted %d other events; resolve"
+                + " them (see docs/operations.md) and run resume again, or use %s--as-it-is to resume without them")
             .formatted(
                 refused,
                 holder.title(),
                 String.join(", ", refusedIds),
                 firstCause,
+                recommitted,
                 holder.reader.map("--without %s or "::formatted).orElse("")));
   }
 
@@ -143,9 +145,8 @@ final class InboxReplay {
     List<JsonNode> batch = new ArrayList<>();
     int batchBytes = 0;
     for (var item : page.path("items")) {
-      var advance = (ObjectNode) item.path("event");
-      advance.put("expected_seq", advance.remove("seq").asLong() - 1);
-      type(advance).ifPresent(this::copyType);
+      var advance = toAdvance(item);
+      type(advance).ifPresent(types::copy);
       batch.add(item);
       batchBytes += ExactJson.compact(advance).getBytes(UTF_8).length;
       if (batchBytes >= BATCH_BYTES) {
@@ -159,51 +160,85 @@ final class InboxReplay {
     }
   }
 
-  /** Types are copied as they occur, because the consumer also holds those of other producers. */
-  private void copyType(String type) {
-    if (typesSeen.add(type)) {
-      var query = Query.of("/flow-types/", type);
-      // A reader has definitions per source. A released consumer rejects the parameter.
-      holder
-          .consumer
-          .find(query.with("source", holder.reader.map(_ -> holder.source)))
-          .ifPresent(definition -> register(type, query, definition));
-    }
+  /** Rewrites an inbox item's event in place. */
+  private static JsonNode toAdvance(JsonNode item) {
+    var advance = (ObjectNode) item.path("event");
+    return advance.put("expected_seq", advance.remove("seq").asLong() - 1);
   }
 
-  private void register(String type, Query query, JsonNode definition) {
-    try {
-      var result = producer.put(query, definition).path("result").asText();
-      if (result.equals("created") || result.equals("updated")) {
-        output.print(
-            List.of(
-                "Flow type %s: %s from %s's definition.".formatted(type, result, holder.title())));
-      }
-    } catch (CommandFailed e) {
-      if (e.problem().filter(problem -> problem.path("status").asInt() == 409).isEmpty()) {
-        throw e;
-      }
-      // The producer's own definition may still allow every event.
-      output.warn("the producer keeps its definition of %s: %s".formatted(type, e.getMessage()));
-    }
-  }
-
+  /**
+   * A producer that was rolled back unnoticed may have given seqs to other events. A lost event
+   * must not follow those, so the batch is first sent in the way that commits nothing.
+   */
   private void commit(List<JsonNode> batch) {
-    var body = ExactJson.MAPPER.createObjectNode();
-    batch.stream().map(item -> item.get("event")).forEach(body.putArray("advances")::add);
-    var query = new Query("/flows/advance").with("recovered", true);
-    var results = producer.post(query, body).body().path("results");
-    for (int i = 0; i < results.size(); i++) {
-      count(batch.get(i), results.get(i));
+    var known = send(batch, ADVANCE);
+    Map<String, Long> forks = new HashMap<>();
+    List<JsonNode> sent = new ArrayList<>();
+    for (int i = 0; i < known.size(); i++) {
+      var item = batch.get(i);
+      if (!known.get(i).has("code")) {
+        count(item, known.get(i));
+        continue;
+      }
+      long fork = forks.computeIfAbsent(flow(item), this::forkedSeq);
+      if (seq(item) <= fork) {
+        sent.add(item);
+      } else {
+        noteRefusal(item, "the producer has another event at seq %d of its flow".formatted(fork));
+      }
     }
+    var results = send(sent, ADVANCE.with("recovered", true));
+    for (int i = 0; i < results.size(); i++) {
+      count(sent.get(i), results.get(i));
+    }
+  }
+
+  /** The producer's last seq of the flow if the holder has another event there, else no limit. */
+  private long forkedSeq(String flow) {
+    long last =
+        producer
+            .find(Query.of("/flows/", flow))
+            .map(found -> found.path("seq").asLong())
+            .orElse(0L);
+    if (last > 0) {
+      var query = inbox().with("flow_id", flow).with("after_seq", last - 1);
+      for (var item : holder.consumer.list(query, 1)) {
+        if (toAdvance(item).path("expected_seq").asLong() == last - 1
+            && isRefused(item, send(List.of(item), ADVANCE).getFirst())) {
+          return last;
+        }
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
+  private List<JsonNode> send(List<JsonNode> items, Query query) {
+    if (items.isEmpty()) {
+      return List.of();
+    }
+    var body = ExactJson.MAPPER.createObjectNode();
+    items.stream().map(item -> item.get("event")).forEach(body.putArray("advances")::add);
+    return producer.post(query, body).body().path("results").valueStream().toList();
+  }
+
+  private static String flow(JsonNode item) {
+    return item.at("/event/flow_id").asText();
+  }
+
+  private static long seq(JsonNode item) {
+    return item.at("/event/expected_seq").asLong() + 1;
   }
 
   private void count(JsonNode item, JsonNode result) {
     if (result.path("result").asText().equals("committed")) {
       committed++;
-    } else if (result.has("code") && !isSettled(item, result)) {
-      noteRefusal(item.get("event"), result);
+    } else if (isRefused(item, result)) {
+      noteRefusal(item, result.path("code").asText() + ", " + result.path("detail").asText());
     }
+  }
+
+  private boolean isRefused(JsonNode item, JsonNode result) {
+    return result.has("code") && !isSettled(item, result);
   }
 
   /**
@@ -213,13 +248,13 @@ final class InboxReplay {
     if (item.has("voided") || result.path("code").asText().equals("damaged_event")) {
       return true;
     }
-    long seq = item.at("/event/expected_seq").asLong() + 1;
-    if (seq <= acknowledged.getOrDefault(item.at("/event/flow_id").asText(), 0L)) {
+    long seq = seq(item);
+    if (seq <= acknowledged.getOrDefault(flow(item), 0L)) {
       return true;
     }
     return result.path("current_seq").asLong(seq) >= seq
         && producer
-            .find(Query.of("/flows/", item.at("/event/flow_id").asText()))
+            .find(Query.of("/flows/", flow(item)))
             .filter(flow ->
                 item.has("damaged")
                     ? flow.path("seq").asLong() >= seq
@@ -232,7 +267,8 @@ final class InboxReplay {
     return Kind.parse(advance.path("kind").asText()).flatMap(Kind::type);
   }
 
-  private void noteRefusal(JsonNode advance, JsonNode result) {
+  private void noteRefusal(JsonNode item, String cause) {
+    var advance = item.path("event");
     if (type(advance).isPresent() && refusedAfterSeq.size() < FLOWS_REMEMBERED) {
       refusedAfterSeq.merge(
           advance.path("flow_id").asText(), advance.path("expected_seq").asLong(), Math::min);
@@ -240,10 +276,7 @@ final class InboxReplay {
     if (++refused <= REFUSALS_SHOWN) {
       refusedIds.add(advance.path("event_id").asText());
       if (refused == 1) {
-        firstCause =
-            advance.has("kind")
-                ? result.path("code").asText() + ", " + result.path("detail").asText()
-                : "its body is damaged";
+        firstCause = advance.has("kind") ? cause : "its body is damaged";
       }
     }
   }

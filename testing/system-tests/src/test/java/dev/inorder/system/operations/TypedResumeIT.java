@@ -64,8 +64,10 @@ class TypedResumeIT extends StackTest {
     stack.start(Service.PRODUCER);
 
     assertThat(run("resume")).contains("29 events");
+    // Two reads each probe the batch, probe the flow's last event and commit. The third only
+    // probes.
     assertThat(producer().get("/metrics").body().asText())
-        .containsPattern("_count\\{.*\"/flows/advance\".*} 3\\b");
+        .containsPattern("_count\\{.*\"/flows/advance\".*} 7\\b");
   }
 
   private void commitWithNewDefinitions() throws IOException {
