@@ -167,7 +167,7 @@ final class SourcePipeline implements AutoCloseable {
 
   UpstreamInbox upstreamInbox(Subscriptions subscriptions) {
     return new SqlUpstreamInbox(
-        engine.inbox(), engine.storage().toString(), unhandled(subscriptions)::flows);
+        engine.inbox(), engine.storage().describe(), unhandled(subscriptions)::flows);
   }
 
   void awaitApplied() throws InterruptedException {

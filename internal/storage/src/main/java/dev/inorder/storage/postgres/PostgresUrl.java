@@ -108,6 +108,13 @@ public final class PostgresUrl {
     return rest + (rest.contains("?") ? "&" : "?") + SCHEMA + "=" + URLEncoder.encode(name, UTF_8);
   }
 
+  /** The schema that a URL names. */
+  public static Optional<String> schema(String url) {
+    return new PostgresUrl(url)
+        .searchPath()
+        .flatMap(path -> SchemaChoice.names(path).stream().findFirst());
+  }
+
   /** The consumer's first schema, if this is the URL of a named source. */
   Optional<String> firstSchema() {
     return parameter(FIRST_SCHEMA);

@@ -103,7 +103,8 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       throw new DatabaseUnusable("./inorder migrate did not finish copying into it; run it again");
     }
     if (!filledFrom.orElse(found.id()).equals(found.id())) {
-      throw new DatabaseUnusable("it is already in use and will not be overwritten");
+      throw new DatabaseUnusable(
+          "migrate needs a database without Inorder's tables, also without those of inorder schema, but it is already in use and will not be overwritten");
     }
   }
 
@@ -120,7 +121,10 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
     Requirements.UNICODE.require(tx);
     var mayUse = tx.find(MAY_USE_SCHEMA, row -> row.flag(1), home.name());
     if (mayUse.isEmpty()) {
-      createSchema(tx, SchemaChoice.quote(home.name()));
+      createSchema(
+          tx,
+          SchemaChoice.quote(home.name()),
+          filledFrom.isEmpty() ? "create it with inorder schema" : "migrate as a role that may");
     } else if (!mayUse.get()) {
       throw new DatabaseUnusable(
           "the database user lacks privileges on the schema %s; grant USAGE and CREATE on it"
@@ -135,11 +139,11 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
         now.toString());
   }
 
-  private static void createSchema(Statements tx, String quoted) {
+  private static void createSchema(Statements tx, String quoted, String remedy) {
     try {
       tx.runScript("CREATE SCHEMA " + quoted);
     } catch (SqlFailure e) {
-      var alternative = SqlState.of(e).isDenied() ? ", or create it with inorder schema" : "";
+      var alternative = SqlState.of(e).isDenied() ? ", or " + remedy : "";
       throw new DatabaseUnusable(
           "the schema %s is missing and cannot be created: %s%s"
               .formatted(quoted, Diagnosis.of(e), alternative),

@@ -46,6 +46,9 @@ public sealed interface Storage {
    */
   Storage beside(String name);
 
+  /** What an operator removes to be rid of this database, and of nothing else. */
+  String describe();
+
   /** The same place. If it is on a server, it and those beside it get their connections there. */
   default Storage sharing(Pools pools) {
     return this instanceof Server server ? new Server(server.url(), pools) : this;
@@ -56,6 +59,11 @@ public sealed interface Storage {
     @Override
     public Storage beside(String name) {
       return new LocalFile(Path.of(path + "." + name));
+    }
+
+    @Override
+    public String describe() {
+      return "the file %s with its -wal, -shm and .lock".formatted(path);
     }
 
     @Override
@@ -78,6 +86,13 @@ public sealed interface Storage {
     @Override
     public Storage beside(String name) {
       return new Server(PostgresUrl.beside(url, name), pools);
+    }
+
+    @Override
+    public String describe() {
+      return "%s in %s"
+          .formatted(
+              PostgresUrl.schema(url).map("the schema "::concat).orElse("Inorder's schema"), this);
     }
 
     @Override

@@ -44,6 +44,11 @@ record DatabaseFile(Path file, Schema schema, DatabaseLock lock, Consumer<Databa
     }
     lock.identity()
         .ifPresent(served -> {
+          if (Files.exists(Path.of(file + ".moved"))) {
+            throw new DatabaseUnusable(
+                "%s was migrated to PostgreSQL; give the service that database's URL, or remove %<s.lock to start with an empty database"
+                    .formatted(file));
+          }
           throw new DatabaseUnusable(
               "%s is missing, but a database was in use at this path (%s): restore it, or remove %s.lock to start with an empty database"
                   .formatted(file, served, file));
