@@ -266,7 +266,7 @@ class NodeSettingsTest {
     var variables = NodeFile.read(path, new Settings(Map.of("READ", TOKEN))).variables();
 
     assertThat(variables.url("CONSUMER")).isEqualTo("http://localhost:9082");
-    assertThat(variables.credentials().get("INORDER_TOKEN", "").text()).isEqualTo(TOKEN);
+    assertThat(variables.credentials().getFirst().get("INORDER_TOKEN", "").text()).isEqualTo(TOKEN);
     assertThatThrownBy(() -> variables.only(List.of("PRODUCER_DB")))
         .hasMessageContaining("DATABASE_URL");
   }
@@ -276,7 +276,8 @@ class NodeSettingsTest {
     Files.writeString(folder.resolve("tokens"), "read:%s\noperate:x%1$s # ours\n".formatted(TOKEN));
     var path = Files.writeString(folder.resolve("inorder.yaml"), "name: a\ntokens_file: tokens");
 
-    var credentials = NodeFile.read(path, new Settings(Map.of())).variables().credentials();
+    var credentials =
+        NodeFile.read(path, new Settings(Map.of())).variables().credentials().getFirst();
 
     assertThat(credentials.get("INORDER_TOKEN", "").text()).isEqualTo("x" + TOKEN);
   }

@@ -5,7 +5,6 @@ import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.SettingsInvalid;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The keys {@code tokens} and {@code tokens_file}. */
@@ -45,8 +44,8 @@ record NodeTokens(ConfigValue inline, ConfigValue file) {
     return text;
   }
 
-  /** The strongest token whose variable is set. The other variables need not be. */
-  Optional<String> forCommands() {
+  /** The tokens whose variables are set, the strongest first. The other variables need not be. */
+  List<String> forCommands() {
     if (!inline.isMapping()) {
       var entries = List.of(listed().split(","));
       return ROLES.stream()
@@ -54,21 +53,22 @@ record NodeTokens(ConfigValue inline, ConfigValue file) {
               entries.stream()
                   .filter(entry -> entry.regionMatches(true, 0, role + ":", 0, role.length() + 1)))
           .map(entry -> entry.substring(entry.indexOf(':') + 1))
-          .findFirst();
+          .toList();
     }
+    List<String> tokens = new ArrayList<>();
     List<SettingsInvalid> faults = new ArrayList<>();
     var given = ROLES.stream().map(inline::get).filter(ConfigValue::isPresent);
     for (var value : given.flatMap(role -> role.elements().stream()).toList()) {
       try {
-        return Optional.of(Credentials.token(value));
+        tokens.add(Credentials.token(value));
       } catch (SettingsInvalid e) {
         faults.add(e);
       }
     }
-    if (!faults.isEmpty()) {
+    if (tokens.isEmpty() && !faults.isEmpty()) {
       throw new SettingsInvalid(faults.getFirst().getMessage() + "; or set INORDER_TOKEN");
     }
-    return Optional.empty();
+    return tokens;
   }
 
   private String listed() {

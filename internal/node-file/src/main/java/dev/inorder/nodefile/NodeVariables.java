@@ -113,18 +113,23 @@ public final class NodeVariables {
         .formatted(scheme, name.matches("[^\\[]*:.*") ? "[" + name + "]" : name, port);
   }
 
-  /** The environment, with the token and the certificate for a command's requests to the node. */
-  public Settings credentials() {
+  /** The environment with the node's certificate, once for each token that a command may try. */
+  public List<Settings> credentials() {
     Map<String, String> added = new HashMap<>();
-    if (!environment.has("INORDER_TOKEN") && !environment.has("INORDER_TOKEN_FILE")) {
-      file.tokens().forCommands().ifPresent(token -> added.put("INORDER_TOKEN", token));
-    }
     if (!environment.has("INORDER_TLS_AUTHORITIES")) {
       only(List.of("PRODUCER_TLS_CERTIFICATE"))
           .find("PRODUCER_TLS_CERTIFICATE")
           .ifPresent(own -> added.put("INORDER_TLS_AUTHORITIES", own.text()));
     }
-    return environment.with(added);
+    var plain = environment.with(added);
+    boolean hasToken = environment.has("INORDER_TOKEN") || environment.has("INORDER_TOKEN_FILE");
+    var tokens = hasToken ? List.<String>of() : file.tokens().forCommands();
+    return tokens.isEmpty()
+        ? List.of(plain)
+        : tokens.stream()
+            .distinct()
+            .map(token -> plain.with(Map.of("INORDER_TOKEN", token)))
+            .toList();
   }
 
   /** Rewrites a service's complaint about a variable from the file in the file's terms. */

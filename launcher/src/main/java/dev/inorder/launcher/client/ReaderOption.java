@@ -13,6 +13,7 @@ import dev.inorder.launcher.terminal.CommandFailed;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -116,6 +117,6 @@ public final class ReaderOption {
     var variables = new HashMap<>(System.getenv());
     variables.keySet().removeAll(Set.of(Server.TOKEN, Server.TOKEN + "_FILE"));
     token.ifPresent(text -> variables.put(Server.TOKEN, text));
-    return new Server(Service.CONSUMER, url, new Settings(variables));
+    return new Server(Service.CONSUMER, url, List.of(new Settings(variables)));
   }
 }

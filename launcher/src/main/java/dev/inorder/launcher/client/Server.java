@@ -36,12 +36,16 @@ public final class Server {
   static final String TOKEN = "INORDER_TOKEN";
 
   private final Service service;
-  private final Client client;
+  private final List<Client> clients;
 
-  Server(Service service, URI url, Settings credentials) {
+  /** The next credentials are tried where those before lack a route's role. */
+  Server(Service service, URI url, List<Settings> credentials) {
     this.service = service;
-    this.client =
-        new Client(url, ExactJson.MAPPER, connection -> configure(connection, credentials));
+    this.clients =
+        credentials.stream()
+            .map(each ->
+                new Client(url, ExactJson.MAPPER, connection -> configure(connection, each)))
+            .toList();
   }
 
   /**
@@ -114,7 +118,7 @@ public final class Server {
   }
 
   public URI url() {
-    return client.url();
+    return clients.getFirst().url();
   }
 
   /** The first {@code limit} items of a list, all in memory. */
@@ -135,6 +139,7 @@ public final class Server {
    * @throws IOException if it breaks off
    */
   public BufferedReader follow(Query query, Map<String, String> headers) throws IOException {
+    var client = clients.getFirst();
     var connection = client.stream(query.text(), headers);
     if (connection.getResponseCode() / 100 != 2) {
       requireDone(client.read(connection));
@@ -144,7 +149,12 @@ public final class Server {
 
   private Reply ask(String method, Query query, Optional<JsonNode> body) {
     try {
-      return client.send(method, query.text(), body.map(ExactJson::compact));
+      var text = body.map(ExactJson::compact);
+      var reply = clients.getFirst().send(method, query.text(), text);
+      for (int i = 1; i < clients.size() && code(reply).equals("forbidden"); i++) {
+        reply = clients.get(i).send(method, query.text(), text);
+      }
+      return reply;
     } catch (UncheckedIOException e) {
       throw silent(requireNonNull(e.getCause()));
     }

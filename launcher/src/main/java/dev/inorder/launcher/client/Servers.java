@@ -70,7 +70,8 @@ public final class Servers {
         named
             .or(() -> own.map(file -> settings.option("the node's file", file.url(service.name()))))
             .orElseGet(() -> settings.option(port.name(), "http://127.0.0.1:" + port.text()));
-    return new Server(service, url(address), own.map(NodeVariables::credentials).orElse(settings));
+    return new Server(
+        service, url(address), own.map(NodeVariables::credentials).orElse(List.of(settings)));
   }
 
   static URI url(Setting address) {
