@@ -78,6 +78,7 @@ public @Command(
   /** Prints what only the consumer knows of a flow, and adds its subscriptions to the response. */
   static void addConsumersView(JsonNode response, String flow, Servers servers, Output output) {
     try {
+      addOtherSources(flow, servers, output);
       if (servers.ownSource().isEmpty() && servers.independentSources().isPresent()) {
         return;
       }
@@ -89,6 +90,25 @@ public @Command(
     } catch (CommandFailed e) {
       // A consumer that is down is often what needs explaining.
       output.warn("subscriptions are not shown: " + e.getMessage());
+    }
+  }
+
+  /** The services of a saga often share a flow ID, and a handler may be failing on another's. */
+  private static void addOtherSources(String flow, Servers servers, Output output) {
+    var received = ReceivedFlow.inUpstreams(servers, flow);
+    var own =
+        received.isEmpty() ? Optional.<String>empty() : servers.ownSource().flatMap(Source::key);
+    var others =
+        received.stream()
+            .map(ReceivedFlow::source)
+            .filter(each -> !own.equals(Optional.of(each)))
+            .toList();
+    if (!others.isEmpty()) {
+      output.print(
+          List.of(
+              "Upstreams have a flow with this ID too; see them with --source "
+                  + String.join(" or --source ", others)
+                  + "."));
     }
   }
 

@@ -121,6 +121,15 @@ public @Command(
     }
   }
 
+  private boolean readsFeeds() {
+    try {
+      return servers.nodeFile().isPresent() && !servers.upstreams().isEmpty();
+    } catch (CommandFailed _) {
+      // The producer has resumed, which a failure here must not hide.
+      return true;
+    }
+  }
+
   private List<String> lines(List<InboxReplay> replays, JsonNode next) {
     List<String> lines = new ArrayList<>();
     replays.forEach(each ->
@@ -129,6 +138,11 @@ public @Command(
                 .formatted(each.committed(), each.holder().title())));
     if (replays.isEmpty() && !isAsItIs) {
       lines.add("Recommitted nothing: no included reader is ahead of the producer.");
+    }
+    if (InboxReplay.total(replays) > 0 && readsFeeds()) {
+      lines.add(
+          "This service also reads feeds. If its inbox was restored too, its handlers run again, and append their"
+              + " replies twice unless they give them fixed event IDs; see docs/network.md#restoring-a-service-in-a-saga.");
     }
     lines.add("The producer resumed in epoch %d.".formatted(next.path("epoch").asLong()));
     return lines;

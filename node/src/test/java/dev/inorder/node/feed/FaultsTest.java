@@ -135,7 +135,12 @@ class FaultsTest extends Network {
     var recreated = orders(engine);
     recreated.append("order.placed", "B", 1);
     failsWith(
-        emptied.start(upstreams(recreated.asUpstream(BEGINNING))), "has read from", "start over");
+        emptied.start(upstreams(recreated.asUpstream(BEGINNING))),
+        "has read from",
+        "start over",
+        engine == Engine.SQLITE
+            ? "consumer.db.orders with its -wal"
+            : "remove the schema inbox_orders in");
     assertThat(recreated.producer("/readers").path("items")).isEmpty();
   }
 

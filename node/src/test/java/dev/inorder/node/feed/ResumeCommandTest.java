@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -49,6 +50,69 @@ class ResumeCommandTest extends Network {
     assertThat(orders.producer("/flows/R").path("seq").asInt()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void lostEventDoesNotFollowAnotherThatTookItsPredecessorsSeq(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var payments = reader(Engine.SQLITE, "payments", orders, BEGINNING);
+    orders.append("order.noted", "A", 1);
+    orders.append("order.noted", "B", 1);
+    var restore = backUp(orders);
+    orders.append("order.noted", "A", "lost2", "lost3", "lost4");
+    orders.append("order.noted", "B", 2);
+    eventually(() -> assertThat(payments.handled("orders", "B")).hasSize(2));
+    payments.stop();
+    restore.call();
+    // What a producer does that has not noticed its rollback.
+    var advance = "{'advances':[{'flow_id':'A','event_id':'A-new2','kind':'order.noted'}]}";
+    orders.producer("POST", "/flows/advance?recovered=true", advance);
+    payments.restart();
+    eventually(
+        () -> assertThat(orders.producer("/readers/payments").path("ahead").asBoolean()).isTrue());
+
+    assertThat(at(orders, "resume --timeout=0").exit(1))
+        .contains("rejected 3", "A-lost2", "recommitted 1 other");
+
+    assertThat(orders.producer("/flows/A").path("seq").asInt()).isEqualTo(2);
+    assertThat(orders.producer("/flows/B").path("seq").asInt()).isEqualTo(2);
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void replyWithAFixedEventIdIsNotRepeatedAfterARestore() throws Exception {
+    var reply =
+        "SELECT outbox.append(flow_id, 'refund.paid', payload, event_id => md5(source || ' ' || event_id)) FROM inbox.take('reply')";
+    var orders = orders(Engine.SQLITE);
+    var billing =
+        node(Engine.POSTGRES, "billing")
+            .define("refund", "")
+            .start(upstreams(orders.asUpstream(BEGINNING)));
+    billing.consumer("PUT", "/subscriptions/reply", "{'from':'beginning'}");
+    orders.start(upstreams(billing.asUpstream(BEGINNING)));
+    var restore = backUp(billing);
+    orders.append("order.placed", "A", 1);
+    eventually(() -> {
+      billing.inOutbox(reply);
+      assertThat(orders.handled("billing", "A")).hasSize(1);
+    });
+    restore.call();
+    eventually(
+        () -> assertThat(billing.producer("/readers/orders").path("ahead").asBoolean()).isTrue());
+
+    assertThat(at(billing, "resume --timeout=0").ok())
+        .contains("1 events from reader orders", "fixed event IDs");
+
+    eventually(() -> {
+      billing.inOutbox(reply);
+      assertThat(billing.consumer("/projection/A?source=orders").path("subscriptions"))
+          .filteredOn(each -> each.path("name").asText().equals("reply"))
+          .extracting(each -> each.path("handled_seq").asInt())
+          .containsExactly(1);
+    });
+    assertThat(billing.producer("/flows/A").path("seq").asInt()).isEqualTo(1);
+    assertThat(at(billing, "explain A").ok()).contains("--source orders");
+  }
+
   @Test
   void tokenOfTheProducerIsNotSentToAReportedUrl() throws Exception {
     var tokens =
@@ -81,7 +145,12 @@ class ResumeCommandTest extends Network {
 
   @Test
   void nodeThatReadsItsOwnFeedRecoversFromItsOwnConsumer() throws Exception {
-    var orders = orders(Engine.SQLITE).start(upstreams("orders: { from: beginning }"));
+    var orders = orders(Engine.SQLITE);
+    orders.variables.put("TEST_TOKEN", "w".repeat(32));
+    // Resuming needs both tokens.
+    orders.start(
+        "tokens: { operate: %s, write: %s }\n".formatted("o".repeat(32), "w".repeat(32))
+            + upstreams("orders: { from: beginning }"));
     var backup = folder.resolve("backup");
     orders.stop();
     at(orders, "backup " + backup).ok();
