@@ -4,7 +4,6 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
-import dev.inorder.peer.Contact;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRunTable;
 import dev.inorder.producer.feed.Point;
