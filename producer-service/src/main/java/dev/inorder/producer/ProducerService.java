@@ -129,7 +129,7 @@ public final class ProducerService implements AutoCloseable {
     var fetching =
         new Fetching(
             self,
-            new SqlFeed(database, database.incarnations()),
+            new SqlFeed(database),
             head,
             readers,
             recovery,

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores that meet a changed filter, {@code from: now}, a second restore or a running fetch. */
 class LostCursorTest extends Network {
@@ -52,14 +53,20 @@ class LostCursorTest extends Network {
         .containsOnly("new-1");
   }
 
-  @Test
-  void rollbackToBeforeAResumeIsNoticed() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rollbackToBeforeAResumeIsNoticed(boolean wasFirstADump) throws Exception {
     var orders = orders(Engine.SQLITE);
     var payments = reader(Engine.SQLITE, "payments", orders, BEGINNING);
     var first = backUp(orders);
     var second = backUp(orders);
     assertThat(orders.advance("A", APPLIED, "order.placed", "A-1").status()).isEqualTo(201);
     first.call();
+    if (wasFirstADump) {
+      orders.stop();
+      orders.inOutbox("UPDATE identity SET incarnation = 'restored'");
+      orders.restart();
+    }
     resume(orders);
     orders.append("order.placed", "B", 1);
     eventually(() -> assertThat(payments.handled("orders", "B")).hasSize(1));

@@ -13,25 +13,17 @@ import java.util.stream.Stream;
 /**
  * How far a reader has read. Readers store its text and never look inside.
  *
- * @param incarnation a hash that tells the database that issued it from its copies
  * @param furthest the last event that the reader has got, which is after {@code number} while it
  *     reads again. If the feed still has it, it has everything before it too.
  * @param filter what was read up to {@code number}
  */
-record Cursor(
-    long epoch,
-    long number,
-    Point furthest,
-    Reader.Start start,
-    TypeFilter filter,
-    String incarnation) {
+record Cursor(long epoch, long number, Point furthest, Reader.Start start, TypeFilter filter) {
   static final int LONGEST = 16_384;
 
   private static final int HASH_CHARACTERS = 16;
   private static final Pattern TEXT =
       Pattern.compile(
-          "(N)\\.(N)\\.(N)\\.([^.]*)\\.(N)\\.(N)\\.(\\w+)\\.(\\w+)\\.\\w+"
-              .replace("N", "\\d{1,18}"));
+          "(N)\\.(N)\\.(N)\\.([^.]*)\\.(N)\\.(N)\\.(\\w+)\\.\\w+".replace("N", "\\d{1,18}"));
 
   static Optional<Cursor> parse(String text) {
     var parts = TEXT.matcher(text);
@@ -44,8 +36,7 @@ record Cursor(
                 new Point(number.applyAsLong(6), parts.group(7)),
                 new Reader.Start(
                     number.applyAsLong(3), Instant.ofEpochMilli(number.applyAsLong(5))),
-                TypeFilter.parse(parts.group(4)),
-                parts.group(8)))
+                TypeFilter.parse(parts.group(4))))
         : Optional.empty();
   }
 
@@ -64,8 +55,7 @@ record Cursor(
                 filter,
                 start.at().toEpochMilli(),
                 furthest.number(),
-                furthest.check(),
-                incarnation)
+                furthest.check())
             .map(String::valueOf)
             .collect(joining("."));
     return unsigned + "." + hash(key + Digest.of(key + unsigned));

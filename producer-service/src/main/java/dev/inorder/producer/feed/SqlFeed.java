@@ -11,14 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/**
- * The feed in the producer's database.
- *
- * @param incarnation that of the database
- */
-public record SqlFeed(Database database, Supplier<String> incarnation) implements Feed {
+/** The feed in the producer's database. */
+public record SqlFeed(Database database) implements Feed {
   private static final String STATE =
       "SELECT cursor_key, (SELECT max(number) FROM epoch), " + FeedRunTable.HEAD + " FROM feed";
 
@@ -71,8 +66,7 @@ public record SqlFeed(Database database, Supplier<String> incarnation) implement
                           state.head,
                           cursor.furthest(),
                           known.start(),
-                          request.filter(),
-                          own())))
+                          request.filter())))
               .filter(_ -> request.flows().isEmpty() && missingTypes(view, request).isEmpty())
               .map(_ -> new Page(request.cursor(), 0, false, List.of(), List.of(), Map.of()));
       return new Place(
@@ -84,14 +78,8 @@ public record SqlFeed(Database database, Supplier<String> incarnation) implement
           cursor.furthest(),
           idle);
     }
-    // A copy serves nobody before it has a later epoch. Another incarnation in this epoch is this
-    // database after an upgrade or a move.
-    boolean isLost =
-        signed
-            .filter(cursor ->
-                cursor.epoch() == state.epoch
-                    || (cursor.epoch() > state.epoch && cursor.incarnation().equals(own())))
-            .isPresent();
+    // A later epoch means a rollback to before a resume. A clone's cursor looks the same.
+    boolean isLost = signed.filter(cursor -> cursor.epoch() >= state.epoch).isPresent();
     var status = request.cursor().isEmpty() ? Status.NEW : isLost ? Status.LOST : Status.FOREIGN;
     long shared =
         signed.map(cursor -> Math.min(cursor.number(), sharedWith(view, cursor))).orElse(0L);
@@ -148,7 +136,7 @@ public record SqlFeed(Database database, Supplier<String> incarnation) implement
           place.status() != Status.NEW && place.anchor().number() >= last
               ? place.anchor()
               : FeedRunTable.point(view, last);
-      var cursor = new Cursor(state.epoch, last, furthest, reader.start(), request.filter(), own());
+      var cursor = new Cursor(state.epoch, last, furthest, reader.start(), request.filter());
       boolean hasForgotten =
           place.status() != Status.NEW
               && place
@@ -163,10 +151,6 @@ public record SqlFeed(Database database, Supplier<String> incarnation) implement
           events.entries(),
           events.ends());
     });
-  }
-
-  private String own() {
-    return Cursor.hash(incarnation.get());
   }
 
   private static List<Map.Entry<String, String>> missingTypes(Snapshot view, Fetch request) {
