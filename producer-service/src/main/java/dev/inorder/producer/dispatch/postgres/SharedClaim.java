@@ -15,7 +15,7 @@ import dev.inorder.producer.dispatch.postgres.TurnTable.Turn;
 import dev.inorder.producer.outbox.OutboxEntry;
 import dev.inorder.producer.outbox.OutboxTable;
 import dev.inorder.storage.TextArray;
-import dev.inorder.storage.postgres.Visibility;
+import dev.inorder.storage.Visibility;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

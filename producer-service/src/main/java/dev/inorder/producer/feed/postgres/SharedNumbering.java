@@ -5,7 +5,7 @@ import dev.inorder.producer.feed.postgres.OpenSpans.Run;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Transaction;
-import dev.inorder.storage.postgres.Visibility;
+import dev.inorder.storage.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

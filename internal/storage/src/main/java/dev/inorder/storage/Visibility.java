@@ -1,4 +1,4 @@
-package dev.inorder.storage.postgres;
+package dev.inorder.storage;
 
 import java.util.List;
 import java.util.stream.Stream;
