@@ -77,7 +77,7 @@ public final class PostgresUrl {
    * @throws DatabaseUnusable if the schema's name would be too long
    */
   public static String beside(String place, String source) {
-    var first = SchemaChoice.names(new PostgresUrl(place).searchPath().orElseThrow()).getFirst();
+    var first = schema(place).orElseThrow();
     var url = withSchema(place, schemaOfSource(first, source));
     // A source's ID can be told from the first schema's name, but its name cannot.
     return schemaOfSource("", source).matches(Ddl.SOURCE_SUFFIX)
@@ -110,9 +110,11 @@ public final class PostgresUrl {
 
   /** The schema that a URL names. */
   public static Optional<String> schema(String url) {
-    return new PostgresUrl(url)
-        .searchPath()
-        .flatMap(path -> SchemaChoice.names(path).stream().findFirst());
+    return new PostgresUrl(url).schema();
+  }
+
+  Optional<String> schema() {
+    return searchPath().flatMap(path -> SchemaChoice.names(path).stream().findFirst());
   }
 
   /** The consumer's first schema, if this is the URL of a named source. */

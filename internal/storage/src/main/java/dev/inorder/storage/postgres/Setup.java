@@ -69,9 +69,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       tx.runScript(ddl().lock());
       tx.run(LIMIT_LOCK_WAITS);
       tx.find("SELECT " + Ddl.setFirstSchema("?"), _ -> true, address.firstSchema().orElse(""));
-      address.searchPath().stream()
-          .flatMap(path -> SchemaChoice.names(path).stream().limit(1))
-          .forEach(first -> Ddl.foreignSource("?").require(tx, first));
+      address.schema().ifPresent(first -> Ddl.foreignSource("?").require(tx, first));
       var onDefaultPath =
           Connector.isPooled(connection)
               ? SchemaChoice.installed(tx, schema.applicationId())
