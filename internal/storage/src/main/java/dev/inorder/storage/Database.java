@@ -92,6 +92,15 @@ public interface Database extends AutoCloseable {
    */
   void shrink();
 
+  /**
+   * Removes from the database's files what is left of rows that were deleted or overwritten before
+   * the call, where the files are this process's own. This reads all of them, so call it once for
+   * many rows, on a platform thread.
+   *
+   * @throws StorageUnavailable if it cannot finish now
+   */
+  default void scrub() {}
+
   /** Commits what is waiting and lets the database go. */
   @Override
   void close();
