@@ -67,6 +67,7 @@ services:
       PRODUCER_LEASE_MS:
       PRODUCER_RATE_LIMIT:
       PRODUCER_KEEP_DAYS:
+      PRODUCER_RETENTION:
     ports: ["127.0.0.1:${PRODUCER_PORT:-8081}:8081"]
     volumes: ["producer-data:/var/lib/inorder", *flows]
     healthcheck:
@@ -87,6 +88,7 @@ services:
       CONSUMER_FLOW_LIMIT:
       CONSUMER_RATE_LIMIT:
       CONSUMER_KEEP_DAYS:
+      CONSUMER_RETENTION:
       # A path in the container. Mount the file in docker-compose.override.yml.
       CONSUMER_SUBSCRIPTIONS:
       # The default, loopback, is the consumer's own container.

@@ -16,11 +16,13 @@ import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +123,17 @@ class NodeSettingsTest {
     assertThat(settings.consumer().database()).isEqualTo(new Storage.LocalFile(Path.of("c.db")));
   }
 
+  @ParameterizedTest
+  @CsvSource({"30 days, PT720H", "off,", "'${UNSET:-}',"})
+  void retentionIsForBothServicesUnlessOneHasItsOwn(String typed, @Nullable Duration meant)
+      throws IOException {
+    var variables =
+        read("name: a\nretention: " + typed, Map.of("CONSUMER_RETENTION", "1h")).variables();
+
+    assertThat(variables.all().retention("PRODUCER_RETENTION").orElse(null)).isEqualTo(meant);
+    assertThat(variables.all().retention("CONSUMER_RETENTION")).contains(Duration.ofHours(1));
+  }
+
   @Test
   void valueOfAVariableStaysText() throws IOException {
     var settings =
@@ -162,7 +175,10 @@ class NodeSettingsTest {
           """
           upstream: {}                         | upstream is not a key; did you mean upstreams?
           databaseUrl: x                       | did you mean database?
-          retention: 30d                       | retention is not a key; expected one of name,
+          colour: blue                         | colour is not a key; expected one of name,
+          retention: 30                        | retention must be given with a unit, such as 30d
+          retention: -1                        | retention must be a positive period
+          retention: ${SECRET}                 | retention must be a period from 1s
           name: b                              | the key "name" is given twice
           ports: [1, 2, 3]                     | ports must be a single value
           ports: 65534                         | ports must be an integer from 0 to 65533

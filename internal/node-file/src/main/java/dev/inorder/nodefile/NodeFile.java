@@ -2,6 +2,7 @@ package dev.inorder.nodefile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inorder.kit.service.Durations;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -29,7 +30,7 @@ public final class NodeFile {
       List.of("inorder.yaml", "inorder.yml", "inorder.json");
   private static final List<String> KEYS =
       List.of(
-          "name database schemas connections flows ports host tokens tokens_file guarded tls webhook_hosts upstreams subscriptions"
+          "name database schemas connections flows retention ports host tokens tokens_file guarded tls webhook_hosts upstreams subscriptions"
               .split(" "));
   private static final int FIRST_PORT = 8081;
   private static final int MAX_PORT = 65_535;
@@ -219,6 +220,19 @@ public final class NodeFile {
     return get("flows").isPresent()
         ? Optional.of(get("flows")).filter(ConfigValue::isSet).map(ConfigValue::existingPath)
         : Optional.of(path().resolveSibling("flows")).filter(Files::isDirectory);
+  }
+
+  /** The value of {@code PRODUCER_RETENTION} and {@code CONSUMER_RETENTION}. */
+  Optional<String> retention() {
+    var value = get("retention");
+    if (!value.isSet()) {
+      return Optional.empty();
+    }
+    var text = value.text();
+    if (!text.equalsIgnoreCase("off") && Durations.parse(text).isEmpty()) {
+      throw value.invalid("must be " + Durations.ruleFor(text) + "; off keeps every event");
+    }
+    return Optional.of(text);
   }
 
   /** One of {@link #PORTS}. */

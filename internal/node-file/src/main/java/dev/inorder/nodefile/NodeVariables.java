@@ -34,6 +34,7 @@ public final class NodeVariables {
     this.environment = environment;
     for (var service : List.of("PRODUCER", "CONSUMER")) {
       add(service + "_NAME", file.get("name"), _ -> file.name());
+      always(service + "_RETENTION", "retention", file::retention);
     }
     always("PRODUCER_DB", "database", () -> Optional.of(file.database("producer")));
     always("CONSUMER_DB", "database", () -> Optional.of(file.database("consumer")));

@@ -22,9 +22,9 @@ public final class VariableNames {
   static final List<String> KNOWN =
       Stream.of(
               names("PRODUCER_", COMMON + "DB FLOWS BACKLOG_LIMIT LEASE_MS KEEP_DAYS URL"),
-              names("PRODUCER_", "NAME RELAY DB_CONNECTIONS"),
+              names("PRODUCER_", "NAME RELAY DB_CONNECTIONS RETENTION"),
               names("CONSUMER_", COMMON + "DB FLOWS APPLY SCHEMAS INBOX_LIMIT FLOW_LIMIT"),
-              names("CONSUMER_", "SECRETS SECRETS_FILE KEEP_DAYS SOURCES URL"),
+              names("CONSUMER_", "SECRETS SECRETS_FILE KEEP_DAYS RETENTION SOURCES URL"),
               names("CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS NAME UPSTREAMS DB_CONNECTIONS"),
               names("RELAY_", COMMON + "TLS_AUTHORITIES TRANSPORT ROAD"),
               names("RELAY_", "KAFKA TOPIC KAFKA_PROPERTIES"),

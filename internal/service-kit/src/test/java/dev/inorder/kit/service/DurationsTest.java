@@ -1,0 +1,97 @@
+package dev.inorder.kit.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DurationsTest {
+  private final List<String> warnings = new ArrayList<>();
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          30d             | 30d
+          "30 days"       | 30d
+          1 Day           | 1d
+          12H             | 12h
+          2w              | 14d
+          90m             | 1h30m
+          5 MIN           | 5m
+          10s             | 10s
+          1d12h           | 1d12h
+          1 day, 12 hours | 1d12h
+          1 h and 5 s     | 1h5s
+          P30D            | 30d
+          p2w             | 14d
+          P1DT12H         | 1d12h
+          PT90M           | 1h30m
+          36500d          | 36500d
+          """)
+  void periodIsReadAsPeopleTypeIt(String typed, String meant) {
+    var period = retention(typed);
+
+    assertThat(period.map(Durations::format)).contains(meant);
+    assertThat(Durations.parse(meant)).isEqualTo(period);
+    assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " ", "off", "OFF", "'off'"})
+  void emptyOrOffKeepsEverything(String typed) {
+    assertThat(retention(typed)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          30              | a unit, such as 30d for days
+          0               | longer than zero
+          0d              | longer than zero
+          -1              | a positive period
+          -30d            | a positive period
+          1M              | minutes or months
+          1 month         | 30d for a month
+          P1M             | 30d for a month
+          1y              | 365d for a year
+          P1Y             | 365d for a year
+          1.5d            | whole numbers
+          36501d          | from 1s to 36500d
+          999999999999w   | from 1s to 36500d
+          500ms           | from 1s to 36500d
+          1d1d            | from 1s to 36500d
+          1d12            | with a unit
+          P               | with a unit
+          true            | with a unit
+          """)
+  void doubtfulPeriodStopsTheStartAndNamesTheAlternative(String typed, String cause) {
+    assertThatThrownBy(() -> retention(typed))
+        .isInstanceOf(SettingsInvalid.class)
+        .hasMessageStartingWith("PRODUCER_RETENTION is \"%s\"; it must be ", typed)
+        .hasMessageContaining(cause)
+        .hasMessageEndingWith("off keeps every event");
+  }
+
+  @Test
+  void minutesThatLookLikeMonthsGetAWarning() {
+    assertThat(retention("6m")).contains(Duration.ofMinutes(6));
+    assertThat(warnings).singleElement().asString().contains("6 minutes, not months");
+  }
+
+  private Optional<Duration> retention(String typed) {
+    return new Settings(Map.of("PRODUCER_RETENTION", typed), warnings::add)
+        .retention("PRODUCER_RETENTION");
+  }
+}
