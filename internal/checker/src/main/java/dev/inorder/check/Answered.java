@@ -1,6 +1,7 @@
 package dev.inorder.check;
 
 import dev.inorder.check.Fault.Kind;
+import dev.inorder.check.rows.ProducerRows;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.storage.FrozenDatabase;

@@ -1,11 +1,12 @@
 package dev.inorder.check;
 
-import dev.inorder.check.ConsumerRows.EffectRow;
-import dev.inorder.check.ConsumerRows.InboxRow;
-import dev.inorder.check.ConsumerRows.ProjectionRow;
 import dev.inorder.check.Fault.Kind;
-import dev.inorder.check.Ledger.Place;
 import dev.inorder.check.Report.Count;
+import dev.inorder.check.rows.ConsumerRows;
+import dev.inorder.check.rows.ConsumerRows.EffectRow;
+import dev.inorder.check.rows.ConsumerRows.InboxRow;
+import dev.inorder.check.rows.ConsumerRows.ProjectionRow;
+import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.event.Event;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.MergedData;

@@ -1,6 +1,7 @@
 package dev.inorder.check;
 
-import dev.inorder.check.Ledger.Place;
+import dev.inorder.check.rows.Ledger;
+import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.postgres.FrozenSchema;
 import java.util.List;

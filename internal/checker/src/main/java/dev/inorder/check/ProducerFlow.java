@@ -1,9 +1,9 @@
 package dev.inorder.check;
 
 import dev.inorder.check.Fault.Kind;
-import dev.inorder.check.ProducerRows.FlowRow;
-import dev.inorder.check.ProducerRows.OutboxRow;
 import dev.inorder.check.Report.Count;
+import dev.inorder.check.rows.ProducerRows.FlowRow;
+import dev.inorder.check.rows.ProducerRows.OutboxRow;
 import dev.inorder.event.StoredBody;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package dev.inorder.check;
 
+import dev.inorder.check.rows.ConsumerRows;
+import dev.inorder.check.rows.ProducerRows;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.FrozenDatabase;

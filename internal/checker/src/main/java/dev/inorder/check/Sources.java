@@ -2,6 +2,8 @@ package dev.inorder.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inorder.check.rows.ConsumerRows;
+import dev.inorder.check.rows.Ledger;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.service.ServiceName;

@@ -3,7 +3,7 @@ package dev.inorder.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.check.Fault.Kind;
-import dev.inorder.check.Ledger.Place;
+import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.EventReader.Reading.NotAnEvent;

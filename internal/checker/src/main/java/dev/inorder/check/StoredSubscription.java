@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.inorder.check.rows.Ledger;
 import dev.inorder.storage.FrozenDatabase;
 import java.util.ArrayList;
 import java.util.List;

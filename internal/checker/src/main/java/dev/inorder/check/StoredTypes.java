@@ -1,5 +1,6 @@
 package dev.inorder.check;
 
+import dev.inorder.check.rows.Ledger;
 import dev.inorder.event.Digest;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.FrozenDatabase;

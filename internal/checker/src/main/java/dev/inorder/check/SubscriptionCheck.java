@@ -3,7 +3,8 @@ package dev.inorder.check;
 import static dev.inorder.check.Sources.text;
 
 import dev.inorder.check.Fault.Kind;
-import dev.inorder.check.Ledger.Place;
+import dev.inorder.check.rows.Ledger;
+import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.service.Storage;

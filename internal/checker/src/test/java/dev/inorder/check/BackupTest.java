@@ -3,6 +3,7 @@ package dev.inorder.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.check.rows.ConsumerRows;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.producer.store.ProducerSchema;

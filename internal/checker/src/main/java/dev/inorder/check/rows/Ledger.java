@@ -1,4 +1,4 @@
-package dev.inorder.check;
+package dev.inorder.check.rows;
 
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.Row;
@@ -12,16 +12,16 @@ import java.util.function.Function;
  *
  * @param place where a row belongs
  */
-record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
+public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
 
   /**
    * A place in a flow.
    *
    * @param seq 0 for what is about the flow as a whole
    */
-  record Place(String flow, long seq) {
+  public record Place(String flow, long seq) {
     /** Of a row whose first two columns say it. */
-    static Place of(Row row) {
+    public static Place of(Row row) {
       return new Place(row.text(1), row.integer(2));
     }
 
@@ -32,12 +32,13 @@ record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
   }
 
   /** Runs a query whose rows are in that order. */
-  Ledger(FrozenDatabase database, String sql, Row.Reader<T> reader, Function<T, Place> place) {
+  public Ledger(
+      FrozenDatabase database, String sql, Row.Reader<T> reader, Function<T, Place> place) {
     this(Optional.of(database.rows(sql, reader)), place);
   }
 
   /** A table of a database that may be left out of a check, and then has no rows. */
-  static <T> Ledger<T> of(
+  public static <T> Ledger<T> of(
       Optional<FrozenDatabase> database, Function<FrozenDatabase, Ledger<T>> table) {
     return database
         .map(table)
@@ -45,7 +46,7 @@ record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
   }
 
   /** Reads all remaining rows of a query, which closes it. */
-  static <T> void forEach(Rows<T> rows, Consumer<T> action) {
+  public static <T> void forEach(Rows<T> rows, Consumer<T> action) {
     for (var row = rows.present(); row.isPresent(); row = rows.present()) {
       action.accept(row.get());
       rows.next();
@@ -53,12 +54,12 @@ record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
   }
 
   /** Where the next row belongs. */
-  Optional<Place> next() {
+  public Optional<Place> next() {
     return rows.flatMap(Rows::present).map(place);
   }
 
   /** Takes the next row if it belongs there. */
-  Optional<T> take(Place there) {
+  public Optional<T> take(Place there) {
     var row = rows.flatMap(Rows::present).filter(present -> place.apply(present).equals(there));
     if (row.isPresent()) {
       rows.orElseThrow().next();

@@ -1,6 +1,6 @@
-package dev.inorder.check;
+package dev.inorder.check.rows;
 
-import dev.inorder.check.Ledger.Place;
+import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.Row;
 import java.util.Map;
@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /** The tables of producer.db. */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
-final class ProducerRows {
+public final class ProducerRows {
   /** "INOP" in the header of the file. */
-  static final int APPLICATION_ID = 0x494E4F50;
+  public static final int APPLICATION_ID = 0x494E4F50;
 
-  static final Map<String, String> LARGE_COLUMNS =
+  public static final Map<String, String> LARGE_COLUMNS =
       Map.of("outbox", "body", "typed_archive", "body", "flow_type", "definition");
 
   private static final String FLOW =
@@ -32,7 +32,7 @@ final class ProducerRows {
   private ProducerRows() {}
 
   /** A row of {@code flow}. */
-  record FlowRow(
+  public record FlowRow(
       String flow,
       long seq,
       String state,
@@ -48,12 +48,12 @@ final class ProducerRows {
   }
 
   /** Up to which step the consumer said that it has applied a flow. */
-  record Told(String flow, long applied) {}
+  public record Told(String flow, long applied) {}
 
   /** A row of {@code outbox}. */
-  record OutboxRow(Place place, String event, String body, boolean accepted) {}
+  public record OutboxRow(Place place, String event, String body, boolean accepted) {}
 
-  static Ledger<FlowRow> flows(FrozenDatabase database) {
+  public static Ledger<FlowRow> flows(FrozenDatabase database) {
     return new Ledger<>(
         database,
         FLOW.formatted(
@@ -69,12 +69,12 @@ final class ProducerRows {
         flow -> new Place(flow.flow(), 0));
   }
 
-  static Ledger<Place> acknowledged(FrozenDatabase database) {
+  public static Ledger<Place> acknowledged(FrozenDatabase database) {
     var sql = database.hasColumn("acknowledged", "seq") ? ACKNOWLEDGED : NO_STEPS;
     return new Ledger<>(database, sql, Place::of, place -> place);
   }
 
-  static Ledger<Told> told(FrozenDatabase database) {
+  public static Ledger<Told> told(FrozenDatabase database) {
     return new Ledger<>(
         database,
         TOLD,
@@ -82,18 +82,18 @@ final class ProducerRows {
         told -> new Place(told.flow(), 0));
   }
 
-  static Ledger<OutboxRow> outbox(FrozenDatabase database) {
+  public static Ledger<OutboxRow> outbox(FrozenDatabase database) {
     var sql = database.withArchive("outbox", "flow_id, seq, event_id, body, accepted");
     return outboxRows(database, sql + " ORDER BY flow_id, seq");
   }
 
-  static Ledger<OutboxRow> setAside(FrozenDatabase database) {
+  public static Ledger<OutboxRow> setAside(FrozenDatabase database) {
     return outboxRows(database, SET_ASIDE);
   }
 
-  static Optional<String> body(FrozenDatabase database, String event) {
+  public static Optional<String> body(FrozenDatabase database, String event) {
     var sql = BODY.formatted(database.withArchive("outbox", "event_id, body"));
-    return Sources.text(database, sql, event);
+    return database.find(sql, row -> row.text(1), event);
   }
 
   private static Ledger<OutboxRow> outboxRows(FrozenDatabase database, String sql) {

@@ -1,6 +1,6 @@
-package dev.inorder.check;
+package dev.inorder.check.rows;
 
-import dev.inorder.check.Ledger.Place;
+import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.event.Digest;
 import dev.inorder.storage.FrozenDatabase;
 import java.util.Map;
@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /** The tables of consumer.db. */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
-final class ConsumerRows {
+public final class ConsumerRows {
   /** "INOC" in the header of the file. */
-  static final int APPLICATION_ID = 0x494E4F43;
+  public static final int APPLICATION_ID = 0x494E4F43;
 
-  static final Map<String, String> LARGE_COLUMNS =
+  public static final Map<String, String> LARGE_COLUMNS =
       Map.of(
           "inbox",
           "body",
@@ -33,14 +33,14 @@ final class ConsumerRows {
   private ConsumerRows() {}
 
   /** A row of {@code inbox}. */
-  record InboxRow(Place place, String event, String body, String state) {
-    boolean isApplied() {
+  public record InboxRow(Place place, String event, String body, String state) {
+    public boolean isApplied() {
       return state.equals("applied");
     }
   }
 
   /** A row of {@code effect}. */
-  record EffectRow(
+  public record EffectRow(
       Place place, String event, String kind, long held, long position, Optional<String> voidedTo) {
     @Override
     public String toString() {
@@ -49,7 +49,7 @@ final class ConsumerRows {
   }
 
   /** A row of {@code projection}. */
-  record ProjectionRow(
+  public record ProjectionRow(
       String flow,
       long lastSeq,
       String state,
@@ -67,11 +67,11 @@ final class ConsumerRows {
   }
 
   /** Merged data is compared and shown by its digest; it is empty after an overflow. */
-  static String dataDigest(String data) {
+  public static String dataDigest(String data) {
     return data.isEmpty() ? "over the limit" : Digest.of(data).value();
   }
 
-  static Ledger<InboxRow> inbox(FrozenDatabase database) {
+  public static Ledger<InboxRow> inbox(FrozenDatabase database) {
     return new Ledger<>(
         database,
         database.withArchive("inbox", "flow_id, seq, event_id, body, state")
@@ -80,7 +80,7 @@ final class ConsumerRows {
         InboxRow::place);
   }
 
-  static Ledger<EffectRow> effects(FrozenDatabase database) {
+  public static Ledger<EffectRow> effects(FrozenDatabase database) {
     return new Ledger<>(
         database,
         EFFECT.formatted(database.columnOrNull("effect", "voided_to")),
@@ -95,7 +95,7 @@ final class ConsumerRows {
         EffectRow::place);
   }
 
-  static Ledger<ProjectionRow> projections(FrozenDatabase database) {
+  public static Ledger<ProjectionRow> projections(FrozenDatabase database) {
     return new Ledger<>(
         database,
         PROJECTION.formatted(

@@ -1,0 +1,208 @@
+package dev.inorder.check;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.inorder.check.Fault.Kind;
+import dev.inorder.check.Report.Count;
+import dev.inorder.check.rows.ConsumerRows;
+import dev.inorder.check.rows.ConsumerRows.EffectRow;
+import dev.inorder.check.rows.ConsumerRows.InboxRow;
+import dev.inorder.check.rows.ConsumerRows.ProjectionRow;
+import dev.inorder.check.rows.Ledger;
+import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.ProducerRows;
+import dev.inorder.check.rows.ProducerRows.FlowRow;
+import dev.inorder.check.rows.ProducerRows.OutboxRow;
+import dev.inorder.check.rows.ProducerRows.Told;
+import dev.inorder.event.StoredBody;
+import dev.inorder.storage.FrozenDatabase;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Goes through a producer's and a consumer's tables once, flow by flow and step by step, and holds
+ * one step at a time.
+ */
+final class Comparison {
+  /** The databases sort ids by their bytes. */
+  private static final Comparator<Place> ORDER =
+      Comparator.<Place, byte[]>comparing(
+              place -> place.flow().getBytes(UTF_8), Arrays::compareUnsigned)
+          .thenComparingLong(Place::seq);
+
+  private final Report report;
+  private final StoredTypes producerTypes;
+  private final StoredTypes consumerTypes;
+  private final Ledger<FlowRow> flows;
+  private final Ledger<Told> told;
+  private final Ledger<OutboxRow> outbox;
+  private final Ledger<OutboxRow> earlier;
+  private final Ledger<OutboxRow> setAside;
+  private final Ledger<Place> acknowledged;
+  private final Ledger<InboxRow> inbox;
+  private final Ledger<EffectRow> effects;
+  private final Ledger<ProjectionRow> projections;
+  private final Ledger<FeedCheck.Numbered> numbered;
+  private final Optional<Reading> reading;
+  private final boolean hasProducer;
+
+  /** Either side may be absent. */
+  Comparison(
+      Report report,
+      Optional<FrozenDatabase> before,
+      Optional<FrozenDatabase> consumer,
+      Optional<FrozenDatabase> after) {
+    this.report = report;
+    this.hasProducer = after.isPresent();
+    this.reading = consumer.filter(Reading::isReader).map(source -> Reading.of(after, source));
+    var relayed = before.filter(_ -> reading.isEmpty());
+    this.producerTypes = types(after, report);
+    this.consumerTypes = types(consumer, report);
+    this.flows = Ledger.of(after, ProducerRows::flows);
+    this.told = Ledger.of(relayed, ProducerRows::told);
+    this.outbox = Ledger.of(after, ProducerRows::outbox);
+    this.earlier = Ledger.of(relayed, ProducerRows::outbox);
+    this.setAside = Ledger.of(after, ProducerRows::setAside);
+    this.acknowledged = Ledger.of(after, ProducerRows::acknowledged);
+    this.numbered =
+        Ledger.of(
+            after.filter(_ -> reading.map(Reading::cursor).orElse(0L) > 0), FeedCheck::numbered);
+    this.inbox = Ledger.of(consumer, ConsumerRows::inbox);
+    this.effects = Ledger.of(consumer, ConsumerRows::effects);
+    this.projections = Ledger.of(consumer, ConsumerRows::projections);
+    after.ifPresent(_ -> report.cover(Report.Side.PRODUCER));
+    relayed.ifPresent(_ -> report.cover(Report.Side.RELAY));
+    consumer.ifPresent(_ -> report.cover(Report.Side.CONSUMER));
+  }
+
+  private static StoredTypes types(Optional<FrozenDatabase> database, Report report) {
+    return database
+        .map(each -> StoredTypes.read(each, report))
+        .orElseGet(() -> new StoredTypes(Map.of()));
+  }
+
+  void run() {
+    reading
+        .map(Reading::parked)
+        .filter(parked -> !parked.isEmpty())
+        .ifPresent(parked ->
+            report.warn(
+                "parked flows are verified only up to where they stopped: " + parked.size()));
+    for (var next = next(); next.isPresent(); next = next()) {
+      checkFlow(next.get().flow());
+    }
+  }
+
+  private Optional<Place> next() {
+    return first(Stream.of(flows.next(), told.next(), projections.next(), nextStep()));
+  }
+
+  private Optional<Place> nextStep() {
+    return first(
+        Stream.of(outbox, earlier, setAside, acknowledged, numbered, inbox, effects)
+            .map(Ledger::next));
+  }
+
+  private static Optional<Place> first(Stream<Optional<Place>> places) {
+    return places.flatMap(Optional::stream).min(ORDER);
+  }
+
+  /**
+   * Takes at least the row that named the flow, whatever order the rows are in. If a damaged file
+   * has the flow once more, that is a flow without steps, which is a fault.
+   */
+  private void checkFlow(String flow) {
+    var whole = new Place(flow, 0);
+    var row = flows.take(whole);
+    var projection = projections.take(whole);
+    told.take(whole).ifPresent(said -> requireDone(said, projection));
+    var committed = new ProducerFlow(flow, producerTypes, report);
+    var applied = new ConsumerFlow(flow, consumerTypes, report);
+    for (var next = nextStep(); isOf(next, flow); next = nextStep()) {
+      checkStep(next.orElseThrow(), committed, applied);
+    }
+    committed.end(row);
+    applied.end(projection);
+  }
+
+  private void checkStep(Place place, ProducerFlow committed, ConsumerFlow applied) {
+    var written = outbox.take(place);
+    var received = inbox.take(place);
+    var effect = effects.take(place);
+    boolean isAcknowledged = acknowledged.take(place).isPresent();
+    boolean isVoided = effect.flatMap(EffectRow::voidedTo).isPresent();
+    written.ifPresent(isAcknowledged ? committed::acknowledged : committed::committed);
+    boolean isKept =
+        isAcknowledged || reading.filter(each -> each.isAcknowledged(place)).isPresent();
+    numbered.take(place).filter(_ -> received.isEmpty()).ifPresent(this::requireNotDue);
+    earlier
+        .take(place)
+        .filter(OutboxRow::accepted)
+        .ifPresent(marked -> requireReceived(marked, received));
+    received
+        .filter(_ -> hasProducer && !isKept && !isVoided)
+        .ifPresent(row -> requireCommitted(row, written));
+    setAside.take(place).ifPresent(this::requireNotAccepted);
+    if (isKept && received.filter(row -> StoredBody.parse(row.body()).isEmpty()).isPresent()) {
+      applied.lostRival(place, received.orElseThrow(), effect);
+    } else {
+      applied.step(place, received, effect);
+    }
+  }
+
+  private void requireReceived(OutboxRow marked, Optional<InboxRow> received) {
+    if (received.filter(row -> row.body().equals(marked.body())).isEmpty()) {
+      report.add(
+          Kind.ACCEPTED_AND_NOT_RECEIVED,
+          marked.place().toString(),
+          "the inbox has %s, but the outbox marks %s as accepted"
+              .formatted(received.map(InboxRow::body).orElse("nothing"), marked.body()));
+    }
+  }
+
+  private void requireNotDue(FeedCheck.Numbered event) {
+    reading
+        .filter(each -> each.isDue(event))
+        .ifPresent(each ->
+            report.add(
+                Kind.MISSING_FROM_READER,
+                event.place().toString(),
+                "it has number %d and the cursor is at %d, but it is not in the inbox and its flow is not parked"
+                    .formatted(event.number(), each.cursor())));
+  }
+
+  private void requireDone(Told said, Optional<ProjectionRow> projection) {
+    long done = projection.map(ProjectionRow::lastSeq).orElse(0L);
+    if (done < said.applied()) {
+      report.add(
+          Kind.TOLD_AND_NOT_DONE,
+          said.flow(),
+          "the producer records %d events as applied, but the consumer applied %d"
+              .formatted(said.applied(), done));
+    }
+  }
+
+  private void requireCommitted(InboxRow row, Optional<OutboxRow> written) {
+    if (written.filter(event -> event.body().equals(row.body())).isEmpty()) {
+      report.add(
+          Kind.NEVER_COMMITTED,
+          row.place().toString(),
+          "the inbox has %s, but the outbox has %s"
+              .formatted(row.body(), written.map(OutboxRow::body).orElse("nothing")));
+    }
+  }
+
+  private void requireNotAccepted(OutboxRow row) {
+    report.count(Count.QUARANTINED);
+    if (row.accepted()) {
+      report.add(Kind.ACCEPTED_AND_SET_ASIDE, row.place().toString(), row.event());
+    }
+  }
+
+  private static boolean isOf(Optional<Place> place, String flow) {
+    return place.filter(next -> next.flow().equals(flow)).isPresent();
+  }
+}
