@@ -32,6 +32,7 @@ final class Checkpoints implements AutoCloseable {
   private int seen;
 
   private boolean isDue;
+  private volatile Runnable afterCommit = () -> {};
 
   /**
    * Prepares to checkpoint.
@@ -54,15 +55,14 @@ final class Checkpoints implements AutoCloseable {
    * @throws SqlFailure if the log or the database could not be synced, or a file is damaged
    */
   void committed() {
+    afterCommit.run();
     isDue = true;
     int pages = pagesOfLog();
     // Fewer than before: it was begun anew.
     seen = Math.min(seen, pages);
     if (underWay.isEmpty()) {
       if (pages - seen >= MANY) {
-        underWay =
-            Optional.of(
-                CompletableFuture.supplyAsync(() -> Connections.checkpoint(beside), executor));
+        var _ = beginBeside();
       }
     } else if (underWay.get().isDone() || pages - seen >= TOO_MANY) {
       finish();
@@ -78,6 +78,39 @@ final class Checkpoints implements AutoCloseable {
     }
   }
 
+  /** Sets what runs on the writer's thread after each commit. Any thread may call this. */
+  void afterCommit(Runnable listener) {
+    afterCommit = listener;
+  }
+
+  /** Begins a checkpoint beside the writer, unless one is under way, and returns it. */
+  CompletableFuture<?> beginBeside() {
+    if (underWay.isEmpty()) {
+      underWay =
+          Optional.of(
+              CompletableFuture.supplyAsync(() -> Connections.checkpoint(beside), executor));
+    }
+    return underWay.get();
+  }
+
+  /**
+   * Moves the whole log into the database and syncs it, and says whether readers allowed that.
+   *
+   * @throws SqlFailure if it fails for another reason
+   */
+  boolean complete() {
+    if (!underWay.map(CompletableFuture::isDone).orElse(true)) {
+      return false;
+    }
+    awaitBeside().map(DatabaseEvent.CheckpointFailed::new).ifPresent(events);
+    return Connections.checkpointSoon(writer, "FULL");
+  }
+
+  /** Empties a log that is {@link #complete}, and says whether readers allowed that. */
+  boolean truncate() {
+    return Connections.checkpointSoon(writer, "TRUNCATE");
+  }
+
   @Override
   public void close() {
     executor.close();
@@ -85,12 +118,16 @@ final class Checkpoints implements AutoCloseable {
   }
 
   private void finish() {
-    var failure = underWay.flatMap(Answers::await);
-    underWay = Optional.empty();
-    failure
+    awaitBeside()
         .or(() -> Connections.checkpoint(writer))
         .map(DatabaseEvent.CheckpointFailed::new)
         .ifPresent(events);
+  }
+
+  private Optional<SqlFailure> awaitBeside() {
+    var failure = underWay.flatMap(Answers::await);
+    underWay = Optional.empty();
+    return failure;
   }
 
   private int pagesOfLog() {

@@ -28,6 +28,9 @@ record Connections(Path file) {
   /** Milliseconds to wait for a lock of another process. */
   private static final String PATIENCE = "2000";
 
+  /** Milliseconds to wait for readers while writers wait, too. */
+  private static final String SHORT_PATIENCE = "8";
+
   private static final List<Setting> COMMON =
       List.of(
           new Setting("busy_timeout", PATIENCE, PATIENCE),
@@ -141,6 +144,16 @@ record Connections(Path file) {
     run(connection, "PRAGMA busy_timeout = 0");
     try {
       work.run();
+    } finally {
+      run(connection, "PRAGMA busy_timeout = " + PATIENCE);
+    }
+  }
+
+  /** Whether a checkpoint of that mode succeeded, with a wait of a few milliseconds for readers. */
+  static boolean checkpointSoon(Connection connection, String mode) {
+    run(connection, "PRAGMA busy_timeout = " + SHORT_PATIENCE);
+    try {
+      return ask(connection, "PRAGMA wal_checkpoint(" + mode + ")").equals("0");
     } finally {
       run(connection, "PRAGMA busy_timeout = " + PATIENCE);
     }

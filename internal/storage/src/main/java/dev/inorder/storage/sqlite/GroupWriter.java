@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,14 +65,20 @@ final class GroupWriter implements AutoCloseable {
 
   /** Waits for its turn, does the work and returns once it is committed. */
   <T> T write(Function<? super Statements, T> work) {
+    return await(new PendingWrite<>(work));
+  }
+
+  /** Does work that commits nothing on the writer's thread, while no transaction is open. */
+  <T> T betweenWrites(Supplier<T> work) {
+    return await(PendingWrite.betweenWrites(work));
+  }
+
+  private <T> T await(PendingWrite<T> pending) {
     if (Thread.currentThread().equals(writing)) {
       throw new IllegalStateException(
           "nested writes are not supported: an inner write cannot commit separately");
     }
-    var pending = new PendingWrite<T>(work);
-    if (closing || broken) {
-      throw new StorageUnavailable("the database is closing");
-    }
+    requireOpen();
     if (!queue.offer(pending)) {
       events.accept(new DatabaseEvent.Refused());
       throw new StorageUnavailable("the write queue is full");
@@ -101,6 +108,12 @@ final class GroupWriter implements AutoCloseable {
     executor.close();
   }
 
+  private void requireOpen() {
+    if (closing || broken) {
+      throw new StorageUnavailable("the database is closing");
+    }
+  }
+
   private void writeUntilClosed() {
     writing = Thread.currentThread();
     try (connection;
@@ -110,7 +123,7 @@ final class GroupWriter implements AutoCloseable {
         if (group.isEmpty()) {
           rest();
         } else {
-          writeGroup(group);
+          serve(group);
         }
       }
     } catch (InterruptedException | SQLException | RuntimeException | Error e) {
@@ -132,11 +145,42 @@ final class GroupWriter implements AutoCloseable {
     return group;
   }
 
+  private void serve(List<PendingWrite<?>> group) {
+    var between = group.stream().filter(PendingWrite::isBetweenWrites).toList();
+    group.removeAll(between);
+    try {
+      if (!group.isEmpty()) {
+        writeGroup(group);
+      }
+    } catch (RuntimeException | Error e) {
+      between.forEach(pending -> pending.refuse(new StorageUnavailable("storage failure", e)));
+      throw e;
+    }
+    between.forEach(this::runBetweenWrites);
+  }
+
+  private void runBetweenWrites(PendingWrite<?> pending) {
+    try {
+      requireOpen();
+      files.requireInPlace();
+      pending.run(statements);
+      files.requireInPlace();
+      pending.release();
+    } catch (StorageUnavailable e) {
+      pending.refuse(e);
+    } catch (RuntimeException | Error e) {
+      if (isBeyondRepair(e)) {
+        breakDown(e);
+      }
+      pending.refuse(new StorageUnavailable("storage failure", e));
+    }
+  }
+
   private void writeGroup(List<PendingWrite<?>> group) {
     try {
       files.requireInPlace();
       statements.run("BEGIN IMMEDIATE");
-      runAll(group);
+      new Group(statements, events).runAll(group);
     } catch (RuntimeException | Error e) {
       undoGroup(group, e);
       return;
@@ -154,48 +198,6 @@ final class GroupWriter implements AutoCloseable {
     var took = Duration.ofNanos(System.nanoTime() - start);
     events.accept(new DatabaseEvent.Committed(group.size(), took));
     checkpoints.committed();
-  }
-
-  /**
-   * Runs all as if they were one, since a savepoint has SQLite keep a copy of every page that is
-   * changed behind it. Where one fails, that is undone, and each runs again in a savepoint of its
-   * own.
-   */
-  private void runAll(List<PendingWrite<?>> group) {
-    try {
-      group.forEach(pending -> pending.run(statements));
-    } catch (RuntimeException | StackOverflowError e) {
-      undo("ROLLBACK", e);
-      statements.run("BEGIN IMMEDIATE");
-      group.forEach(this::runInSavepoint);
-    }
-  }
-
-  private void runInSavepoint(PendingWrite<?> pending) {
-    statements.run("SAVEPOINT request");
-    try {
-      pending.run(statements);
-    } catch (RuntimeException | StackOverflowError e) {
-      undo("ROLLBACK TO request", e);
-      pending.fail(e);
-      events.accept(new DatabaseEvent.WriteUndone(e));
-    }
-    statements.run("RELEASE request");
-  }
-
-  /**
-   * Undoes a write that failed, or throws the failure on where it concerns more than that write.
-   */
-  private void undo(String sql, Throwable cause) {
-    if (cause instanceof SqlFailure failure && !ResultCode.of(failure).isOfTheStatement()) {
-      throw failure;
-    }
-    try {
-      statements.run(sql);
-    } catch (SqlFailure e) {
-      e.addSuppressed(cause);
-      throw e;
-    }
   }
 
   /**

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public final class SqliteDatabase implements Database {
   private static final int READERS = 2;
   private static final String LOCK = ".lock";
 
+  /** For how long readers may keep a scrub from advancing. */
+  private static final Duration SCRUB_PATIENCE = Duration.ofSeconds(10);
+
   /** New rows will soon take what is less. */
   private static final String MUCH_IS_EMPTY =
       """
@@ -44,9 +48,12 @@ public final class SqliteDatabase implements Database {
   private final DatabaseLock lock;
   private final GroupWriter writer;
   private final Readers readers;
+  private final Scrubber scrubber;
 
-  private SqliteDatabase(Path file, DatabaseLock lock, GroupWriter writer, Readers readers) {
+  private SqliteDatabase(
+      Path file, DatabaseLock lock, GroupWriter writer, Readers readers, Scrubber scrubber) {
     this.file = file;
+    this.scrubber = scrubber;
     this.lock = lock;
     this.writer = writer;
     this.readers = readers;
@@ -74,7 +81,8 @@ public final class SqliteDatabase implements Database {
       var checkpoints =
           new Checkpoints(ready.connection(), connections.checkpointing(), name, events);
       var writer = new GroupWriter(ready.connection(), files, checkpoints, name, events);
-      return new SqliteDatabase(file, lock, writer, new Readers(reading, name));
+      var scrubber = new Scrubber(file, ready.connection(), writer, checkpoints);
+      return new SqliteDatabase(file, lock, writer, new Readers(reading, name), scrubber);
     } catch (SqlFailure e) {
       // No connection is closed: SQLite would bring the log into the damaged file, and delete it.
       lock.close();
@@ -103,6 +111,15 @@ public final class SqliteDatabase implements Database {
         return true;
       });
     }
+  }
+
+  @Override
+  public void scrub() {
+    scrub(SCRUB_PATIENCE);
+  }
+
+  void scrub(Duration patience) {
+    scrubber.scrub(patience);
   }
 
   @Override
@@ -179,6 +196,7 @@ public final class SqliteDatabase implements Database {
   public void close() {
     readers.close();
     writer.close();
+    scrubber.close();
     lock.close();
   }
 
