@@ -15,6 +15,8 @@ import dev.inorder.consumer.upstream.HttpOwnFeed;
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowTypeRoutes;
+import dev.inorder.flowtypes.retention.DeletionTelemetry;
+import dev.inorder.flowtypes.retention.Deletions;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.ApiRoutes;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /** The wiring of the consumer: a pipeline for each source, and what they share. */
 public final class ConsumerService implements AutoCloseable {
@@ -65,11 +68,26 @@ public final class ConsumerService implements AutoCloseable {
       ConsumerSettings settings, InstantSource clock, KitTelemetry kit, HttpOwnFeed own) {
     var runners = new Runners();
     var shared =
-        new SourcePipeline.Shared(settings, clock, kit, new ConsumerTelemetry(kit), runners);
+        new SourcePipeline.Shared(
+            settings,
+            clock,
+            kit,
+            new ConsumerTelemetry(kit),
+            runners,
+            new DeletionTelemetry(kit),
+            new CompletableFuture<>());
     var pipelines = SourcePipelines.open(shared);
     try {
       FlowFiles.register(settings.flowTypes(), pipelines);
       var subscriptions = startSubscriptions(pipelines, shared);
+      shared.subscriptions().complete(subscriptions);
+      shared
+          .deletions()
+          .show(pipelines::deleting, clock)
+          .show(
+              "inorder.flows.started.at.base",
+              "Flows that began with a base in place of deleted events",
+              all -> all.stream().mapToLong(Deletions.Totals::startedAtBase).sum());
       new ConsumerGauges(kit.registry(), clock)
           .show(pipelines::totals, () -> pipelines.unusable().size());
       DatabaseGauges.register(kit, pipelines::databases);

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  * @param secrets by one of which deliveries must be sealed, where there are any
  * @param flowTypes the definitions to register at start, by file
  * @param subscriptions those to create or update at start
+ * @param retention how long events are kept; without it only an erasure deletes any
  */
 public record ConsumerSettings(
     Entrance entrance,
@@ -45,7 +46,8 @@ public record ConsumerSettings(
     Map<Path, FlowType> flowTypes,
     List<Definition> subscriptions,
     WebhookHosts webhookHosts,
-    Upstreams upstreams) {
+    Upstreams upstreams,
+    Optional<Duration> retention) {
   private static final int LARGEST_LIMIT = 999_999_999;
 
   /**
@@ -85,7 +87,8 @@ public record ConsumerSettings(
         FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"),
         subscriptions,
         WebhookHosts.fromSetting(settings),
-        upstreams);
+        upstreams,
+        settings.retention("CONSUMER_RETENTION"));
   }
 
   private static int limit(Settings settings, String name, int otherwise) {

@@ -66,6 +66,11 @@ final class ConsumerTelemetry {
       case ApplyEvent.Round round -> {
         round.runs().forEach(run -> runs.count(run.stopped().word()));
         applied(round.applied());
+        if (round.startedAtBase() > 0) {
+          log.warn(
+              "started {} flows at their base; the producer has deleted their earlier events, which no subscription gets",
+              round.startedAtBase());
+        }
         tracing.ifPresent(spans -> tell(spans, round.applied(), round.since()));
         round.stalls().forEach(stall -> stalled(stall.flow(), stall.step(), stall.trace()));
       }

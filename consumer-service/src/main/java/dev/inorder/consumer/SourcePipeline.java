@@ -7,6 +7,7 @@ import dev.inorder.consumer.apply.Applying;
 import dev.inorder.consumer.apply.SchemaRoutes;
 import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.apply.SqlSchemas;
+import dev.inorder.consumer.apply.StepOutcome;
 import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.InboxRoutes;
 import dev.inorder.consumer.inbox.ReceiveOutcome;
@@ -26,6 +27,8 @@ import dev.inorder.consumer.progress.UnhandledFeed;
 import dev.inorder.consumer.recovery.InterventionRoutes;
 import dev.inorder.consumer.recovery.SqlInboxInterventions;
 import dev.inorder.consumer.recovery.SqlOperatorActions;
+import dev.inorder.consumer.retention.SqlInboxLedger;
+import dev.inorder.consumer.retention.SqlSubscriptionHolds;
 import dev.inorder.consumer.source.IdentityRoutes;
 import dev.inorder.consumer.source.Origin;
 import dev.inorder.consumer.source.SqlOrigin;
@@ -43,6 +46,11 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
+import dev.inorder.flowtypes.retention.Deleting;
+import dev.inorder.flowtypes.retention.DeletionTelemetry;
+import dev.inorder.flowtypes.retention.Deletions;
+import dev.inorder.flowtypes.retention.RetentionRoutes;
+import dev.inorder.flowtypes.retention.SqlDeletions;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.storage.Database;
@@ -56,6 +64,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** What belongs to one source, from its file up to its routes. */
@@ -68,7 +77,7 @@ final class SourcePipeline implements AutoCloseable {
   final SourceQueue queue;
   final Overview overview;
   final ChangeFeed feed;
-
+  final Deleting deleting;
   private final Shared shared;
   private final Database database;
   private final SqlSchemas schemas;
@@ -77,13 +86,19 @@ final class SourcePipeline implements AutoCloseable {
   private final Optional<Archiving> archiving;
   private final Optional<OtherProcesses> others;
 
-  /** What the pipelines of a consumer have in common. */
+  /**
+   * What the pipelines of a consumer have in common.
+   *
+   * @param subscriptions complete once the declared ones exist, which nothing may be deleted before
+   */
   record Shared(
       ConsumerSettings settings,
       InstantSource clock,
       KitTelemetry kit,
       ConsumerTelemetry telemetry,
-      Runners runners) {}
+      Runners runners,
+      DeletionTelemetry deletions,
+      CompletableFuture<Subscriptions> subscriptions) {}
 
   static SourcePipeline open(Storage storage, Shared shared) {
     var engine = ConsumerEngine.open(storage, shared.settings, shared.clock, shared.kit::on);
@@ -109,6 +124,7 @@ final class SourcePipeline implements AutoCloseable {
     overview = new SqlOverview(database);
     feed = new ChangeFeed(new SqlInterventionChanges(database, new SqlChanges(database)));
     applier = new SqlApplier(database, clock, this::applied);
+    deleting = new Deleting(deletions(), shared.settings.retention(), clock, shared.deletions);
 
     loop =
         switch (shared.settings.apply()) {
@@ -126,6 +142,19 @@ final class SourcePipeline implements AutoCloseable {
             .activity()
             .map(activity ->
                 new OtherProcesses(activity, feed, loop, shared.runners, telemetry::on));
+    var _ = shared.subscriptions.thenRun(deleting::start);
+  }
+
+  private Deletions deletions() {
+    var identity = database.identity();
+    return new SqlDeletions(
+        database,
+        () ->
+            new SqlInboxLedger(
+                database,
+                applier,
+                shared.clock,
+                new SqlSubscriptionHolds(shared.subscriptions.join().list(), identity)));
   }
 
   /** Its routes. They need the subscriptions, which exist only once the first pipeline does. */
@@ -140,6 +169,7 @@ final class SourcePipeline implements AutoCloseable {
             new InterventionRoutes(interventions, actions, this::intervened).routes(),
             new ApplyRoutes(new Applying(applier, engine.inbox()), actions, clock).routes(),
             new OverviewRoutes(overview, clock).routes(),
+            new RetentionRoutes(deleting, clock).routes(),
             new SchemaRoutes(schemas, clock, () -> loop.ifPresent(ApplyLoop::lookAgain)).routes(),
             new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
             changeRoutes(subscriptions),
@@ -186,6 +216,9 @@ final class SourcePipeline implements AutoCloseable {
     shared.telemetry.on(round);
     shared.runners.applied();
     feed.changed();
+    if (round.runs().stream().anyMatch(run -> run.stopped() instanceof StepOutcome.Erasing)) {
+      deleting.wake();
+    }
   }
 
   private void intervened(FlowId flow) {
@@ -203,6 +236,7 @@ final class SourcePipeline implements AutoCloseable {
   public void close() {
     others.ifPresent(OtherProcesses::close);
     archiving.ifPresent(Archiving::close);
+    deleting.close();
     loop.ifPresent(ApplyLoop::close);
     database.close();
   }

@@ -9,6 +9,7 @@ import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.retention.Deleting;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
@@ -197,6 +198,10 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
             causes.entrySet().stream()
                 .map(each -> SourceRoutes.Listed.unusable(each.getKey(), each.getValue())))
         .toList();
+  }
+
+  List<Deleting> deleting() {
+    return all().map(pipeline -> pipeline.deleting).toList();
   }
 
   List<Database> databases() {

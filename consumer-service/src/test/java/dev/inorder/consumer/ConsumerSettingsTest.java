@@ -41,7 +41,8 @@ class ConsumerSettingsTest {
                 Map.of(),
                 List.of(),
                 WebhookHosts.LOOPBACK,
-                Upstreams.NONE));
+                Upstreams.NONE,
+                Optional.empty()));
   }
 
   @Test
@@ -71,7 +72,8 @@ class ConsumerSettingsTest {
                 Map.of(),
                 List.of(),
                 WebhookHosts.LOOPBACK,
-                Upstreams.NONE));
+                Upstreams.NONE,
+                Optional.empty()));
   }
 
   @ParameterizedTest

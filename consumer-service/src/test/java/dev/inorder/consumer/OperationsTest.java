@@ -141,7 +141,8 @@ class OperationsTest {
               Map.of(),
               List.of(),
               WebhookHosts.LOOPBACK,
-              Upstreams.NONE);
+              Upstreams.NONE,
+              Optional.empty());
       assertThatThrownBy(() ->
               ConsumerService.start(
                   settings, InstantSource.system(), new KitTelemetry(() -> {}, Optional.empty())))

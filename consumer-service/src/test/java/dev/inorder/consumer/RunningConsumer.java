@@ -105,7 +105,8 @@ public final class RunningConsumer implements AutoCloseable {
         Map.of(),
         List.of(),
         WebhookHosts.LOOPBACK,
-        Upstreams.NONE);
+        Upstreams.NONE,
+        Optional.empty());
   }
 
   public Tables tables() {

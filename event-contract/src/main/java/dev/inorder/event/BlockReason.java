@@ -20,8 +20,10 @@ public enum BlockReason implements Word {
   /** The kind is not the legal next step, or the amount is not the flow's. */
   INVALID_TRANSITION;
 
-  /** Every reason for which a flow can be blocked: these, and {@link Damage}. */
+  /** Every reason for which a flow can be blocked: these, {@link Damage} and {@link Deletion}. */
   public static List<Word> withDamage() {
-    return Stream.<Word>concat(Stream.of(values()), Stream.of(Damage.values())).toList();
+    return Stream.<Word[]>of(values(), Damage.values(), Deletion.values())
+        .flatMap(Stream::of)
+        .toList();
   }
 }

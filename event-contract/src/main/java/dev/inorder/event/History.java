@@ -20,9 +20,17 @@ public record History(String text) {
     return digest.map(History::new).orElse(UNKNOWN);
   }
 
-  /** The same with one more step. */
+  /**
+   * The same with one more step. A base brings its own history, and an erasure starts a new one,
+   * because the old one would confirm a guessed payload.
+   */
   public History then(Event event) {
-    return isKnown() ? new History(Digest.of(text + event.body()).value()) : this;
+    if (event.kind().isErasure()) {
+      return new History(event.digest().value());
+    }
+    return Base.of(event)
+        .map(Base::history)
+        .orElseGet(() -> isKnown() ? new History(Digest.of(text + event.body()).value()) : this);
   }
 
   /** The digest, where there is one. */

@@ -45,6 +45,14 @@ final class Identifier {
   }
 
   static boolean isKind(String value) {
+    if (value.equals(Kind.BASE)) {
+      return true;
+    }
+    if (value.endsWith("." + Kind.BASE) || value.endsWith("." + Kind.ERASED)) {
+      var type = value.substring(0, value.lastIndexOf('.'));
+      return !type.contains(".") && isKind(type + ".erased");
+    }
+
     if (value.contains(".")) {
       return value.length() <= Limits.TYPED_KIND_CHARACTERS && isTypedKind(value);
     }

@@ -19,6 +19,11 @@ public interface StoredBody {
     return parse(body()).filter(this::names);
   }
 
+  /** The base that this row is, if it is one. Other bodies are not parsed. */
+  default Optional<Base> base() {
+    return Base.isId(eventId()) ? intact().flatMap(Base::of) : Optional.empty();
+  }
+
   default boolean isDamaged() {
     return intact().isEmpty();
   }

@@ -22,6 +22,7 @@ import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.PairingRoutes;
 import dev.inorder.producer.dispatch.RelayRoutes;
 import dev.inorder.producer.dispatch.SqlPairings;
+import dev.inorder.producer.dispatch.UpgradeHold;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRoutes;
 import dev.inorder.producer.feed.Fetching;
@@ -73,6 +74,7 @@ public final class ProducerService implements AutoCloseable {
   private final boolean hasRelay;
   private final Readers readers;
   private final FeedRoutes feed;
+  private final ProducerDeletion deletion;
   private final HttpServer server;
   private final Optional<Archiving> archiving;
   private final Optional<OtherProcesses> others;
@@ -137,6 +139,7 @@ public final class ProducerService implements AutoCloseable {
             engine.sharedClock(),
             telemetry::rewound);
     feed = new FeedRoutes(fetching);
+    deletion = ProducerDeletion.of(engine, settings, recovery, clock, kit);
     try {
       fetching.confirmUpgrade();
       var routes =
@@ -144,12 +147,15 @@ public final class ProducerService implements AutoCloseable {
               flowRoutes(flows, kit),
               deliveryRoutes(engine.sharedClock()),
               feedRoutes(fetching, kit),
+              deletion.routes(flows, afterCommit),
               monitoring(hasRelay ? overview : readersOnly, kit));
       server = HttpServer.start(settings.entrance(), routes, kit::on);
     } catch (RuntimeException e) {
+      deletion.loop().close();
       head.close();
       throw e;
     }
+    deletion.loop().start();
     archiving =
         settings
             .age()
@@ -159,13 +165,17 @@ public final class ProducerService implements AutoCloseable {
             .activity()
             .map(activity ->
                 new OtherProcesses(
-                    activity,
-                    hasRelay
-                        ? () -> backlog.recount(outbox.countToSend())
-                        : fetching::confirmUpgrade,
-                    recovery,
-                    watches,
-                    telemetry::failed));
+                    activity, () -> refresh(fetching), recovery, watches, telemetry::failed));
+  }
+
+  /** Takes up what other processes, and applications in SQL, have written. */
+  private void refresh(Fetching fetching) {
+    deletion.loop().wake();
+    if (hasRelay) {
+      backlog.recount(outbox.countToSend());
+    } else {
+      fetching.confirmUpgrade();
+    }
   }
 
   /** For applications: appending events and reading flows. */
@@ -188,13 +198,19 @@ public final class ProducerService implements AutoCloseable {
     var interventions = new SqlOutboxInterventions(database, clock, afterCommit::released);
     var ofRelay =
         Route.join(
-            new RelayRoutes(dispatch, interventions, recovery, source, afterCommit::reported)
+            new RelayRoutes(
+                    dispatch,
+                    new UpgradeHold(dispatch, ledger::defersDeletions),
+                    interventions,
+                    recovery,
+                    source,
+                    afterCommit::reported)
                 .routes(pairing),
             new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard).routes(pairing),
             pairing.routes());
     return Route.join(
         hasRelay ? ofRelay : ofRelay.stream().map(RelayRoutes::switchedOff).toList(),
-        new EpochRoutes(recovery, source).routes(),
+        new EpochRoutes(recovery, source, deletion.loop()::wake).routes(),
         new OutboxRoutes(outbox, watches, clock, afterCommit::released).routes(),
         new InterventionRoutes(interventions).routes());
   }
@@ -265,6 +281,7 @@ public final class ProducerService implements AutoCloseable {
     timeline.close();
     server.close();
     archiving.ifPresent(Archiving::close);
+    deletion.loop().close();
     others.ifPresent(OtherProcesses::close);
     database.close();
   }

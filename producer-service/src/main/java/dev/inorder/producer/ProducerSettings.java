@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param flowTypes the definitions to register at start, by file
  * @param name what readers must call this producer; without it they may call it anything
  * @param hasRelay whether a relay pushes the events to a consumer
+ * @param retention how long events are kept; without it only an erasure deletes any
  */
 public record ProducerSettings(
     Entrance entrance,
@@ -31,7 +32,8 @@ public record ProducerSettings(
     Optional<Duration> age,
     Map<Path, FlowType> flowTypes,
     Optional<String> name,
-    boolean hasRelay) {
+    boolean hasRelay,
+    Optional<Duration> retention) {
   private static final int LARGEST_BACKLOG = 999_999_999;
   private static final int LEAST_LEASE_MS = 1_000;
   private static final int LONGEST_LEASE_MS = 600_000;
@@ -61,6 +63,7 @@ public record ProducerSettings(
         settings.days("PRODUCER_KEEP_DAYS"),
         FlowFiles.fromSetting(settings, "PRODUCER_FLOWS"),
         ServiceName.read(settings, "PRODUCER_NAME"),
-        settings.choice("PRODUCER_RELAY", Relay.ON) == Relay.ON);
+        settings.choice("PRODUCER_RELAY", Relay.ON) == Relay.ON,
+        settings.retention("PRODUCER_RETENTION"));
   }
 }

@@ -35,12 +35,12 @@ public final class RunningProducer implements AutoCloseable {
   private static final String TABLES =
       """
       SELECT name FROM sqlite_schema
-      WHERE type = 'table' AND name NOT IN ('identity', 'epoch', 'consumer_position', 'feed')\
+      WHERE type = 'table' AND name NOT IN ('identity', 'epoch', 'consumer_position', 'feed', 'deletion')\
       """;
   private static final String POSTGRES_TABLES =
       """
       SELECT tablename FROM pg_tables WHERE schemaname = current_schema()
-      AND tablename NOT IN ('identity', 'epoch', 'consumer_position', 'feed', 'dispatch_state')\
+      AND tablename NOT IN ('identity', 'epoch', 'consumer_position', 'feed', 'deletion', 'dispatch_state')\
       """;
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(20);
 

@@ -18,13 +18,14 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.HttpEventBodies;
+import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.types.MergedData;
 
 /** The consumer's answers as JSON (protocol.md, Consumer). */
 public final class ConsumerJson {
   private static final String DATA_ERROR =
-      "the merged data exceeded %d bytes or is damaged, and is no longer kept; GET /inbox?flow_id= lists every event"
+      "the merged data is not kept, because the flow skipped deleted events, or because the data exceeded %d bytes or is damaged; GET /inbox?flow_id= lists the stored events"
           .formatted(MergedData.BYTES);
 
   private ConsumerJson() {}
@@ -62,6 +63,14 @@ public final class ConsumerJson {
     }
     flow.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
     projection.type().ifPresent(type -> body.put("type", type));
+    flow.base()
+        .ifPresent(base ->
+            body.set(
+                "base",
+                RetentionRoutes.json(base)
+                    .putRawValue("event", new RawValue(base.event().body()))));
+    flow.erasure()
+        .ifPresent(erasure -> body.put("erasure", erasure.isDone() ? "erased" : "erasing"));
     flow.data()
         .ifPresent(data ->
             data.json()
@@ -123,7 +132,7 @@ public final class ConsumerJson {
     page.latest().ifPresent(mark -> body.put("mark", mark.toString()));
 
     body.put("next", page.next()).put("from_start", page.isFromStart());
-    body.putArray("capabilities").add("typed_events");
+    body.putArray("capabilities").add("typed_events").add("deletion");
     return body;
   }
 
@@ -168,7 +177,7 @@ public final class ConsumerJson {
     switch (run.stopped()) {
       case StepOutcome.Gap(long waitingFor) -> body.put("waiting_for", waitingFor);
       case StepOutcome.Blocked step -> body.set("blocked", blocked(step));
-      case StepOutcome.Idle _, ApplyRun.Limit _ -> {}
+      case StepOutcome.Erasing _, StepOutcome.Idle _, ApplyRun.Limit _ -> {}
     }
     return body;
   }

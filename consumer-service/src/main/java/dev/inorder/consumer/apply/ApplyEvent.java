@@ -17,8 +17,14 @@ public sealed interface ApplyEvent {
    * @param runs what it came to for each flow
    * @param applied the events that it applied
    * @param stalls the flows that came to stand still
+   * @param startedAtBase how many flows began with a base in place of their first events
    */
-  record Round(Instant since, List<ApplyRun> runs, List<InboxEntry> applied, List<Stalled> stalls)
+  record Round(
+      Instant since,
+      List<ApplyRun> runs,
+      List<InboxEntry> applied,
+      List<Stalled> stalls,
+      int startedAtBase)
       implements ApplyEvent {}
 
   /**

@@ -11,12 +11,13 @@ import dev.inorder.event.ApplyWord;
 public record ApplyRun(int applied, Stop stopped) {
 
   /** Why a run ended. */
-  public sealed interface Stop permits StepOutcome.Stalled, StepOutcome.Idle, Limit {
+  public sealed interface Stop
+      permits StepOutcome.Stalled, StepOutcome.Erasing, StepOutcome.Idle, Limit {
     default ApplyWord word() {
       return switch (this) {
         case StepOutcome.Blocked _ -> ApplyWord.BLOCKED;
         case StepOutcome.Gap _ -> ApplyWord.GAP;
-        case StepOutcome.Idle _ -> ApplyWord.IDLE;
+        case StepOutcome.Erasing _, StepOutcome.Idle _ -> ApplyWord.IDLE;
         case Limit _ -> ApplyWord.LIMIT;
       };
     }

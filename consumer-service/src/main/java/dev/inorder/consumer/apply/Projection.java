@@ -4,7 +4,9 @@ import dev.inorder.consumer.apply.StepOutcome.Applied;
 import dev.inorder.consumer.apply.StepOutcome.Blocked;
 import dev.inorder.consumer.apply.StepOutcome.Gap;
 import dev.inorder.consumer.apply.StepOutcome.Idle;
+import dev.inorder.event.Base;
 import dev.inorder.event.BlockReason;
+import dev.inorder.event.Deletion;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -72,8 +74,32 @@ public record Projection(
    */
   public Applied skip(Event event, Optional<FlowType> rules) {
     var known = rules.orElse(FlowType.UNREGISTERED);
-    var to = known.skip(lastSeq == 0 ? known.shape().start() : standing, event.kind());
+    var to = known.skip(lastSeq == 0 ? known.shape().start() : standing, event);
     return applied(event, to, lastSeq == 0 ? event.kind().type() : type, Optional.of(to.state()));
+  }
+
+  /**
+   * The rule for a base. A flow that has begun here would miss events, which an operator has to
+   * allow.
+   *
+   * @param unwantedSeq up to this seq the flow's events reach no subscription anyway
+   */
+  StepOutcome jump(Event event, Base base, long unwantedSeq, Optional<FlowType> rules) {
+    if (lastSeq > 0 && !base.isErased() && base.seq() > unwantedSeq) {
+      return new Blocked(event.eventId(), nextSeq(), Deletion.HISTORY_GONE);
+    }
+    return rules.isEmpty()
+        ? new Blocked(event.eventId(), nextSeq(), BlockReason.UNKNOWN_KIND)
+        : applied(event, base.standing(), lastSeq == 0 ? base.type() : type, Optional.empty());
+  }
+
+  /**
+   * The rule for an erasure whose flow has nothing else left. It needs no definition, and cannot be
+   * voided.
+   */
+  Applied erase(Event event) {
+    return applied(
+        event, FlowType.ERASED, lastSeq == 0 ? event.kind().type() : type, Optional.empty());
   }
 
   /** Works out the state of a flow whose events were all voided before its type was registered. */

@@ -46,6 +46,11 @@ ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
         .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
+  /** Notes that a flow's data can no longer be complete. */
+  static void abandon(Transaction tx, FlowId flow) {
+    tx.defer(PUT, flow.value(), Optional.empty());
+  }
+
   /** Merges the payloads of a flow's next events. One flow's data is in memory at a time. */
   static void merge(Transaction tx, List<Event> events) {
     var first = events.getFirst();

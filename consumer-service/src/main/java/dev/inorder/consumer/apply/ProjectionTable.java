@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.consumer.inbox.Step;
 import dev.inorder.consumer.progress.ChangePage.Applied;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -75,9 +76,9 @@ WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
    *
    * @param steps those of each flow in their order, so that its last one counts
    */
-  public static SequencedMap<FlowId, Applied> applied(Snapshot view, List<Effect> steps) {
+  public static SequencedMap<FlowId, Applied> applied(Snapshot view, List<Step> steps) {
     SequencedMap<FlowId, Long> last = new LinkedHashMap<>();
-    steps.forEach(step -> last.put(step.flowId(), step.seq()));
+    steps.forEach(step -> last.put(step.flow(), step.seq()));
     var projections = findAll(view, last.sequencedKeySet());
     SequencedMap<FlowId, Applied> applied = new LinkedHashMap<>();
     last.forEach((flow, seq) -> {

@@ -11,6 +11,7 @@ import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxTable;
 import dev.inorder.consumer.inbox.SqlLazyEntry;
 import dev.inorder.consumer.inbox.SqlUnappliedEvents;
+import dev.inorder.event.Base;
 import dev.inorder.event.Damage;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
@@ -93,18 +94,25 @@ public final class SqlApplier implements Applier {
     var done = moved.stream().flatMap(turn -> turn.done.stream()).toList();
     ProjectionTable.move(tx, moved.stream().collect(toMap(Turn::from, Turn::to)));
     moved.forEach(turn -> keepTyped(tx, turn.events, lookup));
+    var effects = moved.stream().flatMap(turn -> turn.effects.stream()).toList();
+    int started =
+        SqlReservedSteps.skipped(
+            tx,
+            moved.stream().map(Turn::from).toList(),
+            effects.stream().map(Applied::effect).toList(),
+            lookup);
     InboxTable.markApplied(tx, done);
     var stalls = turns.stream().flatMap(turn -> newStall(tx, turn).stream()).toList();
     if (!done.isEmpty() || !stalls.isEmpty()) {
       // The progress feed needs effects and stalls in commit order. They are written last, so the
       // lock is held briefly, and never while waiting for a flow.
       tx.lock("effect");
-      EffectTable.add(tx, moved.stream().flatMap(turn -> turn.effects.stream()).toList(), now);
+      EffectTable.add(tx, effects, now);
       StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
       var since = now.truncatedTo(ChronoUnit.MILLIS);
       stalls.forEach(stall -> StallTable.put(tx, stall.flow(), stall.step(), since));
     }
-    return new Round(now, turns.stream().map(Turn::run).toList(), done, stalls);
+    return new Round(now, turns.stream().map(Turn::run).toList(), done, stalls, started);
   }
 
   /** The turns of the leading flows, until their events and merged data exceed the byte budget. */
@@ -146,7 +154,7 @@ public final class SqlApplier implements Applier {
   }
 
   /** Decides how far a flow goes. */
-  private static Turn turn(
+  private Turn turn(
       Transaction tx,
       Projection start,
       List<SqlLazyEntry> waiting,
@@ -167,15 +175,20 @@ public final class SqlApplier implements Applier {
       StepOutcome step;
       if (entry.isPresent() && next.isEmpty()) {
         step = new Blocked(entry.get().eventId(), entry.get().seq(), Damage.DAMAGED);
+      } else if (next.isPresent() && next.get().kind().isErasure()) {
+        step = SqlReservedSteps.erasure(tx, projection, next.get(), clock.instant());
       } else if (next.isPresent() && left.getFirst().header().isVoided()) {
         step = skip(projection, next.get(), types);
+      } else if (next.flatMap(Base::of).isPresent()) {
+        step = SqlReservedSteps.base(tx, projection, next.get(), types.of(next.get().kind()));
       } else {
         step = projection.decide(next, !left.isEmpty(), supported, types::of);
       }
       switch (step) {
         case Applied applied -> {
           done.add(entry.orElseThrow());
-          next.filter(_ -> applied.effect().voidedTo().isEmpty()).ifPresent(events::add);
+          next.filter(event -> applied.effect().voidedTo().isEmpty() && !event.kind().isReserved())
+              .ifPresent(events::add);
           effects.add(applied);
           projection = applied.moved();
         }
@@ -198,9 +211,7 @@ public final class SqlApplier implements Applier {
   }
 
   private static Optional<SqlLazyEntry> next(Projection projection, List<SqlLazyEntry> waiting) {
-    return waiting.stream()
-        .findFirst()
-        .filter(entry -> entry.header().seq() == projection.nextSeq());
+    return waiting.stream().findFirst().filter(entry -> entry.header().follows(projection));
   }
 
   /** Says so where a flow did not stand still at this step, for this reason, before. */

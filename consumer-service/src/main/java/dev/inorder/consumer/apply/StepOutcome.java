@@ -18,6 +18,9 @@ public sealed interface StepOutcome {
   /** It is not here, and something beyond it is. */
   record Gap(long waitingFor) implements Stalled {}
 
+  /** It is an erasure, which waits until the earlier events are handled and deleted. */
+  record Erasing() implements StepOutcome, ApplyRun.Stop {}
+
   /** Nothing beyond the last step is here. */
   record Idle() implements StepOutcome, ApplyRun.Stop {}
 }

@@ -18,7 +18,7 @@ public record Capacity(
 
   /** The next step of a flow always has room: it is what the others wait for. */
   boolean isFor(Event event) {
-    return !isFull() || event.seq() == projection.get().nextSeq();
+    return !isFull() || event.kind().isBase() || event.seq() == projection.get().nextSeq();
   }
 
   private boolean isFull() {

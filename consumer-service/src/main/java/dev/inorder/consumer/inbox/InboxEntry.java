@@ -1,5 +1,6 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.apply.Projection;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -40,6 +41,11 @@ public record InboxEntry(
 
   public Optional<TraceParent> trace() {
     return context.trace();
+  }
+
+  /** Whether this is a flow's next step, given that no unapplied event is before it. */
+  public boolean follows(Projection flow) {
+    return seq == flow.nextSeq() || base().isPresent();
   }
 
   public Digest digest() {

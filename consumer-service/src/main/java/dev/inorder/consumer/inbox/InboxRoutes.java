@@ -177,7 +177,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
         .orElseThrow(() ->
             new Refused(
                 ProblemCode.NOT_FOUND.problem(
-                    "event %s is not in the inbox; if it is archived, GET /inbox?flow_id= lists it"
+                    "event %s is not in the inbox; if it is archived, GET /inbox?flow_id= lists it, and if it was deleted by retention or erasure, GET /projection/{flow_id} shows its flow's base"
                         .formatted(event))));
   }
 

@@ -1,12 +1,16 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.apply.Projection;
 import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
 import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
 import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
+import dev.inorder.event.InboxState;
+import dev.inorder.types.FlowType;
 import java.util.Optional;
 
 /**
@@ -34,5 +38,30 @@ public final class Receiving {
       return new SequenceConflict(event, holder.get());
     }
     return capacity.isFor(event) ? new Accepted(event) : new InboxFull(event.eventId());
+  }
+
+  /**
+   * The rule that comes first, for an event that cannot be compared because one of the two is
+   * deleted.
+   *
+   * @param applied the event's flow, if that is applied up to its seq
+   */
+  static Optional<ReceiveOutcome> ofDeleted(
+      Event event, Optional<EventId> holder, Optional<Projection> applied) {
+    boolean isDeleted = applied.isPresent() && holder.filter(id -> !Base.isId(id)).isEmpty();
+    if (isDeleted
+        && event.kind().isErasure()
+        && !applied.get().standing().equals(FlowType.ERASED)) {
+      // The flow went on with other events here, so nothing would be erased.
+      return Optional.of(new SequenceConflict(event, holder.orElse(event.eventId())));
+    }
+    if (isDeleted || (holder.isPresent() && Base.of(event).isPresent())) {
+      return Optional.of(
+          new Duplicate(
+              event.eventId(),
+              event.digest(),
+              applied.isPresent() ? InboxState.APPLIED : InboxState.PENDING));
+    }
+    return Optional.empty();
   }
 }

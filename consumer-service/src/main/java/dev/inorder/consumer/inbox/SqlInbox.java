@@ -80,6 +80,7 @@ public record SqlInbox(
     tx.reusePlans();
     boolean isSourceKnown = SourceTable.require(tx, from);
     var now = clock.instant();
+    SqlUnreachableEvents.evict(tx, events, now);
     var batch = new SqlReceiveBatch(tx, events);
     List<ReceiveOutcome> outcomes = new ArrayList<>();
     long waiting = countWaiting.applyAsLong(tx, events.size());
@@ -90,7 +91,10 @@ public record SqlInbox(
       }
       var capacity = capacity(tx, batch, event.flowId(), waiting);
       var recorded = batch.recorded(tx, event);
-      var outcome = Receiving.decide(event, recorded, batch.holder(event), capacity);
+      var holder = batch.holder(event);
+      var outcome =
+          Receiving.ofDeleted(event, holder, batch.applied(event))
+              .orElseGet(() -> Receiving.decide(event, recorded, holder, capacity));
       if (outcome instanceof ReceiveOutcome.IdConflict
           && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
         outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);

@@ -1,5 +1,7 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.apply.Projection;
+import dev.inorder.consumer.apply.ProjectionTable;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -28,7 +30,7 @@ final class SqlReceiveBatch {
         + (SELECT count(*) FROM typed_archive WHERE event_id = ANY (?1::text[]))
         + (SELECT count(coalesce(
             (SELECT 1 FROM inbox_log WHERE flow_id = id AND seq = number),
-            (SELECT 1 FROM typed_archive WHERE flow_id = id AND seq = number)
+            (SELECT 1 FROM projection WHERE flow_id = id AND last_seq >= number)
           )) FROM unnest(?2::text[], ?3::bigint[]) AS step (id, number)) > 0\
       """;
 
@@ -38,6 +40,7 @@ final class SqlReceiveBatch {
   private final List<FlowId> flows;
   private final List<InboxEntry> added = new ArrayList<>();
   private final Map<FlowId, Long> addedOfFlow = new HashMap<>();
+  private final Map<FlowId, Projection> projections = new HashMap<>();
   private Map<FlowId, Long> waiting = Map.of();
 
   SqlReceiveBatch(Snapshot view, List<Event> came) {
@@ -48,6 +51,7 @@ final class SqlReceiveBatch {
       }
       InboxTable.findHolders(view, came).forEach(held -> holders.put(held.step(), held.event()));
       archived.addAll(SqlInboxArchive.findAlike(view, came));
+      projections.putAll(ProjectionTable.findAll(view, flows));
     }
   }
 
@@ -65,6 +69,12 @@ final class SqlReceiveBatch {
   Optional<InboxEntry> recorded(Snapshot view, Event event) {
     return archived(event, entry -> entry.eventId().equals(event.eventId()))
         .or(() -> Optional.ofNullable(events.get(event.eventId())).map(entry -> entry.load(view)));
+  }
+
+  /** The flow of an event, if it is applied up to that seq. */
+  Optional<Projection> applied(Event event) {
+    return Optional.ofNullable(projections.get(event.flowId()))
+        .filter(flow -> flow.lastSeq() >= event.seq());
   }
 
   /** Which event has the place of one in its flow. */

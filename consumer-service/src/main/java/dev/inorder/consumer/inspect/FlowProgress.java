@@ -2,7 +2,9 @@ package dev.inorder.consumer.inspect;
 
 import dev.inorder.consumer.apply.Projection;
 import dev.inorder.consumer.apply.StepOutcome;
+import dev.inorder.event.Base;
 import dev.inorder.event.Progress;
+import dev.inorder.flowtypes.retention.Erasure;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,7 +17,18 @@ import java.util.Optional;
  * @param data the merged payloads, if the flow's type merges them
  */
 public record FlowProgress(
-    Projection projection, Next next, Optional<Instant> since, Optional<Merged> data) {
+    Projection projection,
+    Next next,
+    Optional<Instant> since,
+    Optional<Merged> data,
+    Optional<Base> base,
+    Optional<Erasure> erasure) {
+  /** A flow of which nothing is deleted. */
+  public FlowProgress(
+      Projection projection, Next next, Optional<Instant> since, Optional<Merged> data) {
+    this(projection, next, since, data, Optional.empty(), Optional.empty());
+  }
+
   /** The merged payloads as JSON; empty once they have exceeded the size limit. */
   public record Merged(Optional<String> json) {}
 

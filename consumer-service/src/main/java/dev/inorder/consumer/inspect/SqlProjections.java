@@ -12,12 +12,14 @@ import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxTable;
 import dev.inorder.consumer.inbox.SqlUnappliedEvents;
 import dev.inorder.consumer.inspect.FlowProgress.Next;
+import dev.inorder.consumer.retention.BaseTable;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.flowtypes.Violations;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -161,7 +163,13 @@ public final class SqlProjections implements Projections {
         flow.next() instanceof Next.Blocked(var step, _)
             ? new Next.Blocked(step, violation(view, step))
             : flow.next();
-    return new FlowProgress(projection, next, flow.since(), data);
+    return new FlowProgress(
+        projection,
+        next,
+        flow.since(),
+        data,
+        BaseTable.find(view, projection.flowId()),
+        ErasureTable.find(view, projection.flowId()));
   }
 
   /** Validated again instead of stored, so it is also known for what an older version blocked. */
@@ -193,12 +201,12 @@ public final class SqlProjections implements Projections {
   }
 
   private static Next next(Projection projection, InboxEntry first) {
-    if (first.seq() != projection.nextSeq()) {
+    if (!first.follows(projection)) {
       return new Next.Gap(projection.nextSeq());
     }
     return first
         .reason()
-        .map(reason -> new StepOutcome.Blocked(first.eventId(), first.seq(), reason))
+        .map(reason -> new StepOutcome.Blocked(first.eventId(), projection.nextSeq(), reason))
         .<Next>map(step -> new Next.Blocked(step, Optional.empty()))
         .orElseGet(Next.Ready::new);
   }

@@ -1,15 +1,21 @@
 package dev.inorder.consumer.progress;
 
+import static java.util.Comparator.comparingLong;
+
 import dev.inorder.consumer.apply.EffectTable;
 import dev.inorder.consumer.apply.ProjectionTable;
 import dev.inorder.consumer.apply.StallTable;
+import dev.inorder.consumer.inbox.Step;
+import dev.inorder.consumer.retention.BaseTable;
 import dev.inorder.consumer.source.SourceTable;
+import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What changed in the consumer's database, by the positions of its effects and stalls.
@@ -21,6 +27,8 @@ public final class SqlChanges implements Changes {
   private static final Pattern TEXT =
       Pattern.compile("([^.]+)\\.(\\d{1,18})\\.([^.]+)\\.(\\d{1,18})");
 
+  private static final String NO_MARK = "0";
+
   private final Database database;
   private final Supplier<String> incarnation;
 
@@ -31,8 +39,11 @@ public final class SqlChanges implements Changes {
 
   /** The last effect that was read, with its {@linkplain EffectTable#markOf mark}, and stall. */
   private record Position(long effect, String mark, long stall) {
-    static final Position START = new Position(0, "0", 0);
+    static final Position START = new Position(0, NO_MARK, 0);
   }
+
+  /** An effect, or the last deleted one of a flow. */
+  private record Applied(long position, Step step, String mark) {}
 
   @Override
   public ChangePage read(String after, int limit) {
@@ -42,17 +53,17 @@ public final class SqlChanges implements Changes {
   private ChangePage read(Snapshot view, String after, int limit) {
     var known = parse(view, after);
     var from = known.orElse(Position.START);
-    var effects = EffectTable.list(view, Optional.empty(), from.effect, limit);
+    var effects = applied(view, from.effect, limit);
     var stalls = StallTable.list(view, from.stall, limit);
     var next =
         new Position(
             effects.isEmpty() ? from.effect : effects.getLast().position(),
-            effects.isEmpty() ? from.mark : EffectTable.markOf(effects.getLast().eventId().value()),
+            effects.isEmpty() ? from.mark : effects.getLast().mark(),
             stalls.isEmpty() ? from.stall : stalls.getLast().position());
     boolean isFromStart = known.isEmpty() && !after.isEmpty();
     boolean hasMore = effects.size() == limit || stalls.size() == limit;
     return new ChangePage(
-        ProjectionTable.applied(view, effects),
+        ProjectionTable.applied(view, effects.stream().map(Applied::step).toList()),
         stalls,
         text(next),
         hasMore,
@@ -69,9 +80,39 @@ public final class SqlChanges implements Changes {
     var parts = TEXT.matcher(position);
     // The cursors of interventions and unhandled flows may follow.
     return parts.lookingAt()
-        && !database
-            .read(view -> EffectTable.markOf(view, Long.parseLong(parts.group(2))))
-            .equals(parts.group(3));
+        && !database.read(view -> holds(view, Long.parseLong(parts.group(2)), parts.group(3)));
+  }
+
+  /** The newest effect is never deleted, so any deleted one leaves a hole before a later one. */
+  private static List<Applied> applied(Snapshot view, long after, int limit) {
+    var effects =
+        EffectTable.list(view, Optional.empty(), after, limit).stream()
+            .map(effect ->
+                new Applied(
+                    effect.position(),
+                    new Step(effect.flowId(), effect.seq()),
+                    EffectTable.markOf(effect.eventId().value())))
+            .toList();
+    if (effects.isEmpty() || effects.getLast().position == after + effects.size()) {
+      return effects;
+    }
+    var bases =
+        BaseTable.between(view, after, effects.getLast().position, limit).stream()
+            .map(base -> new Applied(base.position(), new Step(base.flow(), base.seq()), NO_MARK));
+    return Stream.concat(effects.stream(), bases)
+        .sorted(comparingLong(Applied::position))
+        .limit(limit)
+        .toList();
+  }
+
+  /** Whether the effect with a mark is at a position, or may have been until it was deleted. */
+  private static boolean holds(Snapshot view, long position, String mark) {
+    var found = EffectTable.markOf(view, position);
+    if (position == 0 || (found.equals(mark) && !found.equals(NO_MARK))) {
+      return found.equals(mark);
+    }
+    return (found.equals(NO_MARK) || mark.equals(NO_MARK))
+        && position <= DeletionTable.position(view);
   }
 
   /** The position that a text names, if this database ever gave it. */
@@ -82,10 +123,11 @@ public final class SqlChanges implements Changes {
           .map(effect -> new Position(effect, EffectTable.markOf(view, effect), 0));
     }
     long effect = Long.parseLong(parts.group(2));
-    var named =
-        new Position(effect, EffectTable.markOf(view, effect), Long.parseLong(parts.group(4)));
+    var named = new Position(effect, parts.group(3), Long.parseLong(parts.group(4)));
     boolean isOurs =
-        text(named).equals(text) && (named.stall == 0 || named.stall <= StallTable.last(view));
+        text(named).equals(text)
+            && holds(view, effect, named.mark)
+            && (named.stall == 0 || named.stall <= StallTable.last(view));
     return isOurs ? Optional.of(named) : Optional.empty();
   }
 

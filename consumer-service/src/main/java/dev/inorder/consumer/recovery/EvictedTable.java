@@ -6,6 +6,7 @@ import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.Signature;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.storage.PageKey;
 import dev.inorder.storage.Row;
@@ -57,11 +58,12 @@ public final class EvictedTable {
   private EvictedTable() {}
 
   /** An applied row stays in the inbox: it keeps the event from being applied twice. */
-  static void evict(Transaction tx, InboxEntry entry, Signature by, Instant now) {
+  public static void evict(Transaction tx, InboxEntry entry, Signature by, Instant now) {
     OperatorActionTable.addOnEvent(tx, OperatorActions.What.EVICT, entry, by, now);
     tx.changeOne(ADD, entry.position(), entry.state().word(), entry.body());
     if (entry.state() != InboxState.APPLIED) {
       tx.changeOne(REMOVE, entry.position());
+      ErasureTable.cancel(tx, entry.flowId(), entry.seq());
     }
   }
 

@@ -2,6 +2,8 @@ package dev.inorder.consumer.recovery;
 
 import dev.inorder.consumer.apply.ProjectionTable;
 import dev.inorder.consumer.inbox.SqlInboxPages;
+import dev.inorder.consumer.retention.BaseTable;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.History;
 import dev.inorder.storage.Snapshot;
@@ -20,14 +22,16 @@ final class SqlAppliedHistory {
   /** Empty if the flow is too large, has no digest, or has another damaged event. */
   static Optional<Boolean> includes(Snapshot view, Event event) {
     var flow = ProjectionTable.get(view, event.flowId());
-    var history = History.START;
-    long seq = 0;
+    var base = BaseTable.find(view, event.flowId());
+    var history = base.map(Base::history).orElse(History.START);
+    long first = base.map(Base::seq).orElse(0L);
+    long seq = first;
     long characters = 0;
     while (seq < flow.lastSeq()) {
       var page =
           SqlInboxPages.listBySeq(
               view, flow.flowId(), seq, Math.clamp(flow.lastSeq() - seq, 1, PAGE));
-      if (page.isEmpty() || flow.lastSeq() > EVENT_LIMIT || characters > CHARACTER_LIMIT) {
+      if (page.isEmpty() || flow.lastSeq() - first > EVENT_LIMIT || characters > CHARACTER_LIMIT) {
         return Optional.empty();
       }
       for (var entry : page) {

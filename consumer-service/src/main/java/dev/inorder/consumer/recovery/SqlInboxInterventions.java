@@ -93,8 +93,10 @@ public final class SqlInboxInterventions implements InboxInterventions {
     return new Done(
         "voided",
         entry,
-        "The event is skipped and its payload ignored. The flow continues in state %s."
-            .formatted(step.moved().standing().state()));
+        (event.kind().isBase()
+                ? "The deleted events up to seq " + event.seq() + " are skipped."
+                : "The event is skipped and its payload ignored.")
+            + " The flow continues in state %s.".formatted(step.moved().standing().state()));
   }
 
   private ApplyEvent.Round skip(Transaction tx, InboxEntry entry, Signature by) {
@@ -123,11 +125,14 @@ public final class SqlInboxInterventions implements InboxInterventions {
 
   private void remove(Transaction tx, InboxEntry entry, Signature by) {
     EvictedTable.evict(tx, entry, by, clock.instant());
-    ParkedTable.refetch(tx, entry.flowId(), entry.seq(), clock.instant());
+    var flow = ProjectionTable.get(tx, entry.flowId());
+    ParkedTable.refetch(
+        tx,
+        entry.flowId(),
+        entry.base().isPresent() ? flow.nextSeq() : entry.seq(),
+        clock.instant());
     if (entry.state() == InboxState.BLOCKED
-        || SqlUnappliedEvents.toApply(
-                tx, entry.flowId(), ProjectionTable.get(tx, entry.flowId()).lastSeq(), 1)
-            .isEmpty()) {
+        || SqlUnappliedEvents.toApply(tx, entry.flowId(), flow.lastSeq(), 1).isEmpty()) {
       StallTable.remove(tx, List.of(entry.flowId()));
     }
   }

@@ -28,7 +28,8 @@ public final class ConsumerSchema {
               "sqlite/012-interventions.sql",
               "sqlite/013-subscriptions.sql",
               "sqlite/014-context.sql",
-              "sqlite/015-upstream.sql"));
+              "sqlite/015-upstream.sql",
+              "sqlite/016-retention.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -46,7 +47,8 @@ public final class ConsumerSchema {
               "postgres/009-cheaper-take.sql",
               "postgres/010-functions.sql",
               "postgres/011-context.sql",
-              "postgres/012-upstream.sql"),
+              "postgres/012-upstream.sql",
+              "postgres/013-retention.sql"),
           List.of(
               "inbox_insert",
               "inbox_delete",

@@ -50,11 +50,12 @@ public record Definition(String name, List<String> kinds, From from, Optional<We
     return NAME.matcher(text).matches();
   }
 
+  /** No wildcard matches Inorder's own kinds, the only ones with an {@code @}. */
   public boolean matches(String kind) {
     return kinds.stream()
         .anyMatch(pattern ->
             pattern.endsWith("*")
-                ? kind.regionMatches(0, pattern, 0, pattern.length() - 1)
+                ? !kind.contains("@") && kind.regionMatches(0, pattern, 0, pattern.length() - 1)
                 : kind.equals(pattern));
   }
 

@@ -110,7 +110,9 @@ public final class DefinitionReader {
 
   private static boolean isPattern(String text) {
     return text.equals("*")
-        || Kind.parse(text.replaceFirst("\\.\\*$", ".x")).filter(FlowType::isPossible).isPresent();
+        || Kind.parse(text.replaceFirst("\\.\\*$", ".x"))
+            .filter(kind -> FlowType.isPossible(kind) && !kind.isBase())
+            .isPresent();
   }
 
   private static Optional<Integer> number(Fields fields, String name, int min, int max) {

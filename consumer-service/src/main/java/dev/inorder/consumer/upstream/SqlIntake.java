@@ -14,6 +14,7 @@ import dev.inorder.consumer.upstream.Chains.Link;
 import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.consumer.upstream.parking.Parked.Reason;
 import dev.inorder.consumer.upstream.parking.ParkedTable;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -148,8 +149,9 @@ final class SqlIntake {
 
   private void check(Feed.Entry entry, Link link) {
     var flow = entry.flow();
-    boolean isNext = entry.seq() == link.seq() + 1;
-    if (entry.seq() > link.seq() + 1) {
+    boolean isBase = entry.event().flatMap(Base::of).isPresent();
+    boolean isNext = entry.seq() == link.seq() + 1 || (isBase && entry.seq() > link.seq());
+    if (entry.seq() > link.seq() + 1 && !isBase) {
       park(flow, link.seq() + 1, Optional.empty(), Reason.MISSING);
     } else if (entry.event().isEmpty()) {
       // Also where the seq is behind: it may be the part that is damaged.
@@ -191,7 +193,10 @@ final class SqlIntake {
       }
       for (var each : waiting) {
         long seq = each.header().seq();
-        if (seq != link.seq() + 1) {
+        if (seq > lastSeq) {
+          return link;
+        }
+        if (seq != link.seq() + 1 && each.header().base().isEmpty()) {
           return link;
         }
         link =

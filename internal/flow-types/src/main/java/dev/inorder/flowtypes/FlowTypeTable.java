@@ -130,7 +130,8 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
 
     /** Records that a kind that was looked up has an event, so that its type may only grow. */
     public void markUsed(Kind kind) {
-      if (unused.remove(kind)) {
+      // The function append checks no kind that is listed there.
+      if (unused.remove(kind) && !kind.isReserved()) {
         tx.changeOne(MARK_USED, kind.value(), kind.type());
       }
     }

@@ -46,7 +46,7 @@ public final class HttpInterventions {
         outcome,
         () ->
             ProblemCode.NOT_FOUND
-                .problem("event " + id + " does not exist or is archived")
+                .problem("event " + id + " does not exist, is archived or was deleted")
                 .answer());
   }
 

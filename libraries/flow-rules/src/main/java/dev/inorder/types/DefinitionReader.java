@@ -126,6 +126,7 @@ final class DefinitionReader {
       throw event.invalid("write the event name \"%s\" without its type".formatted(event.key()));
     }
     return Kind.parse(type + "." + event.key())
+        .filter(kind -> !kind.isReserved())
         .orElseThrow(() ->
             event.invalid(
                 "the event name \"%s\" must use only A-Z a-z 0-9 _ . - and have at most 128 characters with its type"

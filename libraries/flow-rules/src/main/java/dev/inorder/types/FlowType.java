@@ -1,6 +1,7 @@
 package dev.inorder.types;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import dev.inorder.event.Base;
 import dev.inorder.event.Data;
 import dev.inorder.event.Digest;
 import dev.inorder.event.Event;
@@ -35,6 +36,9 @@ public final class FlowType {
 
   /** Where a flow stands whose events were all voided before its type was registered. */
   public static final Standing UNKNOWN_STATE = new Standing("(unknown)", 0);
+
+  /** Where an erasure leaves a flow. */
+  public static final Standing ERASED = new Standing("@erased", 0);
 
   /** Stands in for the type of a voided event if that is not registered. No event moves it. */
   public static final FlowType UNREGISTERED =
@@ -127,7 +131,9 @@ public final class FlowType {
 
   /** The schema version that must be switched on for a consumer to apply an event, if any. */
   public static Optional<Integer> requiredSchema(Event event) {
-    return event.kind().type().isEmpty() ? Optional.of(event.schema()) : Optional.empty();
+    return event.kind().type().isEmpty() && !event.kind().isBase()
+        ? Optional.of(event.schema())
+        : Optional.empty();
   }
 
   /** The fault of an event whose type is not registered. */
@@ -172,6 +178,9 @@ public final class FlowType {
 
   /** Validates the payload of an event of this type. */
   public Validation validate(Kind kind, int version, Data payload) {
+    if (kind.isReserved()) {
+      return new Validation.Valid(0);
+    }
     if (kind.type().isEmpty()) {
       return amount(version, payload);
     }
@@ -204,6 +213,17 @@ public final class FlowType {
    * @param type the flow's type so far; empty for the built-in flow
    */
   public Optional<Standing> step(Optional<String> type, Standing from, Event event, long amount) {
+    if (event.kind().isBase()) {
+      return Base.of(event)
+          .filter(base -> base.type().equals(type) || (type.isEmpty() && from.equals(START)))
+          .map(Base::standing);
+    }
+    if (event.kind().isErasure()) {
+      return Optional.of(ERASED).filter(erased -> type.equals(event.kind().type()));
+    }
+    if (from.equals(ERASED) && !shape.states().contains(ERASED.state())) {
+      return Optional.empty();
+    }
     if (event.seq() == 1) {
       return shape.step(shape.start(), event.kind(), amount);
     }
@@ -218,12 +238,22 @@ public final class FlowType {
    * Where a voided event leaves its flow: the transition is taken if legal, the payload ignored.
    */
   public Standing skip(Standing from, Kind kind) {
-    return shape.step(from, kind, from.amount()).orElse(from);
+    return kind.isErasure() ? ERASED : shape.step(from, kind, from.amount()).orElse(from);
+  }
+
+  /** The same for any event that has taken effect, including a base. */
+  public Standing skip(Standing from, Event event) {
+    return Base.of(event).map(Base::standing).orElseGet(() -> skip(from, event.kind()));
   }
 
   /** Where some kinds take a new flow, each as by {@link #skip}. */
   public Standing replay(List<Kind> kinds) {
-    var standing = shape.start();
+    return replay(shape.start(), kinds);
+  }
+
+  /** The same for a flow that has begun. */
+  public Standing replay(Standing from, List<Kind> kinds) {
+    var standing = from;
     for (var kind : kinds) {
       standing = skip(standing, kind);
     }

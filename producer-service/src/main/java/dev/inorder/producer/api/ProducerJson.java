@@ -6,6 +6,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
+import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.append.Flow;
 import dev.inorder.producer.dispatch.Delivery;
@@ -46,6 +47,14 @@ public final class ProducerJson {
         .acknowledged()
         .forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
     report.readers().forEach(reader -> body.withArrayProperty("readers").add(reader(reader)));
+    var deleted = report.deleted();
+    deleted.base().ifPresent(base -> body.set("base", RetentionRoutes.json(base)));
+    deleted
+        .erasure()
+        .ifPresent(_ -> body.put("erasure", deleted.holds().isEmpty() ? "erased" : "erasing"));
+    deleted
+        .holds()
+        .forEach(hold -> body.withArrayProperty("erasure_held_by").add(RetentionRoutes.json(hold)));
     return body;
   }
 

@@ -41,6 +41,9 @@ public record Advance(
   }
 
   boolean mayFollow(long seq) {
+    if (event.kind().isBase()) {
+      return event.seq() > seq;
+    }
     return placement == Placement.END || event.seq() == seq + 1;
   }
 

@@ -60,8 +60,17 @@ public sealed interface AdvanceOutcome {
   /** Too many events wait to be accepted. */
   record BacklogFull() implements Refusal {}
 
-  /** The flow is not where the caller believes it to be. */
-  record Stale(long currentSeq) implements Refusal {}
+  /**
+   * The flow is not where the caller believes it to be.
+   *
+   * @param baseSeq up to which seq its events are deleted, if the request is for one of those; else
+   *     0
+   */
+  record Stale(long currentSeq, long baseSeq) implements Refusal {
+    public Stale(long currentSeq) {
+      this(currentSeq, 0);
+    }
+  }
 
   /**
    * The event turned out invalid in the transaction: its type changed, or its seq made it too

@@ -91,6 +91,12 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
     var expectedSeq =
         placement == Advance.Placement.END ? Optional.of(0L) : expectedSeq(fields, beside);
     var kind = fields.kind("kind");
+    if (schemas == Schemas.ENFORCE && kind.filter(Kind::isReserved).isPresent()) {
+      fields.fault(
+          "kind",
+          "is reserved for Inorder's own events; to erase a flow, use POST /flows/{flow_id}/erase");
+      return Optional.empty();
+    }
     var schema = fields.has("schema") ? fields.schema("schema") : Optional.of(DEFAULT_SCHEMA);
     var payload =
         BuiltInFlow.mayOmit(bounds, fields, "payload")

@@ -109,7 +109,15 @@ final class AdvanceResponses {
             "too many events are waiting to be accepted (PRODUCER_BACKLOG_LIMIT); nothing was written";
         yield new Problem(429, word, "The backlog is full", detail);
       }
-      case Stale(long current) -> {
+      case Stale(long current, long base) when base > 0 ->
+          new Problem(
+              412,
+              word,
+              "Stale expected_seq",
+              "flow %s is at seq %d, and its events up to seq %d were deleted, so this request cannot be compared with the committed one; nothing was written"
+                  .formatted(request.event().flowId(), current, base),
+              ProducerJson.object().put("current_seq", current).put("base_seq", base));
+      case Stale(long current, _) -> {
         var members = ProducerJson.object().put("current_seq", current);
         var detail =
             "expected_seq is %d, but flow %s is at seq %d; nothing was written"

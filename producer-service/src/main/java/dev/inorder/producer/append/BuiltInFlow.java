@@ -30,7 +30,9 @@ public final class BuiltInFlow {
    * All built-in kinds share their schemas, so the payload is checked even if the kind is faulty.
    */
   static Optional<Kind> kindToValidate(EventFields bounds, Optional<Kind> kind) {
-    return bounds.isTyped() ? kind : Optional.of(FIRST_KIND);
+    return bounds.isTyped() || kind.filter(Kind::isBase).isPresent()
+        ? kind
+        : Optional.of(FIRST_KIND);
   }
 
   /** A kind that lacks its type is judged as built-in, and those faults alone would mislead. */

@@ -47,7 +47,9 @@ public record Flow(FlowId id, long seq, Standing standing, History history, Opti
     if (!request.mayFollow(seq)) {
       return new Stale(seq);
     }
-    return switch (request.event().at(seq + 1)) {
+    return switch (request
+        .event()
+        .at(request.event().kind().isBase() ? request.event().seq() : seq + 1)) {
       case EventReader.Reading.Read(var event) -> step(request, event);
       case EventReader.Reading.NotAnEvent(var faults) -> new AdvanceOutcome.Invalid(faults);
     };

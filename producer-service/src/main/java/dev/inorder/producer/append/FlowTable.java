@@ -33,8 +33,8 @@ public final class FlowTable {
           + " WHERE type = ? AND state = coalesce(?, state) AND flow_id > ? ORDER BY flow_id LIMIT ?";
 
   /**
-   * The last argument is the seq that the flow must be at. PostgreSQL needs no check for that: if
-   * the flow has moved since it was read, the outbox's unique key rejects the transaction.
+   * The last argument is the seq that the flow must not be beyond. PostgreSQL needs no check for
+   * that: if the flow has moved since it was read, the outbox's unique key rejects the transaction.
    */
   private static final Sql MOVE =
       new Sql(
@@ -42,7 +42,7 @@ public final class FlowTable {
           INSERT INTO flow (flow_id, seq, state, amount, history, type) VALUES (?, ?, ?, ?, ?, ?)
           ON CONFLICT (flow_id) DO UPDATE
           SET seq = excluded.seq, state = excluded.state, history = excluded.history
-          WHERE flow.seq = ?\
+          WHERE flow.seq <= ?\
           """,
           """
           WITH changed AS (
@@ -131,7 +131,7 @@ public final class FlowTable {
   }
 
   /** Waits for the transactions that have moved the flows. PostgreSQL only. */
-  static void lock(Transaction tx, List<FlowId> flows) {
+  public static void lock(Transaction tx, List<FlowId> flows) {
     tx.defer(LOCK, TextArray.of(flows, FlowId::value));
   }
 

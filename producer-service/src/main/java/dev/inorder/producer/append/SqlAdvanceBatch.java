@@ -5,8 +5,8 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.producer.append.AdvanceOutcome.Committed;
-import dev.inorder.producer.outbox.OutboxTable;
 import dev.inorder.producer.outbox.SqlOutboxArchive;
+import dev.inorder.producer.retention.FlowBaseTable;
 import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
@@ -76,6 +76,10 @@ final class SqlAdvanceBatch {
     var outcome =
         SqlRecordedEvent.decide(
             recorded(event), known -> flow.decide(request, types.of(event.kind()), known, room));
+    if (outcome instanceof AdvanceOutcome.Stale && event.seq() <= flow.seq()) {
+      return new AdvanceOutcome.Stale(
+          flow.seq(), FlowBaseTable.covering(tx, flow.id(), event.seq()).orElse(0L));
+    }
     if (outcome instanceof Committed committed) {
       flows.put(flow.id(), committed.flow());
       events.put(event.eventId(), SqlRecordedEvent.of(committed.event()));
@@ -88,8 +92,7 @@ final class SqlAdvanceBatch {
   void write(Instant now) {
     if (!added.isEmpty()) {
       added.forEach(step -> types.markUsed(step.event().kind()));
-      FlowTable.move(tx, added);
-      OutboxTable.append(tx, added, now);
+      SqlFlows.append(tx, added, now);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.inorder.event.FlowShape;
 import dev.inorder.event.Progress;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.flowtypes.Violations;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.inspect.FlowReport;
 import dev.inorder.producer.inspect.Situation;
 import dev.inorder.producer.outbox.OutboxEntry;
@@ -18,9 +19,14 @@ import dev.inorder.producer.progress.UnhandledTable;
 import dev.inorder.producer.progress.VoidedTable;
 import dev.inorder.producer.reader.SqlReaderProgress;
 import dev.inorder.producer.recovery.AcknowledgedTable;
+import dev.inorder.producer.retention.Deleted;
+import dev.inorder.producer.retention.SqlErasures;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
+import java.io.Writer;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +78,16 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
             .toList());
   }
 
+  /** Moves the flows and appends their events to the outbox. */
+  public static void append(Transaction tx, List<AdvanceOutcome.Committed> steps, Instant now) {
+    FlowTable.move(tx, steps);
+    OutboxTable.append(tx, steps, now);
+    steps.stream()
+        .map(AdvanceOutcome.Committed::event)
+        .filter(event -> event.kind().isErasure())
+        .forEach(event -> ErasureTable.begin(tx, event, now));
+  }
+
   /** A flow, unless neither side is known to have anything of it. */
   public static Optional<FlowReport> find(Snapshot view, FlowId id) {
     var report = report(view, FlowTable.find(view, id).orElseGet(() -> Flow.unknown(id)));
@@ -104,21 +120,24 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
     long ahead = AheadTable.applied(view, flow.id());
     var applied = FlowTable.applied(view, flow.id());
     long consumerSeq = Math.max(applied.seq(), ahead);
-    return new FlowReport(
-        flow,
-        accepted,
-        // What the consumer applied at a place of which it refused our step is not that step.
-        Math.min(consumerSeq, accepted),
-        ahead,
-        applied.at(),
-        QuarantineTable.findFirst(view, flow.id()),
-        StallTable.find(view, flow.id()),
-        DivergedTable.find(view, flow.id()),
-        new FlowReport.Exceptions(
-            VoidedTable.seqs(view, flow.id()),
-            AcknowledgedTable.seqs(view, flow.id()),
-            consumerSeq),
-        SqlReaderProgress.of(view, flow),
-        true);
+    var report =
+        new FlowReport(
+            flow,
+            accepted,
+            // What the consumer applied at a place of which it refused our step is not that step.
+            Math.min(consumerSeq, accepted),
+            ahead,
+            applied.at(),
+            QuarantineTable.findFirst(view, flow.id()),
+            StallTable.find(view, flow.id()),
+            DivergedTable.find(view, flow.id()),
+            new FlowReport.Exceptions(
+                VoidedTable.seqs(view, flow.id()),
+                AcknowledgedTable.seqs(view, flow.id()),
+                consumerSeq),
+            SqlReaderProgress.of(view, flow),
+            true,
+            Deleted.NOTHING);
+    return report.with(SqlErasures.deleted(view, report));
   }
 }

@@ -37,6 +37,7 @@ import java.util.function.Consumer;
  */
 public record RelayRoutes(
     Dispatch dispatch,
+    UpgradeHold hold,
     OutboxInterventions interventions,
     Recovery recovery,
     SourceId source,
@@ -78,7 +79,9 @@ public record RelayRoutes(
     var wait = JsonRequests.whole(fields, "wait_ms", 0, LONGEST_WAIT_MS);
     JsonRequests.requireNone(fields.faults());
     return answer(
-        dispatch.claim(Math.toIntExact(most.orElseThrow()), Duration.ofMillis(wait.orElseThrow())));
+        hold.apply(
+            dispatch.claim(
+                Math.toIntExact(most.orElseThrow()), Duration.ofMillis(wait.orElseThrow()))));
   }
 
   private Response answer(Claim claim) {

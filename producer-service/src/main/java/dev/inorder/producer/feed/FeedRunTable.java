@@ -4,6 +4,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,21 +20,41 @@ public final class FeedRunTable {
   private static final String FROM_NUMBER =
       """
       SELECT first_number, first_position, length, token FROM feed_run
-      WHERE first_number >= (SELECT max(first_number) FROM feed_run WHERE first_number <= ?1) AND first_number <= ?2
+      WHERE first_number >= (SELECT coalesce(max(first_number), 0) FROM feed_run WHERE first_number <= ?1) AND first_number <= ?2
       ORDER BY first_number\
       """;
 
+  /**
+   * A deleted event has the number of its base, and one that a recovered base skips that of the
+   * next row.
+   */
   private static final String NUMBER_OF_STEP =
       """
-      SELECT (
+      SELECT coalesce((SELECT number FROM flow_base WHERE flow_id = ?1 AND seq >= ?2), (
         SELECT CASE WHEN position < first_position + length THEN first_number + position - first_position END
         FROM feed_run WHERE first_position <= position ORDER BY first_position DESC LIMIT 1
-      ) FROM (
-        SELECT position FROM outbox WHERE flow_id = ?1 AND seq = ?2
-        UNION ALL
-        SELECT position FROM typed_archive WHERE flow_id = ?1 AND seq = ?2
+      ), CASE WHEN position IS NULL THEN 0 ELSE -1 END) FROM (
+        SELECT min(position) AS position FROM (
+          SELECT (SELECT position FROM outbox WHERE flow_id = ?1 AND seq >= ?2 ORDER BY seq LIMIT 1) AS position
+          UNION ALL SELECT (SELECT position FROM typed_archive WHERE flow_id = ?1 AND seq >= ?2 ORDER BY seq LIMIT 1)
+        ) AS next
       ) AS step\
       """;
+
+  /** Where the stored events go on after a number. PostgreSQL deletes a run with its last event. */
+  private static final Sql NEXT_STORED =
+      new Sql(
+          """
+          SELECT min(position) FROM (
+            SELECT min(position) AS position FROM outbox WHERE position > ?1
+            UNION ALL SELECT min(position) FROM typed_archive WHERE position > ?1
+          )\
+          """,
+          """
+          SELECT coalesce(
+            (SELECT CASE WHEN first_number + length > ?1 + 1 THEN ?1 + 1 END FROM feed_run WHERE first_number <= ?1 ORDER BY first_number DESC LIMIT 1),
+            (SELECT min(first_number) FROM feed_run WHERE first_number > ?1))\
+          """);
 
   private static final String COMMITTED_AT =
       """
@@ -62,6 +83,11 @@ public final class FeedRunTable {
     return view.list(FROM_NUMBER, clipped, first, last).stream().flatMap(List::stream).toList();
   }
 
+  /** The first number after another that may have an event. The last number always has one. */
+  static long nextStored(Snapshot view, long after) {
+    return Math.max(after + 1, view.one(NEXT_STORED.in(view), row -> row.integer(1), after));
+  }
+
   /** The time of a commit identifies it where the run has no token, as on SQLite. */
   static Point point(Snapshot view, long number) {
     var check =
@@ -69,7 +95,9 @@ public final class FeedRunTable {
             .findFirst()
             .flatMap(slot ->
                 slot.token.isEmpty()
-                    ? view.find(COMMITTED_AT, row -> "at " + row.integer(1), slot.position)
+                    ? view.find(COMMITTED_AT, row -> row.time(1), slot.position)
+                        .flatMap(time -> time)
+                        .map(time -> "at " + time.toEpochMilli())
                     : Optional.of(slot.token));
     return new Point(number, check.map(Cursor::hash).orElse(Point.UNCHECKED));
   }
@@ -107,7 +135,7 @@ public final class FeedRunTable {
   /** The number of an event: the largest one while it has none, and 0 if its row is gone. */
   public static long numberOf(Snapshot view, FlowId flow, long seq) {
     return view.find(NUMBER_OF_STEP, row -> row.integer(1), flow.value(), seq)
-        .map(number -> number == 0 ? Long.MAX_VALUE : number)
+        .map(number -> number < 0 ? Long.MAX_VALUE : number)
         .orElse(0L);
   }
 

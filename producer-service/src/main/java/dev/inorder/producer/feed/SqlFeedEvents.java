@@ -2,6 +2,7 @@ package dev.inorder.producer.feed;
 
 import static java.util.Comparator.comparingLong;
 
+import dev.inorder.event.Base;
 import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Digest;
 import dev.inorder.event.Event;
@@ -13,6 +14,7 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.producer.append.Flow;
 import dev.inorder.producer.append.FlowTable;
+import dev.inorder.producer.retention.FlowBaseTable;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Collects the events of one page from the outbox and its archive, within the page's limits. */
 final class SqlFeedEvents {
@@ -90,6 +93,22 @@ final class SqlFeedEvents {
       Optional<Instant> committedAt,
       Optional<String> trace,
       Optional<String> type) {
+    static Stored of(FlowBaseTable.Stored stored) {
+      var base = stored.base();
+      var event = base.event();
+      return new Stored(
+          stored.position(),
+          event.eventId().value(),
+          base.flowId().value(),
+          base.seq(),
+          event.bytes(),
+          Optional.of(event.body()),
+          base.history().digest(),
+          Optional.empty(),
+          Optional.empty(),
+          base.type());
+    }
+
     static Stored read(Row row) {
       return new Stored(
           row.integer(1),
@@ -108,21 +127,37 @@ final class SqlFeedEvents {
   private record Framed(EventId eventId, FlowId flowId, long seq, String body)
       implements StoredBody {}
 
-  /** Adds the feed's events after a number, and returns the last number that is covered. */
+  /**
+   * Adds the feed's events and bases after a number, and returns the last number that is covered.
+   */
   long addAfter(long after) {
-    var slots = FeedRunTable.slots(view, after + 1, after + request.limit());
+    long first = FeedRunTable.nextStored(view, after);
+    var slots = FeedRunTable.slots(view, first, first + request.limit() - 1);
+    if (slots.isEmpty()) {
+      return after;
+    }
     var rows =
         view.map(
             ROWS_AT.in(view),
             row -> row.integer(1),
             Stored::read,
             slots.stream().map(FeedRunTable.Slot::position).toList());
+    var found = new TreeMap<Long, Optional<Stored>>();
+    slots.forEach(slot -> found.put(slot.number(), Optional.ofNullable(rows.get(slot.position()))));
+    // A base that a refill has put into the outbox is a row like any other.
+    if (rows.size() < found.lastKey() - after) {
+      var bases = FlowBaseTable.inFeed(view, after, found.lastKey(), request.limit());
+      bases.forEach(base -> found.put(base.number(), Optional.of(Stored.of(base))));
+      if (bases.size() == request.limit()) {
+        found.tailMap(bases.getLast().number(), false).clear();
+      }
+    }
     long last = after;
-    for (int i = 0; i < slots.size() && !isFull(); i++) {
-      Optional.ofNullable(rows.get(slots.get(i).position()))
-          .filter(row -> row.type.map(this::matches).orElse(true))
-          .ifPresent(this::add);
-      last = slots.get(i).number();
+    for (var next = found.pollFirstEntry();
+        next != null && !isFull();
+        next = found.pollFirstEntry()) {
+      next.getValue().filter(row -> row.type.map(this::matches).orElse(true)).ifPresent(this::add);
+      last = next.getKey();
     }
     return last;
   }
@@ -138,8 +173,12 @@ final class SqlFeedEvents {
             flow.map(Flow::seq).orElse(0L), seq -> FeedRunTable.numberOf(view, id, seq) <= cursor);
     ends.put(id, end);
     if (end > afterSeq) {
-      long last = Math.min(end, afterSeq + Math.max(1, request.limit() / request.flows().size()));
-      view.list(ROWS_OF_FLOW, Stored::read, id.value(), afterSeq + 1, last).stream()
+      var base = FlowBaseTable.find(view, id).filter(stored -> stored.base().seq() > afterSeq);
+      base.map(Stored::of).ifPresent(this::add);
+      long next = base.map(stored -> stored.base().seq()).orElse(afterSeq) + 1;
+      long first = FlowBaseTable.covering(view, id, next).orElse(next);
+      long last = Math.min(end, first - 1 + Math.max(1, request.limit() / request.flows().size()));
+      view.list(ROWS_OF_FLOW, Stored::read, id.value(), first, last).stream()
           .sorted(comparingLong(Stored::seq))
           .takeWhile(_ -> !isFull())
           .forEachOrdered(this::add);
@@ -181,10 +220,11 @@ final class SqlFeedEvents {
     var intact =
         EventId.parse(row.event)
             .filter(event -> new Framed(event, flow, row.seq, body).isFramed())
-            .map(_ ->
+            .map(event ->
                 DeliveredEvent.write(
                     body,
-                    voids.isEmpty()
+                    // Skipping deleted events is decided at each consumer.
+                    voids.isEmpty() || Base.isId(event)
                         ? Optional.empty()
                         : Optional.ofNullable(voids.get(Digest.of(body).value()))));
     return Optional.of(

@@ -7,10 +7,12 @@ import dev.inorder.event.GapCause;
 import dev.inorder.event.Ledger;
 import dev.inorder.event.Progress;
 import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.retention.Hold;
 import dev.inorder.producer.append.Flow;
 import dev.inorder.producer.progress.Ledgers;
 import dev.inorder.producer.progress.Stall;
 import dev.inorder.producer.reader.ReaderProgress;
+import dev.inorder.producer.retention.Deleted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,8 @@ public record FlowReport(
     Optional<Diverged> diverged,
     Exceptions exceptions,
     List<ReaderProgress> readers,
-    boolean isOfRelay) {
+    boolean isOfRelay,
+    Deleted deleted) {
   /**
    * The steps that did not take effect as committed.
    *
@@ -80,7 +83,29 @@ public record FlowReport(
         Optional.empty(),
         new Exceptions(List.of(), List.of(), 0),
         List.of(),
-        true);
+        true,
+        Deleted.NOTHING);
+  }
+
+  public FlowReport with(Deleted gone) {
+    return new FlowReport(
+        flow,
+        accepted,
+        applied,
+        ahead,
+        appliedAt,
+        quarantined,
+        stall,
+        diverged,
+        exceptions,
+        readers,
+        isOfRelay,
+        gone);
+  }
+
+  /** Who has yet to erase the flow. */
+  public List<Hold> erasureHolds() {
+    return deleted.holds();
   }
 
   /** The flow as far as all of some readers have come. Nothing is accepted if there is none. */
@@ -108,7 +133,8 @@ public record FlowReport(
         new Exceptions(
             seqs.apply(ReaderProgress::voided), seqs.apply(ReaderProgress::acknowledged), slowest),
         readers,
-        false);
+        false,
+        deleted);
   }
 
   private static Optional<Stall> stall(BehindFlow flow) {

@@ -88,7 +88,7 @@ public record ReadersOnly(Flows flows, Overview overview, Supplier<List<Readers.
   }
 
   private static FlowReport atAll(FlowReport report) {
-    return report.atReaders(_ -> true);
+    return report.atReaders(_ -> true).with(report.deleted().withoutRelay());
   }
 
   private static Situation atAll(Situation situation) {

@@ -1,5 +1,6 @@
 package dev.inorder.producer.inspect;
 
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowShape;
@@ -43,6 +44,11 @@ public record Situation(
 
   /** Whether the consumer has applied, or stands at, an event that did not come from here. */
   boolean hasForeignSteps() {
-    return report.ahead() > report.flow().seq() || (next.isEmpty() && report.stall().isPresent());
+    return report.ahead() > report.flow().seq()
+        || (next.isEmpty()
+            && report
+                .stall()
+                .filter(stall -> stall.seq() > report.deleted().base().map(Base::seq).orElse(0L))
+                .isPresent());
   }
 }

@@ -74,7 +74,7 @@ public record OutboxRoutes(
   private static Refused notFound(EventId event) {
     return new Refused(
         ProblemCode.NOT_FOUND.problem(
-            "event %s is not in the outbox; if it is archived, GET /outbox?flow_id= lists it"
+            "event %s is not in the outbox; if it is archived, GET /outbox?flow_id= lists it, and if it was deleted by retention or erasure, GET /flows/{flow_id} shows its flow's base"
                 .formatted(event)));
   }
 

@@ -10,6 +10,7 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.producer.append.AdvanceOutcome.Committed;
 import dev.inorder.producer.append.BuiltInFlow;
 import dev.inorder.producer.outbox.OutboxEntry.Times;
+import dev.inorder.producer.retention.FlowBaseTable;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
@@ -140,10 +141,16 @@ public final class OutboxTable {
     return rows.size();
   }
 
-  /** Has the accepted events of a part of a flow sent again; how many those are. */
+  /**
+   * Has the accepted events of a part of a flow sent again, with the base for deleted ones; how
+   * many those are.
+   */
   public static int sendAgain(Transaction tx, FlowId flow, long fromSeq, long toSeq) {
-    SqlOutboxArchive.bringBack(tx, flow, fromSeq, toSeq);
-    return tx.change(SEND_AGAIN.in(tx), flow.value(), fromSeq, toSeq);
+    var base = FlowBaseTable.covering(tx, flow, fromSeq);
+    long last = Math.max(toSeq, base.orElse(0L));
+    SqlOutboxArchive.bringBack(tx, flow, fromSeq, last);
+    base.ifPresent(seq -> FlowBaseTable.bringBack(tx, flow, seq));
+    return tx.change(SEND_AGAIN.in(tx), flow.value(), fromSeq, last);
   }
 
   public static long countToSend(Snapshot view) {

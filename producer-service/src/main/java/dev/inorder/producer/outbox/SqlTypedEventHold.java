@@ -21,12 +21,20 @@ public final class SqlTypedEventHold {
       "SELECT flow_id FROM flow WHERE length(type) > 0 AND flow_id IN (?)";
 
   private static final String UPDATE =
-      "UPDATE consumer_position SET typed_events = ?1 WHERE typed_events <> ?1";
+      "UPDATE consumer_position SET typed_events = ?1, deletion = ?2 WHERE typed_events <> ?1 OR deletion <> ?2";
+
+  private static final String DEFERS_DELETIONS =
+      "SELECT 1 FROM consumer_position WHERE deletion = 0 AND position <> ''";
 
   private SqlTypedEventHold() {}
 
   public static boolean isOn(Snapshot view) {
     return view.exists(IS_ON);
+  }
+
+  /** Whether a consumer was heard, and it or its relay does not know erasures and bases. */
+  public static boolean defersDeletions(Snapshot view) {
+    return view.exists(DEFERS_DELETIONS);
   }
 
   public static boolean affectsAnyFlow(Snapshot view) {
@@ -40,6 +48,6 @@ public final class SqlTypedEventHold {
 
   /** Follows the consumer's announcement, also after a downgrade; returns whether it changed. */
   public static boolean update(Transaction tx, Changes changes) {
-    return tx.change(UPDATE, changes.acceptsTypedEvents()) > 0;
+    return tx.change(UPDATE, changes.acceptsTypedEvents(), changes.acceptsDeletions()) > 0;
   }
 }

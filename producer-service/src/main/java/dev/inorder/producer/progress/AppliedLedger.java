@@ -13,6 +13,11 @@ public interface AppliedLedger {
   boolean awaitsCapability();
 
   /**
+   * Whether the relay's consumer was heard, and it or its relay does not know erasures and bases.
+   */
+  boolean defersDeletions();
+
+  /**
    * Up to where the consumer's changes are kept.
    *
    * @param text the consumer's own word for it; empty before the first

@@ -38,7 +38,32 @@ public record Changes(
     Optional<Mark> latest,
     boolean acceptsTypedEvents,
     List<Intervened> interventions,
-    Optional<Map<FlowId, Unhandled>> unhandled) {
+    Optional<Map<FlowId, Unhandled>> unhandled,
+    boolean acceptsDeletions) {
+  /** Of a consumer or through a relay that does not announce the capability {@code deletion}. */
+  public Changes(
+      Map<FlowId, Applied> applied,
+      Map<FlowId, Stall> stalls,
+      boolean hasMore,
+      String next,
+      boolean fromStart,
+      Optional<Mark> latest,
+      boolean acceptsTypedEvents,
+      List<Intervened> interventions,
+      Optional<Map<FlowId, Unhandled>> unhandled) {
+    this(
+        applied,
+        stalls,
+        hasMore,
+        next,
+        fromStart,
+        latest,
+        acceptsTypedEvents,
+        interventions,
+        unhandled,
+        false);
+  }
+
   /** What an operator can do to an event at the consumer. */
   public enum Action implements Word {
     VOID,

@@ -42,11 +42,11 @@ final class ChangesJson {
   /**
    * @throws dev.inorder.kit.http.Refused if the body is not this, or is another source's
    */
-  static Changes read(byte[] body, SourceId source) {
-    return new ChangesJson().changes(JsonRequests.parse(body), source);
+  static Changes read(byte[] body, SourceId source, List<String> relayCapabilities) {
+    return new ChangesJson().changes(JsonRequests.parse(body), source, relayCapabilities);
   }
 
-  private Changes changes(Json value, SourceId source) {
+  private Changes changes(Json value, SourceId source, List<String> relayCapabilities) {
     // A newer consumer may say more than is known here.
     var fields = Fields.ofAnswer(value);
     RelayRoutes.requireOwn(fields, source);
@@ -59,10 +59,7 @@ final class ChangesJson {
         fields.has("mark")
             ? fields.spelled("mark", Mark.RULE, Mark::parse)
             : Optional.<Mark>empty();
-    boolean acceptsTypedEvents =
-        optionalList(fields, "capabilities")
-            .orElse(List.of())
-            .contains(new Json.Text("typed_events"));
+    var capabilities = optionalList(fields, "capabilities").orElse(List.of());
     var interventions = optionalList(fields, "interventions");
     var unhandled = optionalList(fields, "unhandled");
     note(fields, "");
@@ -87,9 +84,10 @@ final class ChangesJson {
         next.orElseThrow(),
         fromStart.orElseThrow(),
         latest,
-        acceptsTypedEvents,
+        capabilities.contains(new Json.Text("typed_events")),
         intervened,
-        unhandled.map(_ -> unhandledFlows));
+        unhandled.map(_ -> unhandledFlows),
+        capabilities.contains(new Json.Text("deletion")) && relayCapabilities.contains("deletion"));
   }
 
   /** Empty for an action that only a newer consumer knows. */

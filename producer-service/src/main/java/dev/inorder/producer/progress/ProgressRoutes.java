@@ -43,13 +43,22 @@ public record ProgressRoutes(
         ProducerJson.object()
             .put("position", position.text())
             .put("source", source.value())
-            .put("awaited", isHolding || position.isRefilling() || !recovery.isCompared());
+            .put(
+                "awaited",
+                isHolding
+                    || ledger.defersDeletions()
+                    || position.isRefilling()
+                    || !recovery.isCompared());
     return Response.json(200, isHolding ? body.put("holds_typed_events", true) : body);
   }
 
   private Response keep(Request request) {
     var after = request.query().getOrDefault("after", "");
-    var told = ChangesJson.read(request.json(CHANGES_BYTES), source);
+    var told =
+        ChangesJson.read(
+            request.json(CHANGES_BYTES),
+            source,
+            List.of(request.header("Inorder-Capabilities").orElse("").split("\\s*,\\s*", -1)));
     recovery.compare(told.latest());
     var kept = ledger.keep(after, told, clock.instant());
     changes.accept(kept);

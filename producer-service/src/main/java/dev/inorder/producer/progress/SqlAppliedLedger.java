@@ -4,6 +4,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.producer.append.FlowTable;
 import dev.inorder.producer.outbox.SqlTypedEventHold;
 import dev.inorder.producer.recovery.SqlRefill;
+import dev.inorder.producer.retention.FlowBaseTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
@@ -43,6 +44,11 @@ public record SqlAppliedLedger(Database database) implements AppliedLedger {
   }
 
   @Override
+  public boolean defersDeletions() {
+    return database.read(SqlTypedEventHold::defersDeletions);
+  }
+
+  @Override
   public Kept keep(String after, Changes changes, Instant now) {
     return database.write(tx -> {
       var position = position(tx);
@@ -62,6 +68,7 @@ public record SqlAppliedLedger(Database database) implements AppliedLedger {
     ConsumerPositionTable.move(tx, changes.next());
     if (changes.fromStart()) {
       tx.change(FORGET_APPLIED.in(tx));
+      FlowBaseTable.forgetApplied(tx);
       FORGET.forEach(tx::change);
       ConsumerPositionTable.beginAnew(tx);
     }

@@ -37,7 +37,7 @@ public final class ReaderTable {
     return view.find(FIND, ReaderTable::reader, name);
   }
 
-  static List<Reader> all(Snapshot view) {
+  public static List<Reader> all(Snapshot view) {
     return view.list(ALL, ReaderTable::reader);
   }
 

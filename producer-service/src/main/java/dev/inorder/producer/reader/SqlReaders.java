@@ -4,6 +4,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRunTable;
 import dev.inorder.producer.feed.Point;
@@ -52,6 +53,7 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
         return known;
       }
       ReaderTable.add(tx, reader);
+      DeletionTable.exclude(tx);
       // The audit chain also keeps two new readers from taking the last place.
       AuditTable.add(
           tx,
@@ -113,6 +115,9 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
       }
     }
     ReaderTable.move(tx, contact, proven);
+    if (proven < progress.proven() || !contact.filter().equals(reader.filter())) {
+      DeletionTable.exclude(tx);
+    }
     ReaderFlowTable.replace(tx, reader.name(), before, after);
     report.decisions().stream()
         .filter(decision -> ReaderProgress.ACTS.contains(decision.act()))

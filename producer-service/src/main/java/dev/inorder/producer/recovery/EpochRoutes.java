@@ -14,7 +14,7 @@ import dev.inorder.producer.api.ProducerJson;
 import java.util.List;
 
 /** Which producer this is, whether it was restored, and how it goes on then. */
-public record EpochRoutes(Recovery recovery, SourceId source) {
+public record EpochRoutes(Recovery recovery, SourceId source, Runnable resumed) {
   public List<Route> routes() {
     return List.of(
         Route.get(Role.READ, "/epoch", _ -> answer(recovery.epoch())),
@@ -23,7 +23,9 @@ public record EpochRoutes(Recovery recovery, SourceId source) {
 
   private Response goOn(Request request) {
     var by = HttpInterventions.signature(request);
-    return answer(recovery.goOn(by).orElseThrow(EpochRoutes::notRestored));
+    var epoch = recovery.goOn(by).orElseThrow(EpochRoutes::notRestored);
+    resumed.run();
+    return answer(epoch);
   }
 
   private Response answer(Epoch epoch) {

@@ -1,5 +1,6 @@
 package dev.inorder.producer.recovery;
 
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -12,6 +13,7 @@ import dev.inorder.producer.outbox.OutboxEntry;
 import dev.inorder.producer.outbox.OutboxTable;
 import dev.inorder.producer.outbox.QuarantineTable;
 import dev.inorder.producer.outbox.SqlOutboxArchive;
+import dev.inorder.producer.retention.FlowBaseTable;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.util.Optional;
@@ -63,8 +65,9 @@ final class SqlBodyRepair {
           historyAt(view, flow.id(), original.seq() - 1).then(original),
           historyAt(view, flow.id(), original.seq()));
     }
-    var history = History.START;
-    for (long seq = 1; seq <= flow.seq(); seq++) {
+    var base = FlowBaseTable.find(view, flow.id()).map(FlowBaseTable.Stored::base);
+    var history = base.map(Base::history).orElse(History.START);
+    for (long seq = base.map(Base::seq).orElse(0L) + 1; seq <= flow.seq(); seq++) {
       var event =
           seq == original.seq()
               ? Optional.of(original)
@@ -82,6 +85,11 @@ final class SqlBodyRepair {
     return seq == 0
         ? History.START
         : view.find(HISTORY, row -> History.of(row.optionalText(1)), flow.value(), seq)
+            .or(() ->
+                FlowBaseTable.find(view, flow)
+                    .map(FlowBaseTable.Stored::base)
+                    .filter(base -> base.seq() == seq)
+                    .map(Base::history))
             .orElse(History.UNKNOWN);
   }
 }

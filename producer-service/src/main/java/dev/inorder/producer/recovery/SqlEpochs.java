@@ -2,6 +2,7 @@ package dev.inorder.producer.recovery;
 
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
+import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.producer.feed.SqlFeed;
 import dev.inorder.producer.recovery.Epoch.Restored;
 import dev.inorder.storage.Database;
@@ -138,8 +139,9 @@ public record SqlEpochs(Database database) implements Epochs {
 
   @Override
   public boolean holds(Mark mark) {
-    return database.read(
-        view -> view.exists(HOLDS.in(view), mark.position(), mark.event().value()));
+    return database.read(view ->
+        view.exists(HOLDS.in(view), mark.position(), mark.event().value())
+            || mark.position() <= DeletionTable.position(view));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.inorder.producer.outbox.OutboxTable;
 import dev.inorder.producer.outbox.QuarantineTable;
 import dev.inorder.producer.progress.Changes;
 import dev.inorder.producer.progress.ConsumerPositionTable;
+import dev.inorder.producer.retention.FlowBaseTable;
 import dev.inorder.storage.Transaction;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -92,7 +93,8 @@ public final class SqlRefill {
   }
 
   /** Returns the first seq that was not covered. */
-  private long resendWithinBudget(FlowId flow, long from, long to) {
+  private long resendWithinBudget(FlowId flow, long first, long to) {
+    long from = first > to ? first : FlowBaseTable.covering(tx, flow, first).orElse(first);
     long last = Math.min(to, from + EVENTS - examined - 1);
     if (last < from || budget.isExceeded()) {
       return from;

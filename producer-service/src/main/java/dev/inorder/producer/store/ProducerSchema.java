@@ -29,7 +29,8 @@ public final class ProducerSchema {
               "sqlite/013-interventions.sql",
               "sqlite/014-pairing.sql",
               "sqlite/015-unhandled.sql",
-              "sqlite/016-feed.sql"));
+              "sqlite/016-feed.sql",
+              "sqlite/017-retention.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -48,7 +49,8 @@ public final class ProducerSchema {
               "postgres/010-functions.sql",
               "postgres/011-pairing.sql",
               "postgres/012-unhandled.sql",
-              "postgres/013-feed.sql"),
+              "postgres/013-feed.sql",
+              "postgres/014-retention.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -71,7 +73,8 @@ public final class ProducerSchema {
               "append_refuse_step",
               "append_payload",
               "append_validated",
-              "append"),
+              "append",
+              "erase"),
           Map.of("outbox_log", List.of("archive", "typed_archive", "late_mark")));
 
   private ProducerSchema() {}

@@ -9,6 +9,7 @@ import dev.inorder.peer.ServiceClient;
 import dev.inorder.relay.transport.http.Fence;
 import dev.inorder.relay.transport.http.HttpOutbox;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** What both sides say of progress over HTTP. */
@@ -17,6 +18,10 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   private static final String POSITION = "[A-Za-z0-9._:-]{0,200}";
 
   private static final int FULL_PAGE = 500;
+
+  /** In a header, because a released producer refuses unknown parameters. */
+  private static final Map<String, String> CAPABILITIES =
+      Map.of("Inorder-Capabilities", "deletion");
 
   private final ServiceClient producer;
   private final ServiceClient consumer;
@@ -57,7 +62,7 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   @Override
   public Position keep(Position since, Changes changes) {
     var path = PATH + "?after=" + since.text() + meant();
-    var reply = producer.post(path, changes.text(), HttpOutbox.LONGEST_REQUEST);
+    var reply = producer.post(path, changes.text(), CAPABILITIES, HttpOutbox.LONGEST_REQUEST);
     pageSize = Math.clamp(reply.isTooLarge() ? pageSize / 2 : pageSize + 1, 1, FULL_PAGE);
     return position(reply.requireOk("the producer"), since.source());
   }

@@ -47,7 +47,7 @@ class StructureTest {
 
   private static final DescribedPredicate<JavaClass> FEATURE =
       resideInAnyPackage(
-              "dev.inorder.producer..", "dev.inorder.consumer..", RELAY, "dev.inorder.flowtypes")
+              "dev.inorder.producer..", "dev.inorder.consumer..", RELAY, "dev.inorder.flowtypes..")
           .and(not(WIRING));
 
   private static final DescribedPredicate<JavaClass> SQL =
@@ -188,7 +188,7 @@ class StructureTest {
   static final ArchRule flowTypesDependOnlyOnContractAndKit =
       noClasses()
           .that()
-          .resideInAnyPackage("dev.inorder.types..", "dev.inorder.flowtypes")
+          .resideInAnyPackage("dev.inorder.types..", "dev.inorder.flowtypes..")
           .should()
           .dependOnClassesThat(
               resideInAPackage("dev.inorder..")
@@ -196,7 +196,7 @@ class StructureTest {
                       not(
                           resideInAnyPackage(
                               "dev.inorder.types..",
-                              "dev.inorder.flowtypes",
+                              "dev.inorder.flowtypes..",
                               CONTRACT,
                               KIT,
                               STORAGE))));

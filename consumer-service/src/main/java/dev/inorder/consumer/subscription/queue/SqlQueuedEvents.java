@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.consumer.retention.BaseTable;
 import dev.inorder.consumer.subscription.queue.SourceQueue.Wanted;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reads the flows' next events for a webhook, from the inbox or the archive. */
 public final class SqlQueuedEvents {
@@ -134,8 +136,11 @@ public final class SqlQueuedEvents {
   /** For an effect without {@code moved_to}. */
   private String stateAfter(Snapshot view, Event event) {
     var type = types.find(view, event.kind().type()).orElseThrow();
-    return type.stateAfter(
-        event.kind(),
-        () -> view.list(KINDS, row -> new Kind(row.text(1)), event.flowId().value(), event.seq()));
+    Supplier<List<Kind>> kinds =
+        () -> view.list(KINDS, row -> new Kind(row.text(1)), event.flowId().value(), event.seq());
+    return BaseTable.find(view, event.flowId())
+        .filter(base -> base.type().isPresent())
+        .map(base -> type.replay(base.standing(), kinds.get()).state())
+        .orElseGet(() -> type.stateAfter(event.kind(), kinds));
   }
 }

@@ -83,6 +83,8 @@ final class SubscriptionFeedTable {
   static Feed lock(Transaction tx, long id, long start, String incarnation) {
     return tx.find(LOCK.in(tx), Feed::read, id)
         .orElseGet(() -> {
+          // Deletion must either see this row, or be over before the first effect is queued.
+          tx.lock("deletion");
           tx.change(CREATE, id, start, incarnation);
           return tx.find(LOCK.in(tx), Feed::read, id).orElseThrow();
         });

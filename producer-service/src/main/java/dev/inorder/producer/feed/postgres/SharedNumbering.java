@@ -73,6 +73,18 @@ public final class SharedNumbering implements Numbering {
       SELECT * FROM unnest(?1::bigint[], ?2::bigint[], ?3::bigint[], ?4::text[], ?5::text[])\
       """;
 
+  /**
+   * The holes of an open span are found by the runs around them, and the last run has the state.
+   */
+  private static final String FORGET =
+      """
+      DELETE FROM feed_run AS run WHERE first_position = ANY (ARRAY(
+        SELECT DISTINCT (SELECT max(first_position) FROM feed_run WHERE first_position <= gone) FROM unnest(?1::bigint[]) AS gone
+      )) AND first_position + length < ?2 AND first_number + length <= ?3
+        AND (SELECT max(position) FROM outbox_log WHERE position >= run.first_position AND position < run.first_position + run.length) IS NULL
+        AND (SELECT max(position) FROM typed_archive WHERE position >= run.first_position AND position < run.first_position + run.length) IS NULL\
+      """;
+
   private final Database database;
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -129,6 +141,14 @@ public final class SharedNumbering implements Numbering {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Deletes the runs of some deleted positions, unless they have other events. */
+  public static void forget(Transaction tx, long[] positions) {
+    var state = tx.one(STATE, State::read);
+    long firstOpen =
+        state.open.spans().stream().mapToLong(OpenSpans.Span::first).min().orElse(Long.MAX_VALUE);
+    tx.defer(FORGET, positions, firstOpen, state.head);
   }
 
   private static Pass number(Transaction tx) {

@@ -1,0 +1,59 @@
+package dev.inorder.producer;
+
+import dev.inorder.flowtypes.retention.Deleting;
+import dev.inorder.flowtypes.retention.DeletionTelemetry;
+import dev.inorder.flowtypes.retention.RetentionRoutes;
+import dev.inorder.flowtypes.retention.SqlDeletions;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.producer.append.AdvanceOutcome;
+import dev.inorder.producer.append.Flows;
+import dev.inorder.producer.feed.Numbering;
+import dev.inorder.producer.recovery.Recovery;
+import dev.inorder.producer.retention.ErasureRoutes;
+import dev.inorder.producer.retention.Erasures;
+import dev.inorder.producer.retention.SqlErasures;
+import dev.inorder.producer.retention.SqlOutboxHolds;
+import dev.inorder.producer.retention.SqlOutboxLedger;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The wiring of retention and erasure. */
+record ProducerDeletion(Deleting loop, Erasures erasures, InstantSource clock) {
+  static ProducerDeletion of(
+      ProducerEngine engine,
+      ProducerSettings settings,
+      Recovery recovery,
+      InstantSource clock,
+      KitTelemetry kit) {
+    var database = engine.database();
+
+    var deletions =
+        new SqlDeletions(
+            database,
+            () -> {
+              // A base keeps the number of its last event, also for readers that come later.
+              engine.numbering().ifPresent(Numbering::catchUp);
+              return new SqlOutboxLedger(
+                  database, clock, new SqlOutboxHolds(settings.hasRelay(), recovery.isRestored()));
+            });
+    var telemetry = new DeletionTelemetry(kit);
+    var loop = new Deleting(deletions, settings.retention(), clock, telemetry);
+    var _ = telemetry.show(() -> List.of(loop), clock);
+    return new ProducerDeletion(
+        loop, new SqlErasures(database, clock, recovery::isRestored), clock);
+  }
+
+  List<Route> routes(Flows flows, AfterCommit afterCommit) {
+    Consumer<List<AdvanceOutcome>> appended =
+        outcomes -> {
+          afterCommit.backlog().comeBack(outcomes.size());
+          afterCommit.advanced(outcomes);
+          loop.wake();
+        };
+    return Route.join(
+        new RetentionRoutes(loop, clock).routes(),
+        new ErasureRoutes(erasures, flows, appended).routes());
+  }
+}

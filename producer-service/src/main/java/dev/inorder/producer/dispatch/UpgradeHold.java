@@ -1,0 +1,52 @@
+package dev.inorder.producer.dispatch;
+
+import dev.inorder.event.FlowId;
+import dev.inorder.producer.outbox.OutboxEntry;
+import dev.inorder.producer.outbox.Receipt;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps erasures and bases from a relay or a consumer that does not know them.
+ *
+ * @param isOn whether they have yet to announce the capability
+ */
+public record UpgradeHold(Dispatch dispatch, BooleanSupplier isOn) {
+  /**
+   * Each flow gets as far as such an event, and then backs off. A claim is reported as a whole, so
+   * that returns the other flows too.
+   */
+  Claim apply(Claim claim) {
+    if (claim.entries().stream().noneMatch(UpgradeHold::isReserved) || !isOn.getAsBoolean()) {
+      return claim;
+    }
+    Set<FlowId> seen = new HashSet<>();
+    Set<FlowId> stopped = new HashSet<>();
+    List<OutboxEntry> sent = new ArrayList<>();
+    List<Receipt> deferred = new ArrayList<>();
+    for (var entry : claim.entries()) {
+      boolean isFirst = seen.add(entry.flowId());
+      if (isReserved(entry) && stopped.add(entry.flowId()) && isFirst) {
+        deferred.add(new Receipt.Deferred(entry.eventId()));
+      } else if (!stopped.contains(entry.flowId())) {
+        sent.add(entry);
+      }
+    }
+    if (!deferred.isEmpty()) {
+      var _ = dispatch.report(new Report(Optional.of(claim.id()), deferred, Optional.empty()));
+      sent.clear();
+    }
+    return new Claim(claim.id(), claim.lease(), sent, claim.goesOn(), claim.late());
+  }
+
+  /** Parses only what may be one. */
+  private static boolean isReserved(OutboxEntry entry) {
+    return entry.base().isPresent()
+        || (entry.body().contains(".@erased\",")
+            && entry.intact().filter(event -> event.kind().isErasure()).isPresent());
+  }
+}

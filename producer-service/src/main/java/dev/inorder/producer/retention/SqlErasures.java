@@ -1,0 +1,175 @@
+package dev.inorder.producer.retention;
+
+import dev.inorder.event.Data;
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Intervention;
+import dev.inorder.event.Kind;
+import dev.inorder.event.Ledger;
+import dev.inorder.event.Signature;
+import dev.inorder.flowtypes.retention.Erasure;
+import dev.inorder.flowtypes.retention.ErasureTable;
+import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.producer.append.AdvanceOutcome;
+import dev.inorder.producer.append.Flow;
+import dev.inorder.producer.append.FlowTable;
+import dev.inorder.producer.append.SqlFlows;
+import dev.inorder.producer.inspect.FlowReport;
+import dev.inorder.producer.outbox.SqlTypedEventHold;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import dev.inorder.storage.service.AuditTable;
+import dev.inorder.types.FlowType;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The erasures in the producer's database.
+ *
+ * @param isRestored whether the producer may commit nothing
+ */
+public record SqlErasures(Database database, InstantSource clock, BooleanSupplier isRestored)
+    implements Erasures {
+  private static final String STORED =
+      """
+      SELECT count(*), coalesce(sum(bytes), 0) FROM (
+        SELECT octet_length(body) AS bytes FROM outbox WHERE flow_id = ?1 AND seq < ?2
+        UNION ALL SELECT octet_length(body) FROM typed_archive WHERE flow_id = ?1 AND seq < ?2
+      ) AS stored\
+      """;
+
+  private static final String SIGN = "UPDATE erasure SET actor = ?, reason = ? WHERE flow_id = ?";
+
+  private static final String UNAUDITED =
+      """
+      SELECT flow_id, since, coalesce(actor, 'resume'), coalesce(reason, 'recovered after a restore') FROM erasure
+      WHERE erased_at IS NULL AND audited = 0 ORDER BY flow_id LIMIT 100\
+      """;
+
+  private static final String AUDITED = "UPDATE erasure SET audited = 1 WHERE flow_id = ?";
+
+  /** One query, since most flows have neither. */
+  private static final String ANY =
+      "SELECT 1 FROM flow_base WHERE flow_id = ?1 UNION ALL SELECT 1 FROM erasure WHERE flow_id = ?1";
+
+  private record Request(String flow, Instant at, Signature by) {}
+
+  @Override
+  public Outcome erase(FlowId flow, Intervention request) {
+    var outcome = database.writeReadCommitted(tx -> erase(tx, flow, request));
+    audit(database);
+    return outcome instanceof Ordered(long seq, _, _, var appended)
+        ? database.read(view ->
+            view.one(
+                STORED,
+                row -> new Ordered(seq, row.integer(1), row.integer(2), appended),
+                flow.value(),
+                seq))
+        : outcome;
+  }
+
+  /** Writes the audit entries of the erasures that were appended in SQL, or recovered. */
+  static void audit(Database database) {
+    while (database.peek(UNAUDITED, _ -> true).isPresent()) {
+      var _ = database.write(SqlErasures::auditSome);
+    }
+  }
+
+  /** What is gone of a flow, given how far its consumers have come. */
+  public static Deleted deleted(Snapshot view, FlowReport report) {
+    var flow = report.flow().id();
+    if (!view.exists(ANY, flow.value())) {
+      return Deleted.NOTHING;
+    }
+    var erasure = ErasureTable.find(view, flow);
+    return new Deleted(
+        FlowBaseTable.find(view, flow).map(FlowBaseTable.Stored::base),
+        erasure.map(Erasure::seq),
+        erasure.map(own -> holds(view, report, own)).orElse(List.of()));
+  }
+
+  /** A consumer applies an erasure only when it has removed the payloads. */
+  private static List<Hold> holds(Snapshot view, FlowReport report, Erasure erasure) {
+    List<Hold> holds = new ArrayList<>();
+    if (!report.has(Ledger.APPLIED, erasure.seq())) {
+      holds.add((SqlTypedEventHold.defersDeletions(view) ? Hold.By.UPGRADE : Hold.By.RELAY).hold());
+    }
+    report.readers().stream()
+        .filter(reader ->
+            reader.applied() < erasure.seq() || reader.acknowledged().contains(erasure.seq()))
+        .forEach(reader -> holds.add(new Hold(Hold.By.READER, reader.name())));
+    if (!erasure.isDone()) {
+      holds.add(Hold.By.PRODUCER.hold());
+    }
+    return holds;
+  }
+
+  private static int auditSome(Transaction tx) {
+    var requests =
+        tx.list(
+            UNAUDITED,
+            row ->
+                new Request(
+                    row.text(1),
+                    row.time(2).orElseThrow(),
+                    new Signature(row.text(3), row.text(4))));
+    for (var request : requests) {
+      tx.changeOne(AUDITED, request.flow);
+      AuditTable.add(
+          tx,
+          request.at,
+          new AuditTable.Entry(
+              "erase", "flow " + request.flow, request.by.actor(), request.by.reason()));
+    }
+    return requests.size();
+  }
+
+  private Outcome erase(Transaction tx, FlowId id, Intervention request) {
+    if (tx.dialect() == Dialect.POSTGRES) {
+      FlowTable.lock(tx, List.of(id));
+    }
+    var flow = FlowTable.find(tx, id);
+    if (flow.isEmpty()) {
+      return new NotFound();
+    }
+    var type = flow.get().type();
+    if (type.isEmpty()) {
+      return new BuiltIn();
+    }
+    var known = ErasureTable.find(tx, id);
+    if (known.isPresent()) {
+      return new Ordered(known.get().seq(), 0, 0, List.of());
+    }
+    if (isRestored.getAsBoolean()) {
+      return new Restored();
+    }
+    var event =
+        new Event(
+            new EventId(UUID.randomUUID().toString()),
+            id,
+            flow.get().seq() + 1,
+            Kind.erasure(type.get()),
+            1,
+            Data.EMPTY);
+    if (request.isDryRun()) {
+      return new Ordered(event.seq(), 0, 0, List.of());
+    }
+    var step =
+        new AdvanceOutcome.Committed(
+            event,
+            new Flow(id, event.seq(), FlowType.ERASED, History.START.then(event), type),
+            Optional.empty());
+    SqlFlows.append(tx, List.of(step), clock.instant());
+    tx.changeOne(SIGN, request.by().actor(), request.by().reason(), id.value());
+    return new Ordered(event.seq(), 0, 0, List.of(step));
+  }
+}

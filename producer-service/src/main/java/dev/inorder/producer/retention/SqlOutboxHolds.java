@@ -1,0 +1,135 @@
+package dev.inorder.producer.retention;
+
+import static java.util.Comparator.comparingLong;
+
+import dev.inorder.event.Base;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Standing;
+import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.flowtypes.retention.Prefix;
+import dev.inorder.flowtypes.retention.StoredStep;
+import dev.inorder.producer.reader.Reader;
+import dev.inorder.producer.reader.ReaderTable;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * Says which events of the outbox somebody still needs.
+ *
+ * @param isRestored whether the producer waits for {@code resume}
+ */
+public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
+  private static final String FLOWS =
+      """
+      SELECT flow_id, seq, state, amount, history, type, applied,
+        (SELECT applied FROM ahead WHERE flow_id = flow.flow_id),
+        (SELECT seq FROM unsent WHERE flow_id = flow.flow_id ORDER BY seq LIMIT 1),
+        (SELECT seq FROM diverged WHERE flow_id = flow.flow_id),
+        (SELECT seq FROM erasure WHERE flow_id = flow.flow_id)
+      FROM flow WHERE flow_id IN (?)\
+      """;
+
+  private static final String BEHIND =
+      "SELECT flow_id, reader, applied FROM reader_flow WHERE flow_id IN (?)";
+
+  /** A flow, and up to which seq the relay's consumer has both accepted and applied it. */
+  private record Found(Base now, long relayed, boolean isDiverged, long keptFrom) {
+    static Found read(Row row) {
+      long applied = Math.max(row.integer(7), row.integer(8));
+      long unsent = row.integer(9);
+      long erasure = row.integer(11);
+      var now =
+          new Base(
+              new FlowId(row.text(1)),
+              row.optionalText(6),
+              row.integer(2),
+              new Standing(row.text(3), row.integer(4)),
+              History.of(row.optionalText(5)),
+              erasure > 0);
+      return new Found(
+          now,
+          unsent > 0 ? Math.min(applied, unsent - 1) : applied,
+          row.integer(10) > 0,
+          erasure > 0 ? erasure : Long.MAX_VALUE);
+    }
+  }
+
+  /**
+   * The readers, the slowest first, and by flow and reader the seq that one is known to be held at.
+   */
+  private record Reading(List<Reader> readers, Map<List<String>, Long> behind) {
+    /** An event without a number waits for one, which its base needs. */
+    Optional<Hold> hold(String type, StoredStep step, long number) {
+      return readers.stream()
+          .filter(reader -> reader.filter().matches(type))
+          .filter(reader ->
+              number == 0
+                  || number > reader.progress().proven()
+                  || step.seq()
+                      > behind.getOrDefault(
+                          List.of(step.flow().value(), reader.name()), Long.MAX_VALUE))
+          .findFirst()
+          .map(reader -> new Hold(Hold.By.READER, reader.name()))
+          .or(() -> Optional.of(Hold.By.PRODUCER.hold()).filter(_ -> number == 0));
+    }
+  }
+
+  Map<FlowId, Prefix> prefixes(Snapshot view, List<FlowId> flows) {
+    var ids = flows.stream().map(FlowId::value).toList();
+    var bases = FlowBaseTable.findAll(view, flows);
+    var readers =
+        ReaderTable.all(view).stream()
+            .sorted(comparingLong(reader -> reader.progress().proven()))
+            .toList();
+    Map<List<String>, Long> behind =
+        readers.isEmpty()
+            ? Map.of()
+            : view.map(
+                BEHIND, row -> List.of(row.text(1), row.text(2)), row -> row.integer(3), ids);
+    var reading = new Reading(readers, behind);
+    Map<FlowId, Prefix> prefixes = new HashMap<>();
+    for (var flow : view.list(FLOWS, Found::read, ids)) {
+      var base = Optional.ofNullable(bases.get(flow.now.flowId()));
+      // A base that was put back into the outbox has its number from the event that it stands for.
+      ToLongFunction<StoredStep> number =
+          step ->
+              base.filter(stored -> stored.base().seq() == step.seq())
+                  .map(FlowBaseTable.Stored::number)
+                  .orElse(step.number());
+      prefixes.put(
+          flow.now.flowId(),
+          new Prefix(
+              flow.now,
+              base.map(FlowBaseTable.Stored::base),
+              flow.keptFrom,
+              step ->
+                  ofRelay(flow, step)
+                      .or(() ->
+                          flow.now
+                              .type()
+                              .flatMap(
+                                  type -> reading.hold(type, step, number.applyAsLong(step))))));
+    }
+    return prefixes;
+  }
+
+  /** Only a relay delivers the built-in flow. */
+  private Optional<Hold> ofRelay(Found flow, StoredStep step) {
+    if (isRestored) {
+      return Optional.of(Hold.By.RESTORED.hold());
+    }
+    if (!hasRelay && flow.now.type().isPresent()) {
+      return Optional.empty();
+    }
+    if (flow.isDiverged) {
+      return Optional.of(Hold.By.DIVERGED.hold());
+    }
+    return step.seq() > flow.relayed ? Optional.of(Hold.By.RELAY.hold()) : Optional.empty();
+  }
+}

@@ -1,0 +1,155 @@
+package dev.inorder.system.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.event.Base;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Standing;
+import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.PostgresServer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Retention and erasure with a relay. A flow Z is appended last, because the newest event always
+ * stays.
+ */
+@ParameterizedClass
+@MethodSource("dev.inorder.fixtures.Engine#all")
+class DeletionByRelayTest extends InProcessStack {
+  DeletionByRelayTest() {
+    settings.putAll(Map.of("PRODUCER_RETENTION", "1s", "CONSUMER_RETENTION", "1 second"));
+  }
+
+  @Test
+  void emptiedConsumerIsRefilledWithBasesOfTypedAndBuiltInFlows() throws Exception {
+    register(consumer, DOOR);
+    advance("A", "A1", "door.opened", "");
+    advance("B", "B1", "reserved", ",\"expected_seq\":0,\"payload\":{\"amount\":3}");
+    advance("Z", "Z1", "door.opened", "");
+    awaitJson(producer, "/retention", "'held':[{'by':'relay','events':2");
+    var relay = startRelay();
+    awaitJson(producer, "/retention", "'deleted_events':2");
+    awaitJson(consumer, "/retention", "'deleted_events':2");
+    assertThat(get(producer, "/outbox/A1")).startsWith("404").contains("deleted");
+
+    shutDown(relay);
+    shutDown(consumer);
+    settings.put(
+        "CONSUMER_DB",
+        engine == Engine.POSTGRES
+            ? PostgresServer.newPlace()
+            : folder.resolve("new.db").toString());
+    settings.put("CONSUMER_PORT", Integer.toString(consumer.port()));
+    consumer = keep(Served.consumer(folder, 1000, settings));
+    register(consumer, DOOR);
+    startRelay();
+    awaitJson(consumer, "/retention", "'started_at_base':2");
+    advance("A", "A2", "door.closed", "");
+    advance("B", "B2", "confirmed", ",\"expected_seq\":1,\"payload\":{\"amount\":3}");
+
+    awaitJson(consumer, "/projection/A", "'state':'shut','last_seq':2");
+    awaitJson(consumer, "/projection/B", "'state':'confirmed','last_seq':2,'held':3");
+    awaitJson(producer, "/flows/A", "'base':{'seq':2,'state':'shut'}", "'applied':2");
+    assertThat(get(producer, "/epoch")).doesNotContain("restored");
+    assertThat(get(producer, "/metrics")).contains("inorder_flows_diverged 0");
+  }
+
+  @Test
+  void progressReportsEffectsThatWereDeletedBeforeTheRelayReadThem() throws Exception {
+    register(consumer, DOOR);
+    for (var flow : List.of("A", "Z")) {
+      advance(flow, flow + 1, "door.opened", "");
+      postJson(consumer, "/inbox", event(flow + 1, flow, 1, "door.opened", "{}"));
+    }
+    awaitJson(consumer, "/projection/A", "'base':{'seq':1");
+
+    startRelay();
+
+    awaitJson(producer, "/flows/A", "'accepted':1,'applied':1", "'base':{'seq':1");
+  }
+
+  @Test
+  void baseEvictsWhatWaitsBehindAGapAndBlocksTheFlow() throws Exception {
+    register(consumer, DOOR);
+    postJson(consumer, "/inbox", event("A1", "A", 1, "door.opened", "{}"));
+    postJson(consumer, "/inbox", event("A3", "A", 3, "door.opened", "{}"));
+    awaitJson(consumer, "/projection/A", "'progress':'gap'");
+    var base =
+        new Base(
+                new FlowId("A"),
+                Optional.of("door"),
+                3,
+                new Standing("open", 0),
+                History.UNKNOWN,
+                false)
+            .event();
+
+    assertThat(post(consumer, "/inbox", base.body())).startsWith("202");
+
+    awaitJson(consumer, "/projection/A", "'seq':2,'reason':'history_gone'");
+    awaitJson(consumer, "/evicted", "'event_id':'A3'");
+    assertThat(act(consumer, "/inbox/" + base.eventId() + "/void", ""))
+        .contains("up to seq 3 are skipped");
+    assertThat(postJson(consumer, "/inbox", event("A3", "A", 3, "door.opened", "{}")))
+        .contains("duplicate");
+    assertThat(postJson(consumer, "/inbox", event("E", "A", 2, "door.@erased", "{}")))
+        .contains("sequence_conflict");
+  }
+
+  @Test
+  void erasureThatOvertookItsFlowLeavesTheTotalsRight() throws Exception {
+    register(consumer, DOOR);
+    postJson(consumer, "/inbox", event("E", "A", 2, "door.@erased", "{}"));
+    postJson(consumer, "/inbox", event("A1", "A", 1, "door.opened", "{}"));
+    awaitJson(consumer, "/projection/A", "'state':'@erased'", "'erasure':'erased'");
+
+    postJson(consumer, "/inbox", event("B1", "B", 1, "door.opened", "{}"));
+
+    awaitText(consumer, "/metrics", "inorder_inbox_backlog 0");
+    awaitJson(consumer, "/overview", "'accepted':3,'applied':3");
+  }
+
+  @Test
+  void olderRelayGetsEverythingButTheErasure() throws Exception {
+    register(consumer, DOOR);
+    advance("A", "A1", "door.opened", "");
+    assertThat(act(producer, "/flows/A/erase", "")).contains("\"erasing\"");
+    var progress = get(consumer, "/progress").substring(4);
+    assertThat(post(producer, "/progress?after=", progress)).startsWith("200");
+
+    var claim = postJson(producer, "/outbox/claims", "{'max':10,'wait_ms':0}");
+    assertThat(claim).contains("A1").doesNotContain("@erased");
+    awaitJson(producer, "/flows/A", "'erasure_held_by':[{'by':'upgrade'},{'by':'producer'}]");
+    var id = new ObjectMapper().readTree(claim.substring(4));
+    post(consumer, "/inbox", id.at("/events/0/body").asText());
+    postJson(
+        producer,
+        "/outbox/receipts",
+        "{'claim':%s,'receipts':[{'event_id':'A1','result':'accepted','digest':%s}]}"
+            .formatted(id.path("claim"), id.at("/events/0/digest")));
+    assertThat(postJson(producer, "/outbox/claims", "{'max':10,'wait_ms':0}"))
+        .contains("\"events\":[]");
+
+    startRelay();
+    awaitJson(producer, "/flows/A", "'erasure':'erased'");
+    awaitJson(consumer, "/projection/A", "'erasure':'erased'");
+  }
+
+  @Test
+  void reservedKindsAndBuiltInFlowsAreRefused() {
+    advance("A", "A1", "log.written", "");
+    advance("B", "B1", "reserved", ",\"expected_seq\":0,\"payload\":{\"amount\":3}");
+
+    assertThat(advance("A", "A2", "log.@erased", "")).startsWith("400").contains("/erase");
+    assertThat(act(producer, "/flows/B/erase", "")).startsWith("409").contains("built_in_flow");
+    assertThat(act(producer, "/flows/C/erase", "")).startsWith("404");
+    assertThat(get(producer, "/retention?retention=30")).startsWith("400").contains("unit");
+  }
+}
