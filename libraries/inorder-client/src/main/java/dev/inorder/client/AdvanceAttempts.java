@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** What the attempts to send one event have established, by the rules of docs/outcomes.md. */
-final class AdvanceAttempts {
+final class AdvanceAttempts implements Attempts {
   /** The producer checks these after looking for the event, so they prove that it is not stored. */
   private static final Set<String> CONCLUSIVE = Set.of("conflict", "stale", "invalid_transition");
 
@@ -32,17 +32,19 @@ final class AdvanceAttempts {
     return result;
   }
 
-  /** Whether another attempt would not help. */
-  boolean isFinal() {
+  @Override
+  public boolean isFinal() {
     return isFinal;
   }
 
-  void failed(Throwable error) {
+  @Override
+  public void failed(Throwable error) {
     mayBeStored |= !(error instanceof ConnectException);
     inconclusive(error.toString());
   }
 
-  void responded(int status, String text) {
+  @Override
+  public void responded(int status, String text) {
     var body = WireJson.read(text);
     var code = body.path("code").asText();
     var detail = body.path("detail").asText("the response is not from an Inorder producer");

@@ -28,7 +28,11 @@ record CheckedEvent(FlowId flowId, Kind kind, Data payload, Optional<String> tra
 
   private static Kind kind(String kind) throws AppendRefusedException {
     try {
-      return new Kind(kind);
+      var parsed = new Kind(kind);
+      if (parsed.isReserved()) {
+        throw invalid("/kind", "is reserved for Inorder's own events; to erase a flow, call erase");
+      }
+      return parsed;
     } catch (IllegalArgumentException e) {
       throw invalid("/kind", String.valueOf(e.getMessage()).replaceFirst("^kind ", ""));
     }

@@ -2,6 +2,7 @@ package dev.inorder.client;
 
 import dev.inorder.client.AppendRefusedException.Reason;
 import dev.inorder.event.Fault;
+import dev.inorder.event.FlowId;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import java.sql.Connection;
@@ -31,6 +32,7 @@ public final class Outbox {
   private static final int CALLS = 5;
 
   private static final String APPEND = "SELECT %s.append_validated(?, ?, ?, ?, ?, ?, ?, ?)";
+  private static final String ERASE = "SELECT %s.erase(?, ?, ?, ?)";
 
   private final SchemaName schema;
   private final String sql;
@@ -62,11 +64,7 @@ public final class Outbox {
    *     fails
    */
   public long append(Connection connection, NewEvent event) throws SQLException {
-    if (connection.getAutoCommit()) {
-      throw new SQLException(
-          "The connection is in autocommit mode, so the event would commit without your other changes. Call setAutoCommit(false) first",
-          "25P01");
-    }
+    requireTransaction(connection);
     var checked = CheckedEvent.of(event);
     var name =
         checked
@@ -93,6 +91,44 @@ public final class Outbox {
       types.put(name, type);
     }
     throw new SQLException("Flow type " + name + " keeps changing; retry the transaction", "40001");
+  }
+
+  /**
+   * Erases a flow if the transaction commits. The payloads are deleted afterwards, at each service
+   * once they are delivered and handled there. Erasing a flow again changes nothing.
+   *
+   * @return the seq of the erasure, which is the flow's last event
+   * @throws EraseRefusedException if the request is invalid, or the flow is unknown or has no type
+   * @throws SQLException if the connection is in autocommit mode (SQLSTATE 25P01), the role lacks
+   *     the grant for {@code erase}, or the database fails
+   */
+  public long erase(Connection connection, Erasure erasure) throws SQLException {
+    requireTransaction(connection);
+    // The driver would replace a lone surrogate, and so name another flow.
+    if (FlowId.parse(erasure.flowId()).isEmpty()) {
+      throw new EraseRefusedException(
+          EraseRefusedException.Reason.INVALID_REQUEST, "The flow ID " + FlowId.RULE, null);
+    }
+    try (var statement = connection.prepareStatement(schema.in(ERASE))) {
+      statement.setString(1, erasure.flowId());
+      statement.setString(2, erasure.actor());
+      statement.setString(3, erasure.reason());
+      statement.setBoolean(4, erasure.dryRun());
+      try (var row = statement.executeQuery()) {
+        row.next();
+        return row.getLong(1);
+      }
+    } catch (SQLException e) {
+      throw translateErasing(e);
+    }
+  }
+
+  private static void requireTransaction(Connection connection) throws SQLException {
+    if (connection.getAutoCommit()) {
+      throw new SQLException(
+          "The connection is in autocommit mode, so the event would commit without your other changes. Call setAutoCommit(false) first",
+          "25P01");
+    }
   }
 
   /** Returns the seq, or the stored definition if it has another digest and nothing was written. */
@@ -124,6 +160,15 @@ public final class Outbox {
       }
     }
     return schema.explain(error, "producer", "append", "append_validated");
+  }
+
+  private SQLException translateErasing(SQLException error) {
+    for (var reason : EraseRefusedException.Reason.values()) {
+      if (reason.sqlState.equals(error.getSQLState())) {
+        return new EraseRefusedException(reason, SqlErrors.summary(error), error);
+      }
+    }
+    return schema.explain(error, "producer", "erase");
   }
 
   private static FlowType compile(String name, String definition) throws SQLException {

@@ -3,8 +3,10 @@ package dev.inorder.client;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +86,7 @@ public final class ProducerClient {
             : event.withEventId(EventId.timeOrdered(Instant.now()).value());
     var attempts = new AdvanceAttempts(named);
     try {
-      retry(named, CheckedEvent.of(named), stage, attempts);
+      advance(named, CheckedEvent.of(named), stage, attempts);
     } catch (AppendRefusedException e) {
       return new AdvanceResult.Refused(
           400, "invalid_request", String.valueOf(e.getMessage()), e.violations());
@@ -94,27 +97,61 @@ public final class ProducerClient {
     return attempts.result();
   }
 
-  private void retry(NewEvent event, CheckedEvent checked, Stage stage, AdvanceAttempts attempts)
+  /**
+   * Erases a flow, which needs the role {@code operate}. It returns once the erasure is committed
+   * or the timeout has passed, and is safe to repeat. An interrupt acts like the timeout, and stays
+   * set.
+   */
+  public EraseResult erase(Erasure erasure) {
+    var flowId = FlowId.parse(erasure.flowId());
+    if (flowId.isEmpty()) {
+      return new EraseResult.Refused(400, "invalid_request", "The flow ID " + FlowId.RULE);
+    }
+    var body =
+        WireJson.object()
+            .put("actor", erasure.actor())
+            .put("reason", erasure.reason())
+            .put("dry_run", erasure.dryRun());
+    var request = post(body).uri(URI.create(path(flowId.get()) + "/erase")).build();
+    var attempts = new EraseAttempts(erasure);
+    try {
+      retry(left -> request, attempts);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      attempts.failed(e);
+    }
+    return attempts.result();
+  }
+
+  private void advance(NewEvent event, CheckedEvent checked, Stage stage, Attempts attempts)
       throws InterruptedException {
     var request = request(event, checked);
-    var path = base + "/flows/" + checked.flowId().encoded() + "/advance";
+    var path = path(checked.flowId()) + "/advance";
+    retry(left -> request.uri(URI.create(path + query(stage, left))).build(), attempts);
+  }
+
+  private String path(FlowId flowId) {
+    return base + "/flows/" + flowId.encoded();
+  }
+
+  private static String query(Stage stage, long millisLeft) {
+    return stage == Stage.COMMITTED
+        ? ""
+        : "?wait="
+            + stage.name().toLowerCase(Locale.ROOT)
+            + "&timeout_ms="
+            + Math.min(millisLeft / 2, WAIT_MILLIS);
+  }
+
+  /** Each request is made from the milliseconds that are left. */
+  private void retry(LongFunction<HttpRequest> request, Attempts attempts)
+      throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     for (long backoff = FIRST_BACKOFF_MILLIS;
         ;
         backoff = Math.min(2 * backoff, LONGEST_BACKOFF_MILLIS)) {
       long left = millisUntil(deadline);
-      var query =
-          stage == Stage.COMMITTED
-              ? ""
-              : "?wait="
-                  + stage.name().toLowerCase(Locale.ROOT)
-                  + "&timeout_ms="
-                  + Math.min(left / 2, WAIT_MILLIS);
-      var response =
-          send(
-              request.uri(URI.create(path + query)).build(),
-              Math.min(left, ATTEMPT_MILLIS),
-              attempts);
+      var response = send(request.apply(left), Math.min(left, ATTEMPT_MILLIS), attempts);
       long pause = pause(response, backoff);
       if (attempts.isFinal() || pause + FIRST_BACKOFF_MILLIS >= millisUntil(deadline)) {
         return;
@@ -133,17 +170,22 @@ public final class ProducerClient {
     if (event.expectedSeq() != null) {
       body.put("expected_seq", event.expectedSeq());
     }
+    var request = post(body);
+    checked.traceparent().ifPresent(value -> request.header(TraceParent.NAME, value));
+    return request;
+  }
+
+  private HttpRequest.Builder post(JsonNode body) {
     var request =
         HttpRequest.newBuilder()
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(body.toString()));
-    checked.traceparent().ifPresent(value -> request.header(TraceParent.NAME, value));
     return token == null ? request : request.header("Authorization", "Bearer " + token);
   }
 
   /** A request's own timeout would not cover the response body. */
-  private @Nullable HttpResponse<String> send(
-      HttpRequest request, long millis, AdvanceAttempts attempts) throws InterruptedException {
+  private @Nullable HttpResponse<String> send(HttpRequest request, long millis, Attempts attempts)
+      throws InterruptedException {
     var pending = http.sendAsync(request, BodyHandlers.ofString());
     try {
       var response = pending.get(millis, MILLISECONDS);

@@ -37,7 +37,8 @@ public @interface InorderHandler {
 
   /**
    * Kinds, prefixes such as {@code order.*}, or {@code *}. Of a subscription's methods, the most
-   * specific match gets the event.
+   * specific match gets the event. No wildcard matches an erasure: name {@code order.@erased}, here
+   * and in the subscription.
    */
   String[] kinds() default "*";
 }

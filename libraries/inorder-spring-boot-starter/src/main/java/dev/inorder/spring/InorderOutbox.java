@@ -3,6 +3,8 @@ package dev.inorder.spring;
 import static java.util.Objects.requireNonNullElseGet;
 
 import dev.inorder.client.AppendRefusedException;
+import dev.inorder.client.EraseRefusedException;
+import dev.inorder.client.Erasure;
 import dev.inorder.client.NewEvent;
 import dev.inorder.client.Outbox;
 import java.sql.SQLException;
@@ -71,6 +73,30 @@ public class InorderOutbox {
     return inTransaction(() -> event);
   }
 
+  /**
+   * Erases a flow if the transaction commits: its payloads are then deleted at every service, and
+   * it takes no further event. Erasing a flow again changes nothing.
+   *
+   * @param flowId such as {@code order:42}
+   * @param actor who asks, for the audit log
+   * @param reason why, for the audit log; without personal data
+   * @return the seq of the erasure, which is the flow's last event
+   * @throws FlowNotErasedException if the request is invalid, or the flow is unknown or has no type
+   * @throws IllegalTransactionStateException outside a transaction of the application's primary
+   *     transaction manager
+   */
+  public long erase(String flowId, String actor, String reason) {
+    return eraseInTransaction(() -> Erasure.of(flowId, actor, reason));
+  }
+
+  /**
+   * Like {@link #erase(String, String, String)}, with options: {@code erase(Erasure.of(id, actor,
+   * reason).asDryRun())}.
+   */
+  public long erase(Erasure erasure) {
+    return eraseInTransaction(() -> erasure);
+  }
+
   /** Converts a payload to JSON, and appends nothing. */
   public NewEvent event(String flowId, String kind, Object payload) {
     return NewEvent.of(flowId, kind, payload instanceof String json ? json : mapper.write(payload));
@@ -79,26 +105,37 @@ public class InorderOutbox {
   private long inTransaction(Supplier<NewEvent> event) {
     var result = "error";
     try {
-      long seq = transactions.append(connection -> outbox.append(connection, event.get()));
+      long seq =
+          transactions.append("append", connection -> outbox.append(connection, event.get()));
       result = "appended";
       return seq;
     } catch (AppendRefusedException e) {
       result = e.reason().name().toLowerCase(Locale.ROOT);
       throw new EventRefusedException(e);
     } catch (SQLException e) {
-      throw translate(e);
+      throw translate("Inorder append", e);
     } finally {
       metrics.appended(result);
     }
   }
 
-  private static DataAccessException translate(SQLException error) {
+  private long eraseInTransaction(Supplier<Erasure> erasure) {
+    try {
+      return transactions.append("erase", connection -> outbox.erase(connection, erasure.get()));
+    } catch (EraseRefusedException e) {
+      throw new FlowNotErasedException(e);
+    } catch (SQLException e) {
+      throw translate("Inorder erase", e);
+    }
+  }
+
+  private static DataAccessException translate(String task, SQLException error) {
     // Spring would replace the message of these, and with it the remedy, by "bad SQL grammar".
     if (String.valueOf(error.getSQLState()).matches("(3F|42)...")) {
       return new InvalidDataAccessResourceUsageException(error.getMessage(), error);
     }
     return requireNonNullElseGet(
-        TRANSLATOR.translate("Inorder append", null, error),
-        () -> new UncategorizedSQLException("Inorder append", null, error));
+        TRANSLATOR.translate(task, null, error),
+        () -> new UncategorizedSQLException(task, null, error));
   }
 }

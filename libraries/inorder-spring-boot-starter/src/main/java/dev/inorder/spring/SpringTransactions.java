@@ -37,9 +37,9 @@ final class SpringTransactions implements Transactions {
       isPresent("org.springframework.orm.jpa.JpaTransactionManager")
           && isPresent("jakarta.persistence.EntityManager");
   private static final String NO_TRANSACTION =
-      "InorderOutbox.append needs an open transaction. Call it from a @Transactional method, through that bean's proxy, and not after the commit";
+      "InorderOutbox.%s needs an open transaction. Call it from a @Transactional method, through that bean's proxy, and not after the commit";
   private static final String OTHER_MANAGER =
-      "InorderOutbox.append needs a transaction of the primary transaction manager, but the current one belongs to another";
+      "InorderOutbox.%s needs a transaction of the primary transaction manager, but the current one belongs to another";
   private static final String HIDDEN_CONNECTION =
       "Inorder cannot join JPA transactions, because their JpaDialect does not expose the JDBC connection. Give the entity manager factory a JpaVendorAdapter, such as HibernateJpaVendorAdapter";
 
@@ -106,28 +106,32 @@ final class SpringTransactions implements Transactions {
         });
   }
 
-  /** Runs an append in the current transaction, which cannot commit if that fails. */
-  long append(Append append) throws SQLException {
+  /**
+   * Runs an append in the current transaction, which cannot commit if that fails. Errors name the
+   * method.
+   */
+  long append(String method, Append append) throws SQLException {
     // After completion, the connection is still bound to the thread, but synchronization is over.
     if (!TransactionSynchronizationManager.isActualTransactionActive()
         || !TransactionSynchronizationManager.isSynchronizationActive()) {
-      throw new IllegalTransactionStateException(NO_TRANSACTION);
+      throw new IllegalTransactionStateException(NO_TRANSACTION.formatted(method));
     }
     TransactionStatus joined;
     try {
       joined = manager.getTransaction(MANDATORY);
     } catch (IllegalTransactionStateException e) {
-      throw veto(new IllegalTransactionStateException(OTHER_MANAGER, e));
+      throw veto(new IllegalTransactionStateException(OTHER_MANAGER.formatted(method), e));
     }
-    return complete(joined, status -> append(current(), append));
+    return complete(joined, status -> append(method, current(), append));
   }
 
-  private static long append(JoinedTransaction transaction, Append append) throws SQLException {
+  private static long append(String method, JoinedTransaction transaction, Append append)
+      throws SQLException {
     if (transaction.isSuspended()) {
-      throw veto(new IllegalTransactionStateException(OTHER_MANAGER));
+      throw veto(new IllegalTransactionStateException(OTHER_MANAGER.formatted(method)));
     }
     if (transaction.hasEnded()) {
-      throw new IllegalTransactionStateException(NO_TRANSACTION);
+      throw new IllegalTransactionStateException(NO_TRANSACTION.formatted(method));
     }
     try {
       return append.run(transaction.connection());

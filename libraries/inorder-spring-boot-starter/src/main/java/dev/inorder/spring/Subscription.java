@@ -23,6 +23,9 @@ final class Subscription implements Handler {
           kind.equals("*") || Kind.parse(kind.replaceFirst("\\.\\*$", ".any")).isPresent(),
           "has the invalid kind \"%s\"; use a kind like order.placed, a prefix like order.*, or *"
               .formatted(kind));
+      method.require(
+          Kind.parse(kind).filter(Kind::isBase).isEmpty(),
+          "has the kind \"%s\", which is never handed to a subscription".formatted(kind));
       var other = methods.put(kind, method);
       method.require(
           other == null,
@@ -38,7 +41,9 @@ final class Subscription implements Handler {
   public void handle(Connection connection, ReceivedEvent event) throws Exception {
     var kind = event.kind();
     var method = methods.get(kind);
-    for (int dot = kind.length(); method == null && dot >= 0; ) {
+    // An erasure must not count as handled by a method that was written for other events.
+    boolean matchesWildcards = Kind.parse(kind).filter(Kind::isReserved).isEmpty();
+    for (int dot = kind.length(); matchesWildcards && method == null && dot >= 0; ) {
       dot = kind.lastIndexOf('.', dot - 1);
       method = methods.get(kind.substring(0, dot + 1) + "*");
     }

@@ -146,6 +146,11 @@ class HandlerValidationIT {
     void handle() {}
   }
 
+  static class BaseKind {
+    @InorderHandler(subscription = "s", kinds = "order.@base")
+    void handle() {}
+  }
+
   static class BadName {
     @InorderHandler(subscription = "my stock")
     void handle() {}
@@ -170,6 +175,7 @@ class HandlerValidationIT {
         Arguments.of(OtherManagerByDefault.class, "another transaction manager"),
         Arguments.of(FinalOnProxy.class, "must not be private or final"),
         Arguments.of(BadKind.class, "invalid kind \"order*\""),
+        Arguments.of(BaseKind.class, "never handed to a subscription"),
         Arguments.of(BadName.class, "subscription name \"my stock\""));
   }
 

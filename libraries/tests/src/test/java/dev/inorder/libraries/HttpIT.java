@@ -16,6 +16,8 @@ import dev.inorder.client.AdvanceResult.Refused;
 import dev.inorder.client.AdvanceResult.Stale;
 import dev.inorder.client.AdvanceResult.Stored;
 import dev.inorder.client.AdvanceResult.Unknown;
+import dev.inorder.client.EraseResult;
+import dev.inorder.client.Erasure;
 import dev.inorder.client.NewEvent;
 import dev.inorder.client.ProducerClient;
 import dev.inorder.client.Stage;
@@ -146,6 +148,36 @@ class HttpIT {
             "/inbox/" + flow + "/void",
             "{\"actor\":\"test\",\"reason\":\"test\"}"));
     assertThat(producer.advance(event, Stage.APPLIED)).isEqualTo(new Discarded(flow, 1));
+  }
+
+  @Test
+  void erasureIsPreviewedRetriedAndFollowedToItsEnd() {
+    producer.advance(placed);
+    var erasure = Erasure.of(flow, "test", "asked");
+    assertThat(producer.erase(erasure.asDryRun()))
+        .isEqualTo(new EraseResult.DryRun(1, Stack.committed(flow).get(0).length()));
+
+    script("lose", "503 commit_unknown", "forward");
+    assertThat(client(url).build().erase(erasure))
+        .isInstanceOfAny(EraseResult.Erasing.class, EraseResult.Erased.class);
+
+    Stack.eventually(
+        () -> assertThat(producer.erase(erasure)).isEqualTo(new EraseResult.Erased(2)));
+    assertThat(Stack.committed(flow)).singleElement().asString().contains("order.@erased");
+  }
+
+  @Test
+  void erasureIsRefusedOnlyIfNoAttemptCanHaveCommittedIt() {
+    var erasure = Erasure.of(flow, "test", "asked");
+    assertThat(producer.erase(erasure))
+        .extracting("status", "code")
+        .containsExactly(404, "not_found");
+    assertThat(producer.erase(Erasure.of("..", "test", "asked")))
+        .extracting("status")
+        .isEqualTo(400);
+
+    script("503 commit_unknown", "401 unauthorized");
+    assertThat(client(url).build().erase(erasure)).isInstanceOf(EraseResult.Unknown.class);
   }
 
   @Test

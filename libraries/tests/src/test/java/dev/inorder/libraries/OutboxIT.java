@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.inorder.client.AppendRefusedException;
 import dev.inorder.client.AppendRefusedException.Reason;
+import dev.inorder.client.EraseRefusedException;
+import dev.inorder.client.Erasure;
 import dev.inorder.client.NewEvent;
 import dev.inorder.client.Outbox;
 import dev.inorder.client.Violation;
@@ -80,6 +82,44 @@ class OutboxIT {
     assertThat(statements.getAndSet(0)).isEqualTo(2);
     outbox.append(counting, flow, "order.paid", "{}");
     assertThat(statements).hasValue(1);
+  }
+
+  @Test
+  void erasureEndsTheFlowUnlessItIsADryRunOrRolledBack() throws SQLException {
+    var erasure = Erasure.of(flow, "test", "asked");
+    outbox.append(connection, placed);
+    connection.commit();
+    outbox.erase(connection, erasure);
+    connection.rollback();
+    assertThat(outbox.erase(connection, erasure.asDryRun())).isEqualTo(2);
+    assertThat(outbox.append(connection, flow, "order.paid", "{}")).isEqualTo(2);
+
+    assertThat(outbox.erase(connection, erasure)).isEqualTo(3);
+    assertThat(outbox.erase(connection, erasure)).isEqualTo(3);
+    connection.commit();
+
+    Stack.eventually(() ->
+        assertThat(Stack.committed(flow)).singleElement().asString().contains("order.@erased"));
+    assertThat(refusal(NewEvent.of(flow, "order.shipped", "{}")).reason())
+        .isEqualTo(Reason.INVALID_TRANSITION);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "unknown, asked, UNKNOWN_FLOW",
+    "'..', asked, INVALID_REQUEST",
+    "unknown, '', INVALID_REQUEST"
+  })
+  void refusedErasureHasItsReason(String id, String why, EraseRefusedException.Reason reason) {
+    assertThatThrownBy(() -> outbox.erase(connection, Erasure.of(id, "test", why)))
+        .isInstanceOfSatisfying(
+            EraseRefusedException.class, refusal -> assertThat(refusal.reason()).isEqualTo(reason));
+  }
+
+  @Test
+  void appendOfAReservedKindPointsToErase() {
+    assertThat((Throwable) refusal(NewEvent.of(flow, "order.@erased", "{}")))
+        .hasMessageContaining("call erase");
   }
 
   @Test

@@ -55,7 +55,7 @@ final class Stack {
     POSTGRES.query(
         """
         CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA outbox, inbox TO app; GRANT CREATE ON SCHEMA public TO app;
-        GRANT EXECUTE ON FUNCTION outbox.append, outbox.append_validated, inbox.take, inbox.fail TO app
+        GRANT EXECUTE ON FUNCTION outbox.append, outbox.append_validated, outbox.erase, inbox.take, inbox.fail TO app
         """);
     POOL.setJdbcUrl(APP_URL);
     register("log", "{\"type\":\"log\"}");
@@ -164,12 +164,12 @@ final class Stack {
     request(PRODUCER, "PUT", "/flow-types/" + type, definition);
   }
 
-  static void subscribe(String name, String kinds) {
+  static void subscribe(String name, String... kinds) {
     request(
         CONSUMER,
         "PUT",
         "/subscriptions/" + name,
-        "{\"from\":\"beginning\",\"kinds\":[\"%s\"]}".formatted(kinds));
+        "{\"from\":\"beginning\",\"kinds\":[\"%s\"]}".formatted(String.join("\",\"", kinds)));
   }
 
   static JsonNode subscription(String name) {

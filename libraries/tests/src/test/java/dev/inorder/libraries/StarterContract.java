@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.inorder.client.AppendRefusedException.Reason;
+import dev.inorder.client.EraseRefusedException;
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.client.Violation;
 import dev.inorder.spring.EventRefusedException;
+import dev.inorder.spring.FlowNotErasedException;
 import dev.inorder.spring.InorderHandler;
 import dev.inorder.spring.InorderOutbox;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -122,6 +124,13 @@ abstract class StarterContract {
           .isInstanceOf(EventRefusedException.class);
     }
 
+    @InorderHandler(
+        subscription = "${name}",
+        kinds = {"jdbc.@erased", "jpa.@erased"})
+    void forget(ReceivedEvent event) {
+      items.add("forgotten " + event.flowId(), BigDecimal.ONE);
+    }
+
     @EventListener
     public void now(Now event) {
       event.action().run();
@@ -151,7 +160,7 @@ abstract class StarterContract {
   StarterContract(String name, Class<?> application) {
     this.name = name;
     Stack.register(name, "{\"type\":\"%s\"}".formatted(name));
-    Stack.subscribe(name, name + ".*");
+    Stack.subscribe(name, name + ".*", name + ".@erased");
     Stack.execute(
         "CREATE TABLE IF NOT EXISTS item (id text PRIMARY KEY, total numeric CHECK (total >= 0))");
     context =
@@ -286,6 +295,24 @@ abstract class StarterContract {
     });
     assertThat(String.join("", Stack.committed(flow)))
         .containsSubsequence("log.a", "log.b", "log.c");
+  }
+
+  @Test
+  void erasureCommitsWithTheTransactionAndReachesItsHandler() {
+    var flow = Stack.newName();
+    shop().place(flow, name + ".placed", "{\"total\":1}", () -> {});
+
+    assertThatThrownBy(() -> outbox.erase(flow, "test", "asked"))
+        .hasMessageContaining("InorderOutbox.erase needs an open transaction");
+    assertThatThrownBy(
+            () -> transaction.execute(status -> outbox.erase(flow + "?", "test", "asked")))
+        .isInstanceOfSatisfying(
+            FlowNotErasedException.class,
+            refusal ->
+                assertThat(refusal.reason()).isEqualTo(EraseRefusedException.Reason.UNKNOWN_FLOW));
+    transaction.executeWithoutResult(status -> outbox.erase(flow, "test", "asked"));
+
+    Stack.eventually(() -> assertThat(items(flow)).containsExactly("forgotten", "order", "stock"));
   }
 
   @Test
