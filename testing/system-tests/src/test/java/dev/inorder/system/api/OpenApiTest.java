@@ -35,6 +35,7 @@ class OpenApiTest {
       InProcessStack.damage("jdbc:sqlite:" + database, "outbox", "A1");
       inspection.ask(Asked.read("producer-interventions.requests"));
       inspection.ask(Asked.read("producer-readers.requests"));
+      inspection.ask(Asked.read("producer-erasure.requests"));
       breakDown(database, inspection);
       compare(inspection);
     }
