@@ -157,7 +157,7 @@ groups:
         annotations:
           summary: >-
             Flows blocked by an event that cannot be applied: {{ $value }}
-            ({{ $labels.reason }}). Enable its schema, or update the consumer.
+            ({{ $labels.reason }}). Run ./inorder explain on one of them for the remedy.
           runbook: docs/operations.md#inorderflowsblocked
       - alert: InorderEventsNotApplied
         # What waits behind a gap or a block has an alert of its own, unless more and more waits.
@@ -173,7 +173,8 @@ groups:
         annotations:
           summary: >-
             The oldest unapplied event has waited {{ $value | humanizeDuration }}, and no gap or block
-            explains it. Check for CONSUMER_APPLY=manual and for errors in the consumer's log.
+            explains it. Check for an erasure that waits for a subscription, for CONSUMER_APPLY=manual
+            and for errors in the consumer's log.
           runbook: docs/operations.md#inordereventsnotapplied
 
   # Every consumer instance reports the same gauges, so these rules take the maximum, never the sum.
@@ -281,14 +282,18 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} has {{ $value | humanize1024 }}B of disk left. Free some space before writes fail."
+          summary: >-
+            {{ $labels.job }} has {{ $value | humanize1024 }}B of disk left. Enlarge the disk or remove
+            other files before writes fail. Retention stops the growth, but does not shrink PostgreSQL's files.
           runbook: docs/operations.md#inorderdisknearlyfull
       - alert: InorderDiskFillsUp
         expr: predict_linear(inorder_database_disk_free_bytes[1h], 24 * 3600) < 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.job }} will be full within a day at this rate. Add capacity."
+          summary: >-
+            The disk of {{ $labels.job }} will be full within a day at this rate. Set a retention, or add
+            capacity. ./inorder retention 30d shows what that period would free, and what holds it back.
           runbook: docs/operations.md#inorderdiskfillsup
       - alert: InorderCommitsSlow
         expr: >-
@@ -310,3 +315,33 @@ groups:
             The write-ahead log of {{ $labels.job }} has grown to {{ $value | humanize1024 }}B. End
             the long-running read that prevents checkpoints.
           runbook: docs/operations.md#inorderloggrows
+
+  # Replicas report the same gauges, so these rules take the maximum.
+  - name: inorder-retention
+    rules:
+      - alert: InorderRetentionHeld
+        expr: max by (service, job) (inorder_retention_held_seconds) > 24 * 3600
+        # The gauge is as of the last round of deletion, and one starts at least every 10 minutes.
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.job }} keeps events {{ $value | humanizeDuration }} longer than its retention.
+            Run ./inorder retention to see what holds them back.
+          runbook: docs/operations.md#inorderretentionheld
+      - alert: InorderErasureUnfinished
+        expr: max by (service, job) (inorder_erasure_oldest_seconds) > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            An erasure at {{ $labels.job }} has been unfinished for {{ $value | humanizeDuration }}, so
+            its payloads are still stored. Run ./inorder explain on the flow to see what holds it.
+          runbook: docs/operations.md#inordererasureunfinished
+      - alert: InorderDeletionFailing
+        expr: max by (service, job) (inorder_deletion_failing) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} fails to delete events, so retention and erasure have stopped. Check its log."
+          runbook: docs/operations.md#inorderdeletionfailing

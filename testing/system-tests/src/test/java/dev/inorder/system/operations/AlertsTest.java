@@ -20,8 +20,7 @@ class AlertsTest {
   static final Path FOLDER = StackTest.HOME.resolve("observability");
   static final Path ALERTS = FOLDER.resolve("prometheus/alerts.yml");
   static final Path DASHBOARD = FOLDER.resolve("grafana/dashboards/inorder.json");
-  private static final Path TESTS = FOLDER.resolve("prometheus/alerts.test.yml");
-  private static final Path NETWORK_TESTS = FOLDER.resolve("prometheus/network.test.yml");
+  private static final List<String> TESTS = List.of("alerts", "network", "retention");
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 
   @TempDir Path folder;
@@ -30,10 +29,14 @@ class AlertsTest {
   @ExtendWith(NeedsPromtool.class)
   void eachAlertFiresWhenItShouldAndNotBefore() throws Exception {
     promtool("check", "config", FOLDER.resolve("prometheus/prometheus.yml"));
-    promtool("test", "rules", TESTS);
-    promtool("test", "rules", NETWORK_TESTS);
-    var tested = Files.readString(TESTS) + Files.readString(NETWORK_TESTS);
-    assertThat(alerts()).isNotEmpty().allMatch(tested::contains);
+    var tested = new StringBuilder();
+    for (var name : TESTS) {
+      var file = FOLDER.resolve("prometheus/" + name + ".test.yml");
+      promtool("test", "rules", file);
+      tested.append(Files.readString(file));
+    }
+
+    assertThat(alerts()).isNotEmpty().allMatch(tested.toString()::contains);
   }
 
   @Test
