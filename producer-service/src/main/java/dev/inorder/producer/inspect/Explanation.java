@@ -42,7 +42,7 @@ public record Explanation(
       " It has a different event with this event_id or seq, which may already be applied.";
   private static final String THEN_APPLIED = "The consumer applies this event and the later ones.";
 
-  private Explanation(
+  Explanation(
       Holder holder, long seq, Optional<Instant> since, String why, String movedBy, String then) {
     this(
         holder,
@@ -56,7 +56,7 @@ public record Explanation(
         Optional.empty());
   }
 
-  private static Explanation stalled(long seq, Optional<Instant> since, String why, Remedy remedy) {
+  static Explanation stalled(long seq, Optional<Instant> since, String why, Remedy remedy) {
     var then =
         switch (remedy.action()) {
           case VOID -> "The event is applied, or skipped if you void it. Later events follow.";
@@ -86,14 +86,27 @@ public record Explanation(
    */
   public static Explanation of(
       Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
+    return DeletionExplanation.withErasure(ofDelivery(situation, delivery, restored), situation);
+  }
+
+  /** The same with one more sentence on why. */
+  Explanation adding(String sentence) {
+    return new Explanation(
+        holder, seq, since, why + " " + sentence, movedBy, then, remedy, unhandled, reader);
+  }
+
+  private static Explanation ofDelivery(
+      Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
     var report = situation.report();
     if (!report.isOfRelay()) {
-      return report.readers().isEmpty()
-          ? ReaderExplanation.unread(report.flow())
+      return report.readers().isEmpty() && report.deleted().erasure().isEmpty()
+          ? ReaderExplanation.unread(report)
           : ReaderExplanation.of(report, restored)
               .orElseGet(() -> ofCaller(situation, report.flow().seq() + 1, restored));
     }
-    var upToApplied = upToApplied(situation, delivery, restored);
+    var upToApplied =
+        DeletionExplanation.ofBase(situation, delivery)
+            .orElseGet(() -> upToApplied(situation, delivery, restored));
     var ofRelay = situation.unhandled().map(upToApplied::with).orElse(upToApplied);
     boolean isDelivered = ofRelay.holder == Holder.CALLER || ofRelay.holder == Holder.NOBODY;
     return ReaderExplanation.of(report, restored).filter(_ -> isDelivered).orElse(ofRelay);
@@ -132,12 +145,12 @@ public record Explanation(
     var report = situation.report();
     long seq = report.applied() + 1;
     if (situation.hasForeignSteps() && report.quarantined().isEmpty()) {
-      return foreign(report);
+      return ForeignExplanation.foreign(report);
     }
     if (report.diverged().isPresent()
         && report.quarantined().isEmpty()
         && report.stall().isEmpty()) {
-      return diverged(report.diverged().get());
+      return ForeignExplanation.diverged(report.diverged().get());
     }
     if (situation.next().isEmpty()) {
       return ofCaller(situation, seq, restored);
@@ -161,47 +174,11 @@ public record Explanation(
         : toApply(next, seq);
   }
 
-  private static Explanation diverged(FlowReport.Diverged diverged) {
-    return new Explanation(
-        Holder.OPERATOR,
-        diverged.seq(),
-        Optional.of(diverged.since()),
-        "Diverged at seq %d: the events that the consumer applied differ from those that the producer committed."
-            .formatted(diverged.seq()),
-        "Run ./inorder check to find the first event that differs, then decide whether the producer or the consumer is right.",
-        "Nothing happens automatically: applied events are not rolled back.");
-  }
-
-  private static Explanation foreign(FlowReport report) {
-    if (report.ahead() <= report.flow().seq()) {
-      var stall = report.stall().orElseThrow();
-      return stalled(
-          stall.seq(), Optional.of(stall.since()), foreign(stall), Remedy.ofForeign(stall));
-    }
-    return new Explanation(
-        Holder.OPERATOR,
-        report.stall().map(Stall::seq).orElse(report.ahead() + 1),
-        report.stall().map(Stall::since),
-        "The consumer has applied this flow up to seq %d, but the producer is at seq %d."
-            .formatted(report.ahead(), report.flow().seq()),
-        "Find out whether the producer or the consumer was restored from a backup, or who else sends events for this flow.",
-        "Nothing happens automatically. An event committed now may conflict with one at the same seq,"
-            + " or cause other events to be applied.");
-  }
-
-  private static String foreign(Stall stall) {
-    return switch (stall) {
-      case Stall.Gap(long seq, _, _) ->
-          "The consumer has events after seq %d, which is not committed. They did not come from this producer."
-              .formatted(seq);
-      case Stall.Blocked(long seq, _, var event, var reason) ->
-          "The consumer has seq %d (%s), which did not come from this producer, and cannot apply it: %s."
-              .formatted(seq, event, reason);
-    };
-  }
-
   private static Explanation ofCaller(
       Situation situation, long seq, Optional<Epoch.Restored> restored) {
+    if (situation.report().deleted().erasure().isPresent()) {
+      return DeletionExplanation.ofEnded(situation.report(), restored);
+    }
     var state = situation.report().flow().standing().state();
     var exceptions = situation.report().exceptions();
     var except =
@@ -242,7 +219,7 @@ public record Explanation(
             : "The event is committed, and the readers fetch it.");
   }
 
-  private static Explanation refused(FlowReport report, Quarantined refused, long seq) {
+  static Explanation refused(FlowReport report, Quarantined refused, long seq) {
     boolean isInvalid = refused.reason().equals(ReceiveWord.INVALID_EVENT.word());
     return stalled(
         seq,
@@ -292,7 +269,7 @@ public record Explanation(
         Holder.RELAY, seq, next.committedAt(), why.toString(), movedBy, THEN_APPLIED);
   }
 
-  private static Explanation blocked(Stall.Blocked blocked, Situation situation) {
+  static Explanation blocked(Stall.Blocked blocked, Situation situation) {
     return stalled(
         blocked.seq(),
         Optional.of(blocked.since()),

@@ -4,7 +4,6 @@ import static java.util.Comparator.comparing;
 
 import dev.inorder.event.Holder;
 import dev.inorder.flowtypes.BehindFlow;
-import dev.inorder.producer.append.Flow;
 import dev.inorder.producer.reader.ReaderProgress;
 import dev.inorder.producer.recovery.Epoch;
 import java.util.Optional;
@@ -24,16 +23,22 @@ final class ReaderExplanation {
             reader
                 .stalled()
                 .map(flow -> stalled(reader.name(), flow))
-                .orElseGet(() -> behind(reader, restored)));
+                .orElseGet(() -> behind(reader, report, restored)));
   }
 
   /** For a producer without a relay. */
-  static Explanation unread(Flow flow) {
+  static Explanation unread(FlowReport report) {
+    var flow = report.flow();
+    long deleted = DeletionExplanation.baseSeq(report);
     var why =
         flow.type()
-            .map(
-                "Seq 1 is committed, but no reader reads this flow: none reads the type %s, or all began after its last event."
-                    ::formatted)
+            .map(type ->
+                "%s no reader reads this flow: none reads the type %s, or all began after its last event."
+                    .formatted(
+                        deleted == 0
+                            ? "Seq 1 is committed, but"
+                            : "The events up to seq " + deleted + " are deleted, and",
+                        type))
             .orElse("The flow has no type, so only a relay can deliver it, and the relay is off.");
     var advice =
         flow.type().isPresent()
@@ -45,17 +50,37 @@ final class ReaderExplanation {
         Optional.empty(),
         why,
         advice,
-        "The flow's events are delivered in order.",
+        deleted == 0
+            ? "The flow's events are delivered in order."
+            : "The reader starts at the base of the deleted events, and gets the later ones in order.",
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
 
-  private static Explanation behind(ReaderProgress reader, Optional<Epoch.Restored> restored) {
+  private static String whyBehind(ReaderProgress reader, FlowReport report) {
     long seq = reader.applied() + 1;
-    var why =
-        "Seq %d is committed, but reader %s has not yet reported it as %s."
-            .formatted(seq, reader.name(), seq > reader.accepted() ? "accepted" : "applied");
+    long deleted = DeletionExplanation.baseSeq(report);
+    boolean isErasure = report.deleted().erasure().equals(Optional.of(seq));
+    if (isErasure && seq <= reader.accepted()) {
+      return DeletionExplanation.accepted("Reader " + reader.name(), seq);
+    }
+    if (seq <= deleted && seq > reader.accepted()) {
+      return "Reader %s needs seq %d, but the events up to seq %d were deleted. It gets their base instead."
+          .formatted(reader.name(), seq, deleted);
+    }
+    return "%s %d is committed, but reader %s has not yet reported it as %s."
+        .formatted(
+            isErasure ? "The erasure at seq" : "Seq",
+            seq,
+            reader.name(),
+            seq > reader.accepted() ? "accepted" : "applied");
+  }
+
+  private static Explanation behind(
+      ReaderProgress reader, FlowReport report, Optional<Epoch.Restored> restored) {
+    long seq = reader.applied() + 1;
+    var why = whyBehind(reader, report);
     return new Explanation(
         restored.isPresent() ? Holder.OPERATOR : Holder.CONSUMER,
         seq,
@@ -64,7 +89,9 @@ final class ReaderExplanation {
         restored.isPresent()
             ? "Run ./inorder resume: a restored producer serves no reader."
             : "The reader fetches and applies it automatically. ./inorder readers shows its lag and last contact.",
-        "Later events follow.",
+        report.deleted().erasure().isPresent()
+            ? "The reader deletes the flow's payloads, and applies the erasure."
+            : "Later events follow.",
         Optional.empty(),
         Optional.empty(),
         Optional.of(reader.name()));
@@ -82,8 +109,10 @@ final class ReaderExplanation {
         flow.cause() == BehindFlow.Cause.UNHANDLED ? Holder.CONSUMER : Holder.OPERATOR,
         flow.seq(),
         Optional.of(flow.since()),
-        what.formatted(reader, flow.seq(), flow.reason())
-            + flow.detail().map(" "::concat).orElse(""),
+        flow.reason().equals(DeletionExplanation.HISTORY_GONE)
+            ? DeletionExplanation.historyGone("Reader " + reader, flow.seq())
+            : what.formatted(reader, flow.seq(), flow.reason())
+                + flow.detail().map(" "::concat).orElse(""),
         "Run ./inorder explain with --source at %s, which names the remedy.".formatted(reader),
         "The reader continues with this flow's events, in order. Other readers are not affected.",
         Optional.empty(),

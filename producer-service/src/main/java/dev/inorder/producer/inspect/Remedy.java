@@ -85,6 +85,13 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
     };
   }
 
+  static Remedy ofHistoryGone(EventId base) {
+    return on(
+        Action.VOID,
+        base,
+        "Restore a backup of the consumer that has the deleted events. To continue without them instead");
+  }
+
   static Remedy ofBlocked(Stall.Blocked blocked, Situation situation) {
     if (blocked.reason().equals(Damage.DAMAGED.word())) {
       return on(Action.EVICT, blocked.eventId(), "Replace it with the producer's copy");

@@ -1,0 +1,201 @@
+package dev.inorder.producer.inspect;
+
+import dev.inorder.event.Base;
+import dev.inorder.event.Deletion;
+import dev.inorder.event.Holder;
+import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.producer.dispatch.Delivery;
+import dev.inorder.producer.progress.Stall;
+import dev.inorder.producer.progress.Unhandled;
+import dev.inorder.producer.recovery.Epoch;
+import java.util.List;
+import java.util.Optional;
+
+/** Explains a flow whose consumer lacks deleted events, or that is erased. */
+final class DeletionExplanation {
+  static final String HISTORY_GONE = Deletion.HISTORY_GONE.word();
+
+  private static final String THEN_ERASED =
+      "The consumer deletes the flow's payloads, and applies the erasure.";
+
+  private DeletionExplanation() {}
+
+  static long baseSeq(FlowReport report) {
+    return report.deleted().base().map(Base::seq).orElse(0L);
+  }
+
+  /** If the relay's consumer needs an event that is deleted, and nothing else stalls the flow. */
+  static Optional<Explanation> ofBase(Situation situation, Delivery delivery) {
+    var report = situation.report();
+    long seq = report.applied() + 1;
+    if (report.stall().orElse(null) instanceof Stall.Blocked blocked
+        && blocked.reason().equals(HISTORY_GONE)) {
+      return Optional.of(historyGone(blocked));
+    }
+    if (seq > baseSeq(report) || report.diverged().isPresent()) {
+      return Optional.empty();
+    }
+    if (report.quarantined().isPresent()) {
+      return Optional.of(Explanation.refused(report, report.quarantined().get(), seq));
+    }
+    return Optional.of(
+        report.stall().orElse(null) instanceof Stall.Blocked blocked
+            ? Explanation.blocked(blocked, situation)
+            : baseUnderWay(report, delivery));
+  }
+
+  /** Why a consumer that has applied the events before a seq cannot continue. */
+  static String historyGone(String consumer, long seq) {
+    return ("%s has applied this flow up to seq %d, but the next events were deleted at the producer: history_gone."
+            + " It has received their base instead.")
+        .formatted(consumer, seq - 1);
+  }
+
+  private static Explanation historyGone(Stall.Blocked blocked) {
+    var remedy = Remedy.ofHistoryGone(blocked.eventId());
+    return new Explanation(
+        Holder.OPERATOR,
+        blocked.seq(),
+        Optional.of(blocked.since()),
+        historyGone("The consumer", blocked.seq()),
+        remedy.advice(),
+        "After a void, the flow continues from the state of the base. No subscription gets the deleted events.",
+        Optional.of(remedy),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static Explanation baseUnderWay(FlowReport report, Delivery delivery) {
+    boolean isAccepted = report.accepted() >= baseSeq(report);
+    return new Explanation(
+        isAccepted ? Holder.CONSUMER : Holder.RELAY,
+        report.applied() + 1,
+        report.stall().map(Stall::since),
+        "The consumer needs seq %d, but the events up to seq %d were deleted. It gets their base instead.%s"
+            .formatted(
+                report.applied() + 1,
+                baseSeq(report),
+                delivery
+                    .failure()
+                    .map(" Delivery to the consumer is failing: %s."::formatted)
+                    .orElse("")),
+        "A relay delivers the base automatically, if it and the consumer are of a version that supports retention.",
+        report.applied() == 0
+            ? "The consumer starts the flow at the base, and applies the later events."
+            : "Unless the flow is erased, it blocks as history_gone until an operator decides.");
+  }
+
+  /** Adds the flow's erasure, if it has one, to the explanation of its delivery. */
+  static Explanation withErasure(Explanation usual, Situation situation) {
+    var report = situation.report();
+    // The holds are there for as long as an erasure is unfinished, and it is the last event.
+    long seq = report.flow().seq();
+    if (report.erasureHolds().isEmpty() || usual.holder() == Holder.NOBODY) {
+      return usual;
+    }
+    if (usual.seq() < seq) {
+      return usual.adding("The erasure at seq %d waits for this.".formatted(seq));
+    }
+    if (usual.holder() == Holder.RELAY) {
+      return isHeldBy(report, Hold.By.UPGRADE)
+          ? heldForUpgrade(usual)
+          : usual.adding("It is the flow's erasure.");
+    }
+    return usual.holder() == Holder.CONSUMER && usual.reader().isEmpty()
+        ? accepted(usual, situation)
+        : usual;
+  }
+
+  private static Explanation heldForUpgrade(Explanation usual) {
+    return new Explanation(
+        Holder.OPERATOR,
+        usual.seq(),
+        usual.since(),
+        "The erasure at seq %d is committed but held: the relay or its consumer has not announced the deletion capability."
+            .formatted(usual.seq()),
+        "Run a relay that can reach the consumer. If one is running, upgrade it and the consumer to a version that supports erasure.",
+        "The erasure is delivered automatically.");
+  }
+
+  private static Explanation accepted(Explanation usual, Situation situation) {
+    var unhandled = situation.unhandled();
+    return new Explanation(
+        Holder.CONSUMER,
+        usual.seq(),
+        usual.since(),
+        accepted("The consumer", usual.seq())
+            + unhandled.map(event -> " " + event.why()).orElse(""),
+        unhandled
+            .map(Unhandled::advice)
+            .orElse(
+                "The consumer finishes it automatically. If this lasts, see ./inorder subscriptions and its log."),
+        THEN_ERASED,
+        Optional.empty(),
+        unhandled,
+        Optional.empty());
+  }
+
+  /** Why a consumer has not applied an erasure that it has accepted. */
+  static String accepted(String consumer, long seq) {
+    return "%s has accepted the erasure at seq %d, and applies it once its subscriptions have handled the earlier events."
+        .formatted(consumer, seq);
+  }
+
+  /**
+   * A flow with an erasure, of which no event waits to be applied. A reader that is behind takes
+   * precedence over {@link Holder#NOBODY}.
+   */
+  static Explanation ofEnded(FlowReport report, Optional<Epoch.Restored> restored) {
+    long seq = report.flow().seq();
+    var keeper =
+        report.erasureHolds().stream().filter(hold -> isAcknowledged(hold, report)).findFirst();
+    if (keeper.isPresent()) {
+      return notErasedAt(keeper.get(), seq);
+    }
+    if (report.erasureHolds().isEmpty()) {
+      return new Explanation(
+          Holder.NOBODY,
+          seq,
+          report.appliedAt(),
+          "The flow is erased: the producer and every consumer have deleted its payloads.",
+          "Nothing: an erased flow takes no more events.",
+          "Nothing.");
+    }
+    return new Explanation(
+        restored.isPresent() && report.erasureHolds().equals(List.of(Hold.By.PRODUCER.hold()))
+            ? Holder.OPERATOR
+            : Holder.NOBODY,
+        seq,
+        report.appliedAt(),
+        "The erasure at seq %d waits only for the producer, which has yet to delete its own copies."
+            .formatted(seq),
+        restored.isPresent()
+            ? "Run ./inorder resume: a restored producer deletes nothing."
+            : "The producer deletes them automatically. If this lasts, see ./inorder retention and its log.",
+        "The flow is erased.");
+  }
+
+  private static boolean isAcknowledged(Hold hold, FlowReport report) {
+    long seq = report.flow().seq();
+    return hold.by() == Hold.By.READER
+        ? report.readers().stream()
+            .anyMatch(
+                reader -> reader.name().equals(hold.name()) && reader.acknowledged().contains(seq))
+        : hold.by() != Hold.By.PRODUCER && report.isAcknowledged(seq);
+  }
+
+  private static Explanation notErasedAt(Hold keeper, long seq) {
+    return new Explanation(
+        Holder.OPERATOR,
+        seq,
+        Optional.empty(),
+        "The erasure at seq %d was acknowledged as a conflict, so %s has another event there and keeps the flow's payloads."
+            .formatted(seq, keeper.name().isEmpty() ? "the consumer" : "reader " + keeper.name()),
+        "Restore that consumer to before its conflicting event, or replace it with an empty one.",
+        "The acknowledgement lapses, and the erasure is delivered.");
+  }
+
+  private static boolean isHeldBy(FlowReport report, Hold.By by) {
+    return report.erasureHolds().stream().anyMatch(hold -> hold.by() == by);
+  }
+}
