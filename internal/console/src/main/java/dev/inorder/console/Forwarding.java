@@ -24,10 +24,12 @@ record Forwarding(String service, Backend side) {
         to.get("/flows/{flow_id}/explain"),
         to.get("/outbox", "flow_id", "after_seq", "limit", "cursor"),
         to.get("/acts", "flow_id", "limit", "cursor"),
+        to.get("/retention"),
         to.get("/readers"),
         to.get("/readers/{name}"),
         to.act(Role.OPERATE, "DELETE", "/readers/{name}"),
         to.act(Role.WRITE, "POST", "/flows/{flow_id}/advance"),
+        to.act(Role.OPERATE, "POST", "/flows/{flow_id}/erase"),
         to.act(Role.OPERATE, "POST", "/outbox/redeliver"),
         to.act(Role.OPERATE, "POST", "/outbox/{event_id}/acknowledge"),
         to.act(Role.OPERATE, "POST", "/outbox/{event_id}/redeliver"));
@@ -47,6 +49,7 @@ record Forwarding(String service, Backend side) {
         Stream.of(
             to.get("/overview"),
             to.get("/schemas"),
+            to.get("/retention"),
             to.get("/flow-types"),
             to.get("/parked", "limit", "cursor"),
             to.get("/parked/{flow_id}"),

@@ -15,6 +15,11 @@ export function offered(flow, schemas) {
   // Sending a damaged event again cannot help.
   if (flow.explain.action === 'repair') return [];
   const acts = [];
+  // Neither sending nor applying hurries an erasure that the consumer has accepted.
+  const isLast = ledgers.accepted === ledgers.committed && ledgers.applied === ledgers.accepted - 1;
+  if (flow.erasure && isLast && processing.progress === 'ready') return [];
+  // Only the void helps.
+  if (processing.blocked?.reason === 'history_gone') return recommended(flow);
   const hasUnsent = nextAfter(ledgers.accepted, flow) <= ledgers.committed;
   // An event that did not come from this producer is nothing to be let through.
   const isOurs = processing.blocked?.seq <= ledgers.committed;
@@ -49,6 +54,7 @@ async function sendNow(flow) {
   const { waiting_for: missing } = flow.processing;
   const wanted = missing <= committed ? missing : Math.min(nextAfter(accepted, flow), committed);
   const [next] = await items('producer/outbox', eventsFrom(flow.flow_id, wanted), 1);
+  if (!next) throw new Error(`Event ${wanted} is deleted. Its base is sent automatically.`);
   const { event_id: id, seq } = next.event;
   return {
     title: `Send event ${seq} of flow ${flow.flow_id} now?`,

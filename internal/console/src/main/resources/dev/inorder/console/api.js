@@ -5,7 +5,7 @@ import { parseKeepingData } from './json.js';
 const PATIENCE_MS = 10_000;
 const SOURCE_REUSE_MS = 5000;
 const PER_SOURCE =
-  /^api\/consumer\/(overview|schemas|projection|inbox|effects|acts|evicted|parked|flow-types)\b/;
+  /^api\/consumer\/(overview|schemas|projection|inbox|effects|acts|evicted|parked|flow-types|retention)\b/;
 
 /** The answer was not what was asked for, or there was none (status 0). */
 export class Trouble extends Error {

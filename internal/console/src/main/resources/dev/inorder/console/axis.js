@@ -1,5 +1,6 @@
 // What happened to a flow in which ledger, from the first moment down to now.
 import { cell, standing } from './cells.js';
+import { baseSeq } from './deletion.js';
 import { el } from './dom.js';
 import { isRival } from './steps.js';
 import { ageOf, dayAndTime, duration, timeOfDay } from './words.js';
@@ -9,7 +10,9 @@ const LEDGERS = ['committed', 'accepted', 'applied'];
 /** A table with a line for each moment and a column for each ledger. */
 export function moments({ flow, outbox, inbox = [], effects = [] }) {
   const foreign = new Set(
-    inbox.filter(entry => outbox && isRival(entry, outbox)).map(({ event }) => event.event_id),
+    inbox
+      .filter(entry => outbox && entry.event.seq > baseSeq(flow) && isRival(entry, outbox))
+      .map(({ event }) => event.event_id),
   );
   const mark = (ledger, { event_id: id, seq, kind }, at, exception) => ({
     ledger,

@@ -1,7 +1,8 @@
 // One flow: the three ledgers on one time axis, what is stored of each step, and who did what.
 import { isId } from './address.js';
 import { eventsFrom, find, items } from './api.js';
-import { answer, answerOf } from './doing.js';
+import { baseSeq, deleted, erase, isErasable, stateOf } from './deletion.js';
+import { answer, answerOf, button } from './doing.js';
 import { byId, el, list } from './dom.js';
 import { readerProgress } from './feed-flows.js';
 import { actionsOf, one, progressOf, statusOf } from './flows.js';
@@ -94,11 +95,17 @@ function draw(all, schemas, definition) {
   const { id, flow, from, projection } = all;
   return el(
     'div',
-    el('p', { class: 'back' }, el('a', { href: '#' }, '← All flows')),
+    el(
+      'p',
+      { class: 'back bar' },
+      el('a', { href: '#' }, '← All flows'),
+      isErasable(flow) ? button(id, erase(flow)) : '',
+    ),
     el('h2', { class: 'id' }, id),
     flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
     consumersViolation(flow, projection),
     answer(id),
+    deleted({ producer: flow, consumer: projection }),
     flow?.readers?.length > 0 ? part('Readers', readerProgress(flow)) : '',
     projection?.subscriptions &&
       part('Subscriptions', subscriptionProgress(id, projection.subscriptions)),
@@ -113,14 +120,14 @@ function draw(all, schemas, definition) {
   );
 }
 
-const bothEnds = ({ id, flow, outbox, inbox, effects, redeliveries, changes, evicted }) => [
+const bothEnds = ({ id, flow, projection, outbox, inbox, effects, redeliveries, changes, evicted }) => [
   el(
     'div',
     { class: 'two' },
     part('Event history', moments({ flow, outbox, inbox, effects })),
     part('Operator actions', audit({ producer: redeliveries, consumer: changes })),
   ),
-  part('Stored events', steps({ id, outbox, inbox })),
+  part('Stored events', steps({ id, outbox, inbox }, baseSeq(flow), baseSeq(projection))),
   evicted?.length > 0 ? part('Evicted from the inbox', evictions(evicted)) : '',
 ];
 
@@ -166,7 +173,7 @@ function standing(flow, schemas) {
       el(
         'p',
         { class: 'look' },
-        word === 'at rest' ? flow.state : `${word}: ${where}`,
+        word === 'at rest' ? stateOf(flow) : `${word}: ${where}`,
         since,
       ),
       el('p', el('strong', explain.why), tried, refused),

@@ -3,6 +3,7 @@ import { changed, isIdPrefix, link, read } from './address.js';
 import { get } from './api.js';
 import { curl } from './ask.js';
 import { cells, legend, nextAfter } from './cells.js';
+import { stateOf } from './deletion.js';
 import { answer, answered, answerOf, buttons } from './doing.js';
 import { byId, command, el, list, say } from './dom.js';
 import { feedCells, feedStatus, readerCells, readerStatus } from './feed-flows.js';
@@ -22,6 +23,7 @@ const SHOWS = {
   quarantined: 'Quarantined flows',
   unhandled: 'Flows that a subscription is not handling',
 };
+const STALLS = ['damaged', 'quarantined', 'blocked', 'parked', 'gap', 'unhandled'];
 const FIRST_STEP = {
   method: 'POST',
   path: 'api/producer/flows/A/advance',
@@ -84,6 +86,12 @@ export function showList(title, rows, { row, whenEmpty, emptyKey = {}, more }) {
 
 /** `{word, where}`. Beside a relay, the readers decide only when the relay's consumer has it all. */
 export function statusOf(flow) {
+  const status = deliveryStatus(flow);
+  const isErasing = flow.erasure === 'erasing' && !STALLS.includes(status.word);
+  return isErasing ? { word: 'erasing', where: `event ${count(flow.seq)} is its erasure` } : status;
+}
+
+function deliveryStatus(flow) {
   if (!hasRelay()) return feedStatus(flow);
   const word = look(flow);
   return word === 'at rest' ? (readerStatus(flow) ?? { word }) : { word, where: where(flow) };
@@ -103,7 +111,7 @@ function look(flow) {
   if (explain.action === 'repair' || processing.blocked?.reason === 'damaged') return 'damaged';
   if (delivery.state === 'quarantined') return 'quarantined';
   if (['blocked', 'gap'].includes(processing.progress)) return processing.progress;
-  if (explain.holder === 'operator') return 'ahead';
+  if (explain.holder === 'operator' && !(explain.seq <= flow.base?.seq)) return 'ahead';
   if (explain.unhandled) return 'unhandled';
   if (nextAfter(ledgers.accepted, flow) <= ledgers.committed) return 'to send';
   return ledgers.applied < ledgers.accepted ? 'to apply' : 'at rest';
@@ -114,6 +122,7 @@ function where(flow) {
   const { explain, ledgers, processing } = flow;
   if (look(flow) === 'unhandled') return `event ${explain.unhandled.seq} is not handled`;
   const seq = processing.waiting_for ?? explain.seq;
+  if (seq <= flow.base?.seq) return `event ${seq} is deleted at the producer`;
   const ledger = Object.keys(ledgers).find(name => seq > ledgers[name]);
   return ledger ? `event ${seq} is not ${ledger}` : `event ${seq}`;
 }
@@ -130,7 +139,7 @@ function row({ flow, schemas }) {
       { scope: 'row' },
       el('a', { href: link({ flow: id }) }, id),
       flow.type && el('small', { class: 'type' }, flow.type),
-      el('span', { class: 'look' }, isAtRest ? flow.state : word),
+      el('span', { class: 'look' }, isAtRest ? stateOf(flow) : word),
       isAtRest ? '' : el('small', place),
     ),
     el('td', progressOf(flow)),

@@ -14,6 +14,7 @@ import { follow } from './live.js';
 import { showMap } from './map.js';
 import { hasMap, hasRelay, loadNetwork, upstreamNamed } from './network.js';
 import { showPeer, stalledFlows } from './peer.js';
+import { offerRetention } from './retention.js';
 import { showSourceFlow, sourceFlow } from './source-flow.js';
 import { showSourceFlows, sourceFlows } from './source-flows.js';
 import { subscriptions } from './subscription-data.js';
@@ -138,6 +139,8 @@ addEventListener('hashchange', () => {
   delete last.subscriptions?.failing;
   live.now();
 });
+
+offerRetention();
 
 let isPaused = false;
 byId('pause').addEventListener('click', ({ currentTarget }) => {

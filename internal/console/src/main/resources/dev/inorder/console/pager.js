@@ -14,7 +14,9 @@ export function firstShown(flow) {
   if (/^[1-9]\d{0,14}$/.test(from)) return Number(from);
   if (!flow) return 1;
   const { committed, applied } = flow.ledgers;
-  return Math.max(0, Math.min(committed - PAGE, applied - CONTEXT)) + 1;
+  // A consumer that lacks deleted events gets their base, at the seq of the last one.
+  const start = applied < flow.base?.seq ? flow.base.seq - 1 : 0;
+  return Math.max(start, Math.min(committed - PAGE, applied - CONTEXT)) + 1;
 }
 
 /** A length of `countedUpTo` is a lower bound. */

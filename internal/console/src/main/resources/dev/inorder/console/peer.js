@@ -127,7 +127,9 @@ const deletion = ({ name }) => ({
     title: `Delete reader ${name}?`,
     effects: [
       `The producer forgets the progress of ${name}, and no wait, lag or alert includes it any more.`,
-      `No event is deleted. If ${name} is still running, its next fetch adds it again.`,
+      'It no longer holds back retention, so the producer may delete events that it has not read.',
+      'Its pending erasures are no longer tracked, and its inbox keeps the payloads that it has.',
+      `If ${name} is still running, its next fetch adds it again.`,
     ],
     method: 'DELETE',
     path: path(name),

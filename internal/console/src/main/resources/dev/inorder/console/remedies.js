@@ -30,17 +30,28 @@ const REMEDIES = {
   },
 };
 
+const VOID_BASE = {
+  ...REMEDIES.void,
+  title: () => 'Void the base, and skip the deleted events?',
+  effects: [
+    'The flow continues from the state of the base, and the later events are applied.',
+    'No subscription gets the deleted events. This cannot be undone.',
+    'To keep them instead, restore a backup of the consumer that has them.',
+  ],
+};
+
 /** The remedy that the flow's explanation names, as a list of at most one action. */
 export function recommended(flow) {
   const { action: name, event_id: id } = flow.explain;
   if (!Object.hasOwn(REMEDIES, name)) return [];
-  return [{ name, prepare: async () => request(name, id ?? (await rival(flow))) }];
+  const reason = flow.processing.blocked?.reason;
+  return [{ name, prepare: async () => request(name, id ?? (await rival(flow)), reason) }];
 }
 
-/** A remedy for an event that the operator chooses. */
-export const remedy = (name, id) => ({
+/** A remedy for an event that the operator chooses. `reason` is why it is blocked, if it is. */
+export const remedy = (name, id, reason) => ({
   name: `${name} this event`,
-  prepare: () => request(name, id),
+  prepare: () => request(name, id, reason),
 });
 
 /** The inbox event at the refused event's seq; without a refusal, the first one behind the gap. */
@@ -53,8 +64,9 @@ async function rival({ flow_id: id, explain, delivery }) {
   throw new Error(`Found no event of flow ${id} to evict. The flow's page lists its inbox events.`);
 }
 
-function request(name, id) {
-  const { table, title, effects } = REMEDIES[name];
+function request(name, id, reason) {
+  const isBase = name === 'void' && reason === 'history_gone';
+  const { table, title, effects } = isBase ? VOID_BASE : REMEDIES[name];
   return {
     title: title(id),
     effects,

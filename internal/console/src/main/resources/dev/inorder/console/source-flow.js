@@ -1,6 +1,7 @@
 // One flow of an upstream: its status, its handlers and the events in this service's inbox.
 import { isId, link, read } from './address.js';
 import { eventsFrom, find, items } from './api.js';
+import { deleted, stateOf } from './deletion.js';
 import { diagram } from './diagram.js';
 import { answer, answerOf } from './doing.js';
 import { byId, el, list } from './dom.js';
@@ -60,6 +61,7 @@ function content({ flow, from, inbox, acts, evicted, isWaiting }, definition) {
   return [
     isKnown ? standing(flow) : el('p', 'This service has accepted no event of this flow.'),
     answer(id),
+    deleted({ consumer: flow }),
     subscriptions && part('Subscriptions', subscriptionProgress(id, subscriptions)),
     el(
       'div',
@@ -86,7 +88,7 @@ function standing(flow) {
       el(
         'p',
         { class: 'look' },
-        word === 'at rest' ? flow.state : word,
+        word === 'at rest' ? stateOf(flow) : word,
         since ? [' for ', ageOf(since)] : [],
       ),
       explanation(flow),

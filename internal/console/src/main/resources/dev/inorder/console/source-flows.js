@@ -1,6 +1,7 @@
 // The list of an upstream's flows in this service, those that need attention first.
 import { isId, link, read } from './address.js';
 import { items } from './api.js';
+import { stateOf } from './deletion.js';
 import { answer, answerOf, answered } from './doing.js';
 import { el } from './dom.js';
 import { TYPE_NAME, listLimit, showList } from './flows.js';
@@ -95,7 +96,8 @@ export function showSourceFlows({ items: flows, more }) {
 }
 
 function row({ flow }) {
-  const { flow_id: id, type, state } = flow;
+  const { flow_id: id, type } = flow;
+  const state = stateOf(flow);
   const all = holds(flow);
   const [{ word, seq, since } = { word: 'at rest' }] = all;
   return el(

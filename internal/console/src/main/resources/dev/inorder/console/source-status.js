@@ -10,6 +10,12 @@ import { count, plural } from './words.js';
 
 const CONFLICTS = ['id_conflict', 'sequence_conflict'];
 
+const TO_APPLY = { word: 'to apply', why: 'Accepted events wait to be applied.' };
+const ERASING = {
+  word: 'erasing',
+  why: "The erasure is applied once every subscription has handled the flow's events, and they are deleted.",
+};
+
 const failing = ({ subscriptions = [] }) => subscriptions.filter(({ last_error: error }) => error);
 
 /** Everything that holds a flow, as `{word, seq, since, why, advice}`, worst first. */
@@ -22,16 +28,7 @@ export function holds(flow) {
       why: `Event ${count(parked.seq)} is parked: ${parked.reason}.`,
       advice: parked.detail,
     },
-    blocked && {
-      word: 'blocked',
-      seq: blocked.seq,
-      since,
-      why: `Event ${count(blocked.seq)} cannot be applied: ${blocked.reason}. ${blocked.detail ?? ''}`,
-      advice:
-        blocked.reason === 'damaged'
-          ? 'Evict it, so that it is fetched again.'
-          : 'Fix the cause, or void the event.',
-    },
+    blocked && { word: 'blocked', seq: blocked.seq, since, ...blockage(blocked) },
     progress === 'gap' && {
       word: 'gap',
       seq: flow.waiting_for,
@@ -44,11 +41,7 @@ export function holds(flow) {
       since: oldest,
       why: `${name} failed ${plural(last.attempts, 'time')} at event ${count(last.seq)}: ${last.error}`,
     })),
-    progress === 'ready' && {
-      word: 'to apply',
-      seq: applied + 1,
-      why: 'Accepted events wait to be applied.',
-    },
+    progress === 'ready' && { seq: applied + 1, ...(flow.erasure ? ERASING : TO_APPLY) },
     ...subscriptions
       .filter(({ lag, last_error: error }) => lag > 0 && !error)
       .map(({ name, state, lag, oldest_unhandled_at: oldest }) => ({
@@ -59,8 +52,26 @@ export function holds(flow) {
   ].filter(Boolean);
 }
 
-export const atRest = ({ subscriptions }) =>
-  `All accepted events are applied${subscriptions?.length ? ' and handled' : ''}.`;
+function blockage({ seq, reason, detail = '' }) {
+  if (reason === 'history_gone') {
+    return {
+      why: `The producer deleted event ${count(seq)} before this service got it: history_gone.`,
+      advice: 'Restore a backup that has the deleted events, or void their base to continue without them.',
+    };
+  }
+  return {
+    why: `Event ${count(seq)} cannot be applied: ${reason}. ${detail}`,
+    advice:
+      reason === 'damaged'
+        ? 'Evict it, so that it is fetched again.'
+        : 'Fix the cause, or void the event.',
+  };
+}
+
+export const atRest = ({ erasure, subscriptions }) =>
+  erasure
+    ? 'The flow is erased, and its payloads are deleted here.'
+    : `All accepted events are applied${subscriptions?.length ? ' and handled' : ''}.`;
 
 /** A row of cells for what is applied, and one for each subscription. */
 export function sourceCells(flow) {
@@ -93,6 +104,7 @@ export function sourceButtons(flow) {
   const { flow_id: id, parked, blocked } = flow;
   const isConflict = CONFLICTS.includes(parked?.reason);
   const isApplied = parked?.reason === 'sequence_conflict' && parked.seq <= flow.last_seq;
+  const canApply = blocked ? blocked.reason !== 'history_gone' : flow.progress === 'ready' && !flow.erasure;
   const acts = [
     isConflict &&
       !isApplied && {
@@ -100,8 +112,8 @@ export function sourceButtons(flow) {
         prepare: async () => remedy('evict', await rival(parked)).prepare(),
       },
     (isConflict || parked?.reason === 'diverged') && acknowledgement(id),
-    (blocked || flow.progress === 'ready') && applyNow(flow),
-    blocked && remedy(blocked.reason === 'damaged' ? 'evict' : 'void', blocked.event_id),
+    canApply && applyNow(flow),
+    blocked && remedy(blocked.reason === 'damaged' ? 'evict' : 'void', blocked.event_id, blocked.reason),
   ];
   return acts.filter(Boolean).map(act => button(id, act));
 }

@@ -6,18 +6,35 @@ import { folded, formatted, verbatim } from './json.js';
 import { remedy } from './remedies.js';
 import { dayAndTime } from './words.js';
 
-/** One entry for each event, with its digest, and with what the consumer has where that differs. */
-export function steps({ id, outbox, inbox }) {
+const NONE = 'No event of this page is stored.';
+
+/**
+ * One entry for each event, with its digest, and with what the consumer has where that differs. The
+ * bases are the seqs up to which each service has deleted its events.
+ */
+export function steps({ id, outbox, inbox }, producerBase, consumerBase) {
   if (!outbox || !inbox) return ofOneSide(outbox ?? inbox ?? [], outbox ? 'consumer' : 'producer');
   const committed = outbox.map(entry => ({ entry, other: counterpart(entry, inbox) }));
-  const foreign = inbox.filter(entry => !committed.some(({ other }) => other === entry));
-  const actions = received =>
-    remedies(received, outbox).map(name => button(id, remedy(name, received.event.event_id)));
+  const alone = inbox.filter(entry => !committed.some(({ other }) => other === entry));
+  const outlived = alone.filter(({ event }) => event.seq <= producerBase);
+  const foreign = alone.filter(entry => !outlived.includes(entry));
+  const actions = (received, ours = outbox) =>
+    remedies(received, ours).map(name => remedyButton(id, name, received));
+  if (outbox.length + inbox.length === 0 && producerBase > 0) return same(NONE);
   return el(
     'ol',
     { class: 'steps' },
+    outlived.map(entry =>
+      el(
+        'li',
+        title(entry),
+        same(`Deleted at the producer; ${status(entry)} at the consumer.`),
+        stored(entry),
+        actions(entry, [entry]),
+      ),
+    ),
     committed.map(({ entry, other }) =>
-      el('li', title(entry), compared(entry, other), other && actions(other)),
+      el('li', title(entry), compared(entry, other, consumerBase), other && actions(other)),
     ),
     foreign.map(entry =>
       el(
@@ -39,11 +56,13 @@ export function ownSteps(id, entries) {
       .map(([word, at]) => `${word} at ${dayAndTime(at)} UTC.`);
     const state = entry.state ? [`It is ${status(entry)}.`] : [];
     const names = entry.state ? remedies(entry, [entry]) : [];
-    const actions = names.map(name => button(id, remedy(name, entry.event.event_id)));
+    const actions = names.map(name => remedyButton(id, name, entry));
     return el('li', title(entry), same([...times, ...state].join(' ')), stored(entry), actions);
   });
   return el('ol', { class: 'steps' }, items);
 }
+
+const remedyButton = (id, name, { event, reason }) => button(id, remedy(name, event.event_id, reason));
 
 function ofOneSide(entries, silent) {
   const items = entries.map(entry => el('li', title(entry), stored(entry)));
@@ -77,7 +96,10 @@ function status({ state, voided }) {
   return state === 'pending' ? 'accepted and waiting' : state;
 }
 
-function compared(entry, other) {
+function compared(entry, other, consumerBase) {
+  if (!other && entry.event.seq <= consumerBase) {
+    return [same("In the producer's outbox, and deleted at the consumer."), stored(entry)];
+  }
   if (!other) return [same("In the producer's outbox, but not in the consumer's inbox."), stored(entry)];
   const both = () => el('div', copy('producer', entry), copy('consumer', other));
   if (entry.damaged || other.damaged) return [both()];
@@ -103,6 +125,7 @@ const differs = text => el('p', { class: 'differs' }, text);
 function title(entry) {
   const { seq, kind = '', event_id: id } = entry.event;
   const tags = [
+    kind.endsWith('@base') && 'stands in for the deleted events',
     entry.damaged && 'damaged',
     entry.voided && 'voided, not executed',
     isAcknowledged(entry) && 'conflict acknowledged, never accepted',
@@ -133,5 +156,5 @@ const eviction = ({ body, at, actor, reason, ...event }) =>
     'li',
     title({ event }),
     same(`Evicted at ${dayAndTime(at)} UTC by ${actor}: ${reason}`),
-    verbatim(body, `evicted ${event.event_id} ${at}`),
+    body ? verbatim(body, `evicted ${event.event_id} ${at}`) : same('Its body is deleted.'),
   );

@@ -19,6 +19,13 @@ export function count(number, upTo = Infinity) {
 export const plural = (number, one, many = one + 's') =>
   `${count(number)} ${number === 1 ? one : many}`;
 
+/** A size in decimal units. */
+export function bytes(number) {
+  const units = ['B', 'kB', 'MB', 'GB', 'TB'];
+  const unit = Math.min(Math.floor((String(number).length - 1) / 3), units.length - 1);
+  return `${(number / 1000 ** unit).toFixed(unit === 0 ? 0 : 1)} ${units[unit]}`;
+}
+
 /** How long something took, in at most two units. */
 export function duration(ms) {
   const seconds = Math.floor(ms / 1000);
