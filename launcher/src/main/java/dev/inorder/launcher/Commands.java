@@ -20,6 +20,8 @@ import dev.inorder.launcher.network.UpstreamsCommand;
 import dev.inorder.launcher.recovery.InterventionCommand;
 import dev.inorder.launcher.recovery.ResumeCommand;
 import dev.inorder.launcher.recovery.RetryCommand;
+import dev.inorder.launcher.retention.EraseCommand;
+import dev.inorder.launcher.retention.RetentionCommand;
 import dev.inorder.launcher.stack.DemoCommand;
 import dev.inorder.launcher.stack.UpCommand;
 import dev.inorder.launcher.subscription.ListenCommand;
@@ -46,6 +48,7 @@ final class Commands {
               "Work with running services",
               "advance types flow explain tail outbox inbox projection subscriptions listen readers upstreams"),
           new Group("Resolve a stalled flow", "retry void evict acknowledge repair"),
+          new Group("Delete events", "retention erase"),
           new Group("Maintain the databases", "check backup restore resume migrate schema"),
           new Group("Test and measure, from a source checkout", "experiment bench load microbench"),
           new Group("Set up your shell", "completion"));
@@ -98,6 +101,8 @@ final class Commands {
       case "evict" -> new InterventionCommand.Evict();
       case "acknowledge" -> new InterventionCommand.Acknowledge();
       case "repair" -> new InterventionCommand.Repair();
+      case "retention" -> new RetentionCommand();
+      case "erase" -> new EraseCommand();
       case "check" -> new CheckCommand();
       case "backup" -> new BackupCommand();
       case "restore" -> new RestoreCommand();

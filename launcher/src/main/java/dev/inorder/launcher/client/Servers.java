@@ -97,7 +97,15 @@ public final class Servers {
             .orElse("");
   }
 
-  /** The same for one of its sources. */
+  /** The same for both services. */
+  public String options() {
+    return producerOption()
+            .map(url -> " --producer " + Printable.shellQuoted(url.toString()))
+            .orElse("")
+        + consumerOptions();
+  }
+
+  /** The same for one of the consumer's sources. */
   public String optionsFor(String source) {
     return " --source " + Printable.shellQuoted(source) + consumerOptions();
   }
@@ -209,8 +217,7 @@ public final class Servers {
     }
     // The only source may still be another producer's. The default producer says nothing about a
     // consumer that was named.
-    if (sources.stream().anyMatch(Optional::isPresent)
-        && (namesProducer() || !isNamed(Service.CONSUMER, consumer))) {
+    if (sources.stream().anyMatch(Optional::isPresent) && (namesProducer() || !namesConsumer())) {
       findProducerSource().ifPresent(own -> requireAmong(sources, own));
     }
     return Optional.empty();
@@ -225,9 +232,13 @@ public final class Servers {
     return isNamed(Service.PRODUCER, producer);
   }
 
+  public boolean namesConsumer() {
+    return isNamed(Service.CONSUMER, consumer);
+  }
+
   /** False if only the producer is named: the default consumer need not be its own. */
   public boolean knowsConsumer() {
-    return isNamed(Service.CONSUMER, consumer) || !namesProducer();
+    return namesConsumer() || !namesProducer();
   }
 
   private static boolean isNamed(Service service, Optional<String> option) {

@@ -118,12 +118,14 @@ public @Command(
     boolean isIdle = received.json().path("progress").asText().equals("idle");
     long after =
         afterSeq.orElse(Math.max(0, received.applied() - (isIdle ? STEPS_SHOWN : CONTEXT)));
+    long deleted = DeletionText.baseSeq(received.json());
     var events = received.events(after, STEPS_SHOWN + 1);
     var shown = events.stream().limit(STEPS_SHOWN).toList();
     received.json().putArray("events").addAll(shown);
     var lines = new ArrayList<>(List.of(received.heading()));
+    lines.addAll(DeletionText.base(received.json(), "consumer"));
     lines.addAll(EventTable.of("state", "").add(shown).linesOr("No events.", output.terminal()));
-    if (after > 0 || events.size() > shown.size()) {
+    if (after > deleted || events.size() > shown.size()) {
       lines.add(
           "Showing %d events after seq %d; use --after-seq N for others."
               .formatted(shown.size(), after));
@@ -187,11 +189,15 @@ public @Command(
                     hasRelay ? applied(entry, found) : atReaders(entry, found, "applied")));
     List<String> lines = new ArrayList<>();
     lines.add(heading(flow, found));
-    lines.addAll(table.add(steps).lines(output.terminal()));
-    if (steps.size() < committed) {
+    lines.addAll(DeletionText.base(found, "producer"));
+    long stored = committed - DeletionText.baseSeq(found);
+    if (stored > 0 || !steps.isEmpty()) {
+      lines.addAll(table.add(steps).lines(output.terminal()));
+    }
+    if (steps.size() < stored) {
       lines.add(
           "Showing %d of %,d events; use --after-seq N for others."
-              .formatted(steps.size(), committed));
+              .formatted(steps.size(), stored));
     }
     if (found.has("readers")) {
       lines.addAll(new NetworkText(output.terminal()).ofFlow(found.path("readers")));
@@ -210,7 +216,7 @@ public @Command(
         found.has("type")
             ? "of type " + found.path("type").asText()
             : "with amount " + found.path("amount").asLong();
-    return "%s is %s, %s".formatted(flow, found.path("state").asText(), detail);
+    return "%s is %s, %s".formatted(flow, DeletionText.state(found), detail);
   }
 
   /** Without a relay, an event has reached a stage once every reader says so. */

@@ -30,7 +30,14 @@ public @Command(
   @Override
   public Integer call() {
     var list = new Query("/inbox").with("flow_id", flow).with("state", state);
-    var query = listing.select(list).with("source", source.toList(servers, output));
-    return listing.show(servers.consumer(), query, output, EventTable.of("state", ""));
+    var selected = listing.select(list);
+    var key = source.toList(servers, output);
+    var consumer = servers.consumer();
+    int exitCode =
+        listing.show(consumer, selected.with("source", key), output, EventTable.of("state", ""));
+    flow.map(id -> Query.of("/projection/", id).with("source", key))
+        .ifPresent(query ->
+            DeletionText.printBase(() -> consumer.findIfSupported(query), "consumer", output));
+    return exitCode;
   }
 }

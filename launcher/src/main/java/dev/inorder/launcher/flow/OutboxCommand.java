@@ -43,6 +43,10 @@ public @Command(
         output.isJson() || servers.feed().hasRelay()
             ? EventTable.of("delivery", "/delivery")
             : EventTable.committed();
-    return listing.show(servers.producer(), listing.select(list), output, table);
+    int exitCode = listing.show(servers.producer(), listing.select(list), output, table);
+    flow.ifPresent(id ->
+        DeletionText.printBase(
+            () -> servers.producer().findIfSupported(Query.of("/flows/", id)), "producer", output));
+    return exitCode;
   }
 }

@@ -77,7 +77,7 @@ record Overview(JsonNode answer) {
     return new Table(
             Column.id("flow").at("/flow_id"),
             Column.optional("type"),
-            Column.text("state"),
+            Column.text("state").of(DeletionText::state),
             Column.number("committed").at("/ledgers/committed"),
             Column.number("accepted").at("/ledgers/accepted"),
             Column.number("applied").at("/ledgers/applied"),
@@ -89,6 +89,7 @@ record Overview(JsonNode answer) {
   private static boolean needsALook(JsonNode flow) {
     return flow.path("delivery").path("state").asText().equals("quarantined")
         || flow.path("explain").has("unhandled")
+        || DeletionText.isErasing(flow)
         || flow.path("readers").valueStream().anyMatch(reader -> reader.has("stalled"))
         || STANDING_STILL.contains(flow.path("processing").path("progress").asText());
   }

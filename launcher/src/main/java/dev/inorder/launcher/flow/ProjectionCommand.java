@@ -52,8 +52,10 @@ public @Command(
     return new Table(
             Column.id("flow").at("/flow_id"),
             Column.optional("type"),
-            Column.text("state"),
+            Column.text("state").of(DeletionText::state),
             Column.number("applied").at("/last_seq"),
+            Column.optional("deleted")
+                .of(flow -> flow.has("base") ? "up to " + DeletionText.baseSeq(flow) : ""),
             Column.number("held").of(flow -> flow.has("type") ? "" : flow.path("held").asText()),
             Column.word("progress"),
             Column.text("for").of(flow -> Text.ago(flow.path("since").asText(), now)),
@@ -71,6 +73,10 @@ public @Command(
   }
 
   private static String why(JsonNode projection) {
+    if (DeletionText.isErasing(projection)
+        && projection.path("progress").asText().equals("ready")) {
+      return "erasure pending";
+    }
     var waitingFor = projection.path("waiting_for").asText();
     return waitingFor.isEmpty()
         ? projection.path("blocked").path("reason").asText()

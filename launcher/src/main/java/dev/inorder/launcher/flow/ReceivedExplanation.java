@@ -1,5 +1,7 @@
 package dev.inorder.launcher.flow;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.BlockReason;
 import dev.inorder.launcher.client.Query;
@@ -29,17 +31,8 @@ final class ReceivedExplanation {
     switch (json.path("progress").asText()) {
       case "blocked" -> blocked(json.path("blocked"));
       case "gap" -> headline("Waiting for seq " + json.path("waiting_for").asLong(), json);
-      case "ready" -> {
-        headline("Waiting to apply seq " + (received.applied() + 1), json);
-        advise(
-            "It is applied automatically, unless CONSUMER_APPLY is manual. To apply it now:",
-            "retry",
-            received.flow());
-      }
-      case "idle" ->
-          lines.add(
-              "Applied every event received from %s, up to seq %d."
-                  .formatted(received.source(), received.applied()));
+      case "ready" -> ready(json);
+      case "idle" -> idle(json);
       default -> {}
     }
     if (received.isParked()) {
@@ -49,10 +42,65 @@ final class ReceivedExplanation {
     return lines;
   }
 
+  private void ready(JsonNode json) {
+    if (DeletionText.isErasing(json)) {
+      erasing(json);
+      return;
+    }
+    headline("Waiting to apply seq " + (received.applied() + 1), json);
+    advise(
+        "It is applied automatically, unless CONSUMER_APPLY is manual. To apply it now:",
+        "retry",
+        received.flow());
+  }
+
+  private void erasing(JsonNode json) {
+    headline("Waiting to apply the erasure", json);
+    var names =
+        json.path("subscriptions")
+            .valueStream()
+            .filter(each -> each.path("lag").asLong() > 0)
+            .map(each -> each.path("name").asText())
+            .collect(joining(", "));
+    if (names.isEmpty()) {
+      say(
+          "Why: The consumer has yet to delete the flow's events. It does so automatically; if this lasts, see its log.");
+    } else {
+      say(
+          "Why: The flow's events are deleted only once they are handled, and these subscriptions have not handled them: %s."
+              .formatted(names));
+      say("Next action: Resume the subscription, fix its handler, or skip the events.");
+    }
+  }
+
+  private void idle(JsonNode json) {
+    lines.add(
+        json.has("erasure")
+            ? "Erased at seq %d: this service has deleted the payloads that it received from %s."
+                .formatted(received.applied(), received.source())
+            : "Applied every event received from %s, up to seq %d."
+                .formatted(received.source(), received.applied()));
+  }
+
+  private void historyGone(String base) {
+    say(
+        ("Why: history_gone. This service has applied the flow up to seq %d, but the producer has deleted"
+                + " the next events, and sent their base %s instead.")
+            .formatted(received.applied(), base));
+    say(
+        "Next action: Restore a backup of this consumer that has those events. Or skip them permanently, so that no subscription gets them:");
+    command("void", base);
+    say("Then: The flow continues from the state of the base.");
+  }
+
   private void blocked(JsonNode blocked) {
     var reason = blocked.path("reason").asText();
     var event = blocked.path("event_id").asText();
     headline("Blocked at seq " + blocked.path("seq").asLong(), received.json());
+    if (reason.equals(DeletionText.HISTORY_GONE)) {
+      historyGone(event);
+      return;
+    }
     say(
         "Why: Event %s cannot be applied: %s. %s"
             .formatted(event, reason, blocked.path("detail").asText())

@@ -127,7 +127,7 @@ public record ReceivedFlow(Servers servers, String source, String flow, ObjectNo
             .formatted(
                 flow,
                 source,
-                json.path("state").asText(),
+                DeletionText.state(json),
                 json.has("type") ? ", of type " + json.path("type").asText() : "")
         : "%s from %s has no accepted events".formatted(flow, source);
   }

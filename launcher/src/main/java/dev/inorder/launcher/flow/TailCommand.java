@@ -99,12 +99,14 @@ public @Command(
     if (ledgers.path("committed").asLong() == 0 && progress.equals("idle")) {
       return "no events yet";
     }
-    return "%d committed, %d accepted, %d applied; delivery %s, processing %s"
+    return "%d committed, %d accepted, %d applied; delivery %s, processing %s%s%s"
         .formatted(
             ledgers.path("committed").asLong(),
             ledgers.path("accepted").asLong(),
             ledgers.path("applied").asLong(),
             flow.path("delivery").path("state").asText(),
-            progress);
+            progress,
+            flow.has("base") ? "; deleted up to seq " + DeletionText.baseSeq(flow) : "",
+            flow.has("erasure") ? "; " + DeletionText.state(flow) : "");
   }
 }

@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
       "[show] NAME  one reader and its stalled flows",
       "delete NAME  forget a reader; needs --reason",
       "",
-      "A reader is created by its first fetch, so stop it before you delete it."
+      "A reader is created by its first fetch, so stop it before you delete it. A deleted reader no longer"
+          + " holds back retention, and its pending erasures are no longer tracked."
     },
     footer = {"", "Example: ./inorder readers payments"})
 public final class ReadersCommand extends ClientCommand {
@@ -94,7 +95,13 @@ public final class ReadersCommand extends ClientCommand {
   private void delete(Query query) {
     var _ = feed();
     var response = servers.producer().delete(query, actor.request(reason.orElseThrow()));
-    output.print(response, () -> List.of("deleted: reader " + response.path("name").asText()));
+    output.print(
+        response,
+        () ->
+            List.of(
+                "deleted: reader " + response.path("name").asText(),
+                "It no longer holds back retention, and its pending erasures are no longer tracked.",
+                "Its inbox keeps the payloads that it has."));
   }
 
   private Feed feed() {

@@ -69,7 +69,8 @@ public abstract class InterventionCommand extends ClientCommand {
   @Command(
       header = "Skip the blocked next event of a flow.",
       description =
-          "The consumer takes the transition if it is legal, and ignores the payload. This cannot be undone.",
+          "The consumer takes the transition if it is legal, and ignores the payload. Voiding the base of a flow"
+              + " that is blocked as history_gone skips all deleted events. This cannot be undone.",
       footer = {"", "Example: ./inorder void A2 --reason \"ticket 42\" --dry-run"})
   public static final class VoidEvent extends InterventionCommand {
     @Parameters(paramLabel = "EVENT", description = "The event id.")

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** How single things are written for people. */
 public final class Text {
@@ -83,5 +84,18 @@ public final class Text {
       return passed.toMinutes() + " min";
     }
     return passed.toDays() < 2 ? passed.toHours() + " h" : passed.toDays() + " days";
+  }
+
+  /** A size in decimal units, as roughly as it matters. */
+  public static String bytes(long bytes) {
+    var units = List.of("kB", "MB", "GB", "TB");
+    double size = bytes / 1000.0;
+    int unit = 0;
+    for (; size >= 999.95 && unit < units.size() - 1; unit++) {
+      size /= 1000;
+    }
+    return bytes < 1000
+        ? bytes + " B"
+        : String.format(Locale.ROOT, "%.1f %s", size, units.get(unit));
   }
 }

@@ -1,0 +1,72 @@
+package dev.inorder.launcher.flow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.Deletion;
+import dev.inorder.launcher.terminal.Output;
+import dev.inorder.launcher.terminal.Terminal;
+import dev.inorder.launcher.terminal.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Describes a flow's base and its erasure for people. */
+public final class DeletionText {
+  static final String HISTORY_GONE = Deletion.HISTORY_GONE.word();
+
+  private DeletionText() {}
+
+  /** The seq up to which the events of a flow or a projection are deleted, or 0. */
+  static long baseSeq(JsonNode flow) {
+    return flow.at("/base/seq").asLong();
+  }
+
+  static boolean isErasing(JsonNode flow) {
+    return flow.path("erasure").asText().equals("erasing");
+  }
+
+  /** Its state, unless its erasure says more. */
+  static String state(JsonNode flow) {
+    return flow.path("erasure").asText(flow.path("state").asText());
+  }
+
+  /** Which events of a flow or a projection a service has deleted, if any. */
+  static List<String> base(JsonNode flow, String service) {
+    long seq = baseSeq(flow);
+    if (seq == 0) {
+      return List.of();
+    }
+    return List.of(
+        flow.has("erasure")
+            ? "Events up to seq %d are deleted at the %s.".formatted(seq, service)
+            : "Events up to seq %d are deleted at the %s; they left the state %s."
+                .formatted(seq, service, flow.at("/base/state").asText()));
+  }
+
+  /** The same for a flow that is looked up, as a note on a list of its events. */
+  static void printBase(Supplier<Optional<JsonNode>> flow, String service, Output output) {
+    if (!output.isJson()) {
+      flow.get().ifPresent(found -> output.print(base(found, service)));
+    }
+  }
+
+  /** What an erasure waits for, a sentence each. */
+  public static List<String> holds(JsonNode holds, Terminal terminal) {
+    return holds
+        .valueStream()
+        .flatMap(hold -> Text.wrapped(hold(hold), terminal.columns(), "  ").stream())
+        .toList();
+  }
+
+  private static String hold(JsonNode hold) {
+    var name = hold.path("name").asText();
+    return switch (hold.path("by").asText()) {
+      case "relay" -> "the relay's consumer, until it has handled and deleted the flow's events";
+      case "reader" ->
+          "reader %s, until it has handled and deleted the flow's events".formatted(name);
+      case "upgrade" ->
+          "an upgrade: the relay or its consumer has not announced that it supports erasure";
+      case "producer" -> "the producer, until it has deleted its own copies";
+      default -> (hold.path("by").asText() + " " + name).strip();
+    };
+  }
+}

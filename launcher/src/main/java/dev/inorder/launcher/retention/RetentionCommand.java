@@ -1,0 +1,151 @@
+package dev.inorder.launcher.retention;
+
+import static dev.inorder.launcher.terminal.CommandFailed.refused;
+import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.kit.service.Durations;
+import dev.inorder.launcher.client.ClientCommand;
+import dev.inorder.launcher.client.ExactJson;
+import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.client.Server;
+import dev.inorder.launcher.client.Source;
+import dev.inorder.launcher.client.SourceOption;
+import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.Progress;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ./inorder retention}. */
+@Command(
+    header = "Show what retention would delete, and what holds it back.",
+    description = {
+      "For the producer and each source of the consumer, count the events that are older than the"
+          + " period, and their bytes. This command deletes nothing and changes no setting.",
+      "",
+      "Exit code 3 if a service that was named does not respond. The other one is still shown."
+    },
+    footer = {"", "Example: ./inorder retention 30d"})
+public final class RetentionCommand extends ClientCommand {
+  @Parameters(
+      arity = "0..2",
+      paramLabel = "DURATION",
+      hideParamSyntax = true,
+      description =
+          "The period to preview, such as 30d or 30 days. Default: each service's retention.")
+  private List<String> duration = new ArrayList<>();
+
+  @Option(
+      names = "--source",
+      paramLabel = "NAME|ID",
+      description = "Only this source of the consumer, without the producer.")
+  private Optional<String> source = Optional.empty();
+
+  private final ObjectNode report = ExactJson.MAPPER.createObjectNode();
+  private ExitCode exitCode = ExitCode.DONE;
+
+  @Override
+  public Integer call() {
+    var query = new Query("/retention").with("retention", period().map(Durations::format));
+    if (source.isPresent()) {
+      addSource(query, Optional.of(SourceOption.resolve(source.get(), servers)));
+    } else {
+      addServices(query);
+    }
+    if (exitCode == ExitCode.DONE && !report.has("producer") && !report.has("sources")) {
+      exitCode = ExitCode.UNAVAILABLE;
+    }
+    output.print(
+        report, () -> new RetentionText(servers, output.terminal(), period()).lines(report));
+    return exitCode.code();
+  }
+
+  private Optional<Duration> period() {
+    if (duration.isEmpty()) {
+      return Optional.empty();
+    }
+    var text = String.join(" ", duration);
+    return Optional.of(
+        Durations.parse(text)
+            .orElseThrow(() ->
+                wrongUse(
+                    "invalid DURATION \"%s\": it must be %s"
+                        .formatted(text, Durations.ruleFor(text)))));
+  }
+
+  /** A service at the default address need not belong to the one that was named. */
+  private void addServices(Query query) {
+    if (servers.namesProducer() || !servers.namesConsumer()) {
+      attempt("the producer", servers.namesProducer(), () -> addProducer(query));
+    } else {
+      output.warn("the producer is not shown; name it with --producer URL");
+    }
+    if (servers.knowsConsumer()) {
+      attempt("the consumer", servers.namesConsumer(), () -> addSources(query));
+    } else {
+      output.warn("the consumer is not shown; name it with --consumer URL");
+    }
+  }
+
+  private void addProducer(Query query) {
+    var producer = servers.producer();
+    producer.requireRightService(); // The consumer has this route too.
+    report.set("producer", examine("producer", producer, query));
+  }
+
+  private void addSources(Query query) {
+    servers.consumer().requireRightService();
+    var keys = servers.sources().stream().map(Source::key).toList();
+    for (var key : keys.isEmpty() ? List.of(Optional.<String>empty()) : keys) {
+      attempt(key.map("source "::concat).orElse("the consumer"), true, () -> addSource(query, key));
+    }
+  }
+
+  private void addSource(Query query, Optional<String> key) {
+    var item = ExactJson.MAPPER.createObjectNode();
+    key.ifPresent(name -> item.put("source", name));
+    item.setAll(examine("consumer", servers.consumer(), query.with("source", key)));
+    report.withArrayProperty("sources").add(item);
+  }
+
+  private static ObjectNode examine(String service, Server server, Query query) {
+    var first =
+        server
+            .findIfSupported(query)
+            .orElseGet(() -> {
+              if (server.findIfSupported(new Query(query.path())).isPresent()) {
+                return server.get(query); // It is the source that is unknown.
+              }
+              throw refused(
+                  "the %s at %s does not support retention; upgrade it"
+                      .formatted(service, server.url()));
+            });
+    return new Progress(1)
+        .during(
+            "examining the %s's old events".formatted(service),
+            () -> RetentionPages.sum(first, cursor -> server.get(query.with("cursor", cursor))));
+  }
+
+  /** Either service can run alone, so nothing need listen at a default address. */
+  private void attempt(String what, boolean isExpected, Runnable work) {
+    try {
+      work.run();
+    } catch (CommandFailed e) {
+      var message = "%s is not shown: %s".formatted(what, e.getMessage());
+      output.warn(message);
+      report.withArrayProperty("errors").add(message);
+      if (isExpected
+          || servers.nodeFile().isPresent()
+          || !(e.getCause() instanceof ConnectException)) {
+        exitCode = e.exitCode();
+      }
+    }
+  }
+}
