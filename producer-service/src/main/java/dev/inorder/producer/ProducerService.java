@@ -200,7 +200,7 @@ public final class ProducerService implements AutoCloseable {
         Route.join(
             new RelayRoutes(
                     dispatch,
-                    new UpgradeHold(dispatch, ledger::defersDeletions),
+                    new UpgradeHold(dispatch, ledger::acceptsDeletions),
                     interventions,
                     recovery,
                     source,

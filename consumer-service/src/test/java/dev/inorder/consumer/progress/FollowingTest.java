@@ -58,7 +58,7 @@ class FollowingTest {
                    "stalls":[{"flow_id":"B","seq":2,"progress":"gap","since":"2026-12-01T04:22:17.412Z"},
                              {"flow_id":"C","seq":1,"progress":"blocked","event_id":"C1",
                               "reason":"unsupported_schema","since":"2026-12-01T04:22:17.412Z"}],
-                   "capabilities":["typed_events"],"next":"%s","from_start":false}
+                   "capabilities":["typed_events","deletion"],"next":"%s","from_start":false}
                   """
                       .formatted(
                           history(steps("A")).text(),
@@ -268,7 +268,7 @@ class FollowingTest {
   private static Reply nothing(String position) {
     return Reply.json(
         200,
-        "{\"applied\":[],\"stalls\":[],\"capabilities\":[\"typed_events\"],\"next\":\"%s\",\"from_start\":false}"
+        "{\"applied\":[],\"stalls\":[],\"capabilities\":[\"typed_events\",\"deletion\"],\"next\":\"%s\",\"from_start\":false}"
             .formatted(position));
   }
 

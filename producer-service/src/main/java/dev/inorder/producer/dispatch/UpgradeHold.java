@@ -13,15 +13,15 @@ import java.util.function.BooleanSupplier;
 /**
  * Keeps erasures and bases from a relay or a consumer that does not know them.
  *
- * @param isOn whether they have yet to announce the capability
+ * @param isOver whether both have announced the capability
  */
-public record UpgradeHold(Dispatch dispatch, BooleanSupplier isOn) {
+public record UpgradeHold(Dispatch dispatch, BooleanSupplier isOver) {
   /**
    * Each flow gets as far as such an event, and then backs off. A claim is reported as a whole, so
    * that returns the other flows too.
    */
   Claim apply(Claim claim) {
-    if (claim.entries().stream().noneMatch(UpgradeHold::isReserved) || !isOn.getAsBoolean()) {
+    if (claim.entries().stream().noneMatch(UpgradeHold::isReserved) || isOver.getAsBoolean()) {
       return claim;
     }
     Set<FlowId> seen = new HashSet<>();

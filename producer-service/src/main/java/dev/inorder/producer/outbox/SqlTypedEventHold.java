@@ -23,8 +23,14 @@ public final class SqlTypedEventHold {
   private static final String UPDATE =
       "UPDATE consumer_position SET typed_events = ?1, deletion = ?2 WHERE typed_events <> ?1 OR deletion <> ?2";
 
+  private static final String ACCEPTS_DELETIONS =
+      "SELECT 1 FROM consumer_position WHERE deletion = 1";
+
   private static final String DEFERS_DELETIONS =
-      "SELECT 1 FROM consumer_position WHERE deletion = 0 AND position <> ''";
+      """
+      SELECT 1 FROM consumer_position WHERE deletion = 0 AND position <> ''
+        AND (EXISTS (SELECT 1 FROM erasure) OR (SELECT events FROM deletion) > 0)\
+      """;
 
   private SqlTypedEventHold() {}
 
@@ -32,9 +38,17 @@ public final class SqlTypedEventHold {
     return view.exists(IS_ON);
   }
 
-  /** Whether a consumer was heard, and it or its relay does not know erasures and bases. */
+  /**
+   * Whether there may be erasures or bases to send, and the consumer or its relay is known to be
+   * too old for them.
+   */
   public static boolean defersDeletions(Snapshot view) {
     return view.exists(DEFERS_DELETIONS);
+  }
+
+  /** Whether both have announced that they know erasures and bases. */
+  public static boolean acceptsDeletions(Snapshot view) {
+    return view.exists(ACCEPTS_DELETIONS);
   }
 
   public static boolean affectsAnyFlow(Snapshot view) {

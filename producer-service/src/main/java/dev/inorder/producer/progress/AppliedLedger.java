@@ -12,9 +12,10 @@ public interface AppliedLedger {
   /** Whether there are typed flows, and the consumer has not announced that it accepts them. */
   boolean awaitsCapability();
 
-  /**
-   * Whether the relay's consumer was heard, and it or its relay does not know erasures and bases.
-   */
+  /** Whether the relay and its consumer have announced that they know erasures and bases. */
+  boolean acceptsDeletions();
+
+  /** Whether there may be some to send, and one of the two is known to be too old. */
   boolean defersDeletions();
 
   /**

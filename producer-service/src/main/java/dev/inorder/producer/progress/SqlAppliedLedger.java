@@ -49,6 +49,11 @@ public record SqlAppliedLedger(Database database) implements AppliedLedger {
   }
 
   @Override
+  public boolean acceptsDeletions() {
+    return database.read(SqlTypedEventHold::acceptsDeletions);
+  }
+
+  @Override
   public Kept keep(String after, Changes changes, Instant now) {
     return database.write(tx -> {
       var position = position(tx);

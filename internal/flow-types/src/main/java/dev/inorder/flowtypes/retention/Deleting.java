@@ -36,6 +36,8 @@ public final class Deleting implements AutoCloseable {
   private volatile boolean isErasureDue = true;
   private volatile Optional<Instant> heldSince = Optional.empty();
   private volatile boolean isFailing;
+  private volatile boolean isClosed;
+  private Optional<Thread> finishing = Optional.empty();
 
   private Optional<ErasurePass> pass = Optional.empty();
   private boolean wasErasing;
@@ -43,6 +45,7 @@ public final class Deleting implements AutoCloseable {
   private Optional<Place> place = Optional.empty();
   private Optional<Instant> heldInRound = Optional.empty();
   private long nextPass = System.nanoTime();
+  private long earliestPass = System.nanoTime();
   private long nextRound = System.nanoTime();
   private long restUntil = System.nanoTime();
 
@@ -99,6 +102,10 @@ public final class Deleting implements AutoCloseable {
 
   @Override
   public void close() {
+    synchronized (this) {
+      isClosed = true;
+      finishing.ifPresent(Thread::interrupt);
+    }
     loop.close();
   }
 
@@ -111,12 +118,12 @@ public final class Deleting implements AutoCloseable {
       var rest = tryWork();
       restUntil = System.nanoTime() + rest.toNanos();
     }
-    boolean isWorking = pass.isPresent() || place.isPresent() || isErasureDue;
+    boolean isWorking = pass.isPresent() || place.isPresent();
     long now = System.nanoTime();
     long idle =
         isWorking
             ? 0
-            : Math.min(nextPass - now, period.isPresent() ? nextRound - now : Long.MAX_VALUE);
+            : Math.min(untilPass(), period.isPresent() ? nextRound - now : Long.MAX_VALUE);
     return Duration.ofNanos(Math.max(0, Math.max(idle, restUntil - now)));
   }
 
@@ -126,7 +133,7 @@ public final class Deleting implements AutoCloseable {
       isFailing = false;
       return rest.compareTo(LONGEST_REST) < 0 ? rest : LONGEST_REST;
     } catch (RuntimeException e) {
-      if (!isFailing) {
+      if (!isFailing && !isClosed) {
         listener.failed(e);
       }
       isFailing = true;
@@ -135,7 +142,7 @@ public final class Deleting implements AutoCloseable {
   }
 
   private Duration erase() {
-    if (pass.isEmpty() && (isErasureDue || isOver(nextPass))) {
+    if (pass.isEmpty() && untilPass() <= 0) {
       isErasureDue = false;
       pass = Optional.of(new ErasurePass(deletions, erasedUpTo));
       boolean isErasing = pass.get().hasNext() || erasedUpTo.isPresent();
@@ -151,15 +158,34 @@ public final class Deleting implements AutoCloseable {
     if (current.hasNext()) {
       long start = System.nanoTime();
       listener.deleted(current.next());
-      // Somebody waits for an erasure, so it gets a larger share than retention.
-      return since(start).multipliedBy(2);
+      // Somebody waits for an erasure, so it gets a larger share than retention, unless it is held.
+      return since(start).multipliedBy(current.wasHeld() ? Throttle.REST : 2);
     }
     pass = Optional.empty();
     erasedUpTo = current.last();
     nextPass = System.nanoTime();
-    current.finish().forEach(listener::erased);
+    finish(current);
     nextPass = System.nanoTime() + (wasErasing ? polling.interval() : IDLE_POLL).toNanos();
     return Duration.ZERO;
+  }
+
+  /** Sweeping a large SQLite file takes minutes and slows its writer, so a longer rest follows. */
+  private void finish(ErasurePass current) {
+    long start = System.nanoTime();
+    setFinishing(Optional.of(Thread.currentThread()));
+    try {
+      current.finish().forEach(listener::erased);
+    } finally {
+      setFinishing(Optional.empty());
+      earliestPass = System.nanoTime() + since(start).multipliedBy(3).toNanos();
+    }
+  }
+
+  private synchronized void setFinishing(Optional<Thread> thread) {
+    finishing = thread;
+    if (isClosed) {
+      thread.ifPresent(Thread::interrupt);
+    }
   }
 
   private Duration deleteOld() {
@@ -186,6 +212,11 @@ public final class Deleting implements AutoCloseable {
       heldSince = heldInRound;
     }
     return throttle.after(since(start), window);
+  }
+
+  private long untilPass() {
+    long now = System.nanoTime();
+    return Math.max(earliestPass - now, isErasureDue ? 0 : nextPass - now);
   }
 
   private static boolean isOver(long nanos) {

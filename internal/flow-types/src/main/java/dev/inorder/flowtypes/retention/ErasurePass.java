@@ -16,6 +16,7 @@ final class ErasurePass {
   private final Deque<FlowId> left;
   private final Optional<FlowId> last;
   private final List<FlowId> cleared = new ArrayList<>();
+  private boolean wasHeld;
 
   ErasurePass(Deletions deletions, Optional<FlowId> after) {
     this.deletions = deletions;
@@ -31,12 +32,18 @@ final class ErasurePass {
   int next() {
     var flow = left.removeFirst();
     var erased = deletions.erase(flow);
+    wasHeld = !erased.isCleared() && erased.deleted() == 0;
     if (erased.isCleared()) {
       cleared.add(flow);
     } else if (erased.deleted() > 0) {
       left.addLast(flow);
     }
     return erased.deleted();
+  }
+
+  /** Whether {@link #next} could do nothing for its flow. */
+  boolean wasHeld() {
+    return wasHeld;
   }
 
   /** Ends the erasures of the flows that have nothing left, and returns those. */
