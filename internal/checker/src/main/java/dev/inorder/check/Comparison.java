@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Report.Count;
+import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.ConsumerRows;
 import dev.inorder.check.rows.ConsumerRows.EffectRow;
 import dev.inorder.check.rows.ConsumerRows.InboxRow;
@@ -45,6 +46,9 @@ final class Comparison {
   private final Ledger<InboxRow> inbox;
   private final Ledger<EffectRow> effects;
   private final Ledger<ProjectionRow> projections;
+  private final Ledger<BaseRow> producerBases;
+  private final Ledger<BaseRow> consumerBases;
+  private final Optional<FrozenDatabase> consumer;
   private final Ledger<FeedCheck.Numbered> numbered;
   private final Optional<Reading> reading;
   private final boolean hasProducer;
@@ -70,6 +74,9 @@ final class Comparison {
     this.numbered =
         Ledger.of(
             after.filter(_ -> reading.map(Reading::cursor).orElse(0L) > 0), FeedCheck::numbered);
+    this.consumer = consumer;
+    this.producerBases = Ledger.of(after, BaseRow::ofProducer);
+    this.consumerBases = Ledger.of(consumer, BaseRow::ofConsumer);
     this.inbox = Ledger.of(consumer, ConsumerRows::inbox);
     this.effects = Ledger.of(consumer, ConsumerRows::effects);
     this.projections = Ledger.of(consumer, ConsumerRows::projections);
@@ -97,7 +104,14 @@ final class Comparison {
   }
 
   private Optional<Place> next() {
-    return first(Stream.of(flows.next(), told.next(), projections.next(), nextStep()));
+    return first(
+        Stream.of(
+            flows.next(),
+            told.next(),
+            producerBases.next(),
+            consumerBases.next(),
+            projections.next(),
+            nextStep()));
   }
 
   private Optional<Place> nextStep() {
@@ -119,13 +133,40 @@ final class Comparison {
     var row = flows.take(whole);
     var projection = projections.take(whole);
     told.take(whole).ifPresent(said -> requireDone(said, projection));
-    var committed = new ProducerFlow(flow, producerTypes, report);
-    var applied = new ConsumerFlow(flow, consumerTypes, report);
+    var committed = new ProducerFlow(flow, producerBases.take(whole), producerTypes, report);
+    var applied = new ConsumerFlow(flow, consumerBases.take(whole), consumerTypes, report);
     for (var next = nextStep(); isOf(next, flow); next = nextStep()) {
       checkStep(next.orElseThrow(), committed, applied);
     }
     committed.end(row);
     applied.end(projection);
+    if (hasProducer
+        && (committed.hasDeleted() || applied.hasDeleted())
+        && !committed.hasAcknowledged()) {
+      projection.ifPresent(each -> requireSameEvents(row, each));
+    }
+  }
+
+  /** Deleted events can be compared only by their number and by the histories. */
+  private void requireSameEvents(Optional<FlowRow> row, ProjectionRow projection) {
+    long seq = row.map(FlowRow::seq).orElse(0L);
+    var history = row.flatMap(FlowRow::history);
+    boolean hasOtherHistory =
+        history.isPresent()
+            && projection.history().isPresent()
+            && !history.equals(projection.history());
+    if ((projection.lastSeq() > seq || (projection.lastSeq() == seq && hasOtherHistory))
+        && !ConsumerRows.isOverruled(consumer.orElseThrow(), projection.flow())) {
+      report.add(
+          Kind.NEVER_COMMITTED,
+          projection.flow(),
+          "the consumer has applied %d events with history %s, but the producer has committed %d with history %s"
+              .formatted(
+                  projection.lastSeq(),
+                  projection.history().orElse("unknown"),
+                  seq,
+                  history.orElse("unknown")));
+    }
   }
 
   private void checkStep(Place place, ProducerFlow committed, ConsumerFlow applied) {
@@ -134,17 +175,24 @@ final class Comparison {
     var effect = effects.take(place);
     boolean isAcknowledged = acknowledged.take(place).isPresent();
     boolean isVoided = effect.flatMap(EffectRow::voidedTo).isPresent();
-    written.ifPresent(isAcknowledged ? committed::acknowledged : committed::committed);
+    if (isAcknowledged) {
+      committed.acknowledged(written);
+    } else {
+      written.ifPresent(committed::committed);
+    }
     boolean isKept =
         isAcknowledged || reading.filter(each -> each.isAcknowledged(place)).isPresent();
-    numbered.take(place).filter(_ -> received.isEmpty()).ifPresent(this::requireNotDue);
+    numbered
+        .take(place)
+        .filter(_ -> received.isEmpty() && !isDeleted(place, applied))
+        .ifPresent(this::requireNotDue);
     earlier
         .take(place)
         .filter(OutboxRow::accepted)
-        .ifPresent(marked -> requireReceived(marked, received));
+        .ifPresent(marked -> requireReceived(marked, received, applied));
     received
         .filter(_ -> hasProducer && !isKept && !isVoided)
-        .ifPresent(row -> requireCommitted(row, written));
+        .ifPresent(row -> requireCommitted(row, written, committed));
     setAside.take(place).ifPresent(this::requireNotAccepted);
     if (isKept && received.filter(row -> StoredBody.parse(row.body()).isEmpty()).isPresent()) {
       applied.lostRival(place, received.orElseThrow(), effect);
@@ -153,8 +201,33 @@ final class Comparison {
     }
   }
 
-  private void requireReceived(OutboxRow marked, Optional<InboxRow> received) {
-    if (received.filter(row -> row.body().equals(marked.body())).isEmpty()) {
+  /** Whether the consumer's base, or the base event that is next in its inbox, covers a place. */
+  private boolean isDeleted(Place place, ConsumerFlow applied) {
+    return place.seq() <= applied.baseSeq()
+        || inbox.peek().filter(next -> isLaterBase(place, next.place(), next.body())).isPresent();
+  }
+
+  private boolean isDeleted(Place place, ProducerFlow committed) {
+    return place.seq() <= committed.baseSeq()
+        || outbox.peek().filter(next -> isLaterBase(place, next.place(), next.body())).isPresent();
+  }
+
+  private static boolean isLaterBase(Place place, Place next, String body) {
+    return next.flow().equals(place.flow()) && StoredEvent.isBase(body);
+  }
+
+  /** One side may have a base event where the other still has the event that it stands in for. */
+  private static boolean isSame(InboxRow received, OutboxRow written) {
+    return received.body().equals(written.body())
+        || StoredEvent.isBase(received.body())
+        || StoredEvent.isBase(written.body());
+  }
+
+  private void requireReceived(
+      OutboxRow marked, Optional<InboxRow> received, ConsumerFlow applied) {
+    if (!received
+        .map(row -> isSame(row, marked))
+        .orElseGet(() -> isDeleted(marked.place(), applied))) {
       report.add(
           Kind.ACCEPTED_AND_NOT_RECEIVED,
           marked.place().toString(),
@@ -185,8 +258,10 @@ final class Comparison {
     }
   }
 
-  private void requireCommitted(InboxRow row, Optional<OutboxRow> written) {
-    if (written.filter(event -> event.body().equals(row.body())).isEmpty()) {
+  private void requireCommitted(InboxRow row, Optional<OutboxRow> written, ProducerFlow committed) {
+    if (!written
+        .map(event -> isSame(row, event))
+        .orElseGet(() -> isDeleted(row.place(), committed))) {
       report.add(
           Kind.NEVER_COMMITTED,
           row.place().toString(),

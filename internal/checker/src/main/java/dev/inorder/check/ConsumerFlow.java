@@ -2,11 +2,13 @@ package dev.inorder.check;
 
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Report.Count;
+import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.ConsumerRows;
 import dev.inorder.check.rows.ConsumerRows.EffectRow;
 import dev.inorder.check.rows.ConsumerRows.InboxRow;
 import dev.inorder.check.rows.ConsumerRows.ProjectionRow;
 import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.MergedData;
@@ -17,20 +19,52 @@ final class ConsumerFlow {
   private final String flow;
   private final Report report;
   private final StoredTypes types;
-  private Optional<Fold> fold = Optional.of(Fold.start());
+  private final long baseSeq;
+  private Optional<Fold> fold;
   private long lastPosition;
   private Optional<String> voidedTo = Optional.empty();
   private Optional<MergedData> merged = Optional.empty();
 
-  ConsumerFlow(String flow, StoredTypes types, Report report) {
+  private boolean hasDeleted;
+  private boolean isErased;
+
+  ConsumerFlow(String flow, Optional<BaseRow> base, StoredTypes types, Report report) {
     this.types = types;
     this.flow = flow;
     this.report = report;
+    this.baseSeq = base.map(row -> row.place().seq()).orElse(0L);
+    this.fold = Optional.of(Fold.start(base));
+    this.lastPosition = base.map(BaseRow::position).orElse(0L);
+    this.hasDeleted = base.isPresent();
+    report.count(Count.DELETED_AT_CONSUMER, baseSeq);
+  }
+
+  boolean hasDeleted() {
+    return hasDeleted;
+  }
+
+  long baseSeq() {
+    return baseSeq;
   }
 
   void step(Place place, Optional<InboxRow> received, Optional<EffectRow> effect) {
     received.ifPresent(this::count);
+    if (place.seq() <= baseSeq) {
+      // An erasure leaves the database's newest effect until its own follows.
+      received
+          .map(InboxRow::event)
+          .or(() -> effect.filter(_ -> place.seq() < baseSeq).map(EffectRow::event))
+          .ifPresent(id ->
+              report.add(
+                  Kind.BELOW_BASE,
+                  place.toString(),
+                  "the consumer has %s, but the flow is deleted up to seq %d"
+                      .formatted(id, baseSeq)));
+      return;
+    }
     var event = received.flatMap(row -> StoredEvent.read(report, place, row.event(), row.body()));
+    // A pending erasure may have deleted the merged data already.
+    hasDeleted |= event.filter(step -> step.kind().isErasure()).isPresent();
     requireMarkLikeEffect(place, received, effect);
     if (effect.isPresent()) {
       done(place, event, effect.get());
@@ -48,7 +82,7 @@ final class ConsumerFlow {
 
   /** Compares with the projection; of a flow whose effects are at fault nothing more is said. */
   void end(Optional<ProjectionRow> row) {
-    fold.map(stands -> row(stands, row.flatMap(ProjectionRow::history)))
+    fold.map(stands -> row(stands, row))
         .filter(expected -> !expected.equals(row))
         .ifPresent(expected ->
             report.add(
@@ -83,7 +117,8 @@ final class ConsumerFlow {
 
   private void done(Place place, Optional<Event> event, EffectRow effect) {
     var before = fold;
-    boolean isNext = before.filter(stands -> stands.seq() + 1 == place.seq()).isPresent();
+    boolean isBase = event.filter(step -> step.kind().isBase()).isPresent();
+    boolean isNext = before.filter(stands -> isBase || stands.seq() + 1 == place.seq()).isPresent();
     if (before.isPresent() && (!isNext || effect.position() <= lastPosition)) {
       report.add(
           Kind.OUT_OF_ORDER,
@@ -94,16 +129,24 @@ final class ConsumerFlow {
     lastPosition = effect.position();
     voidedTo = effect.voidedTo();
     voidedTo.ifPresent(_ -> report.count(Count.VOIDED));
-    fold =
-        event.flatMap(step ->
-            before.flatMap(stands ->
-                voidedTo.isPresent()
-                    ? stands.afterVoid(step, voidedTo.get(), types)
-                    : stands.after(step, types)));
+    fold = event.flatMap(step -> before.flatMap(stands -> after(stands, step)));
     if (isNext && event.isPresent()) {
       requireEffectLikeEvent(place, event.get(), effect);
       event.filter(_ -> voidedTo.isEmpty()).ifPresent(this::merge);
     }
+  }
+
+  private Optional<Fold> after(Fold stands, Event event) {
+    var base = Base.of(event);
+    if (base.isPresent()) {
+      hasDeleted = true;
+      report.count(Count.DELETED_AT_CONSUMER, event.seq() - stands.seq());
+      return stands.jump(base.get());
+    }
+    isErased = event.kind().isErasure();
+    return voidedTo.isPresent()
+        ? stands.afterVoid(event, voidedTo.get(), types)
+        : stands.after(event, types);
   }
 
   private void merge(Event event) {
@@ -132,8 +175,17 @@ final class ConsumerFlow {
     }
   }
 
-  /** A row that has no history is older than that, and needs none. */
-  private Optional<ProjectionRow> row(Fold stands, Optional<String> history) {
+  /** Data that cannot be merged again is taken as it is. */
+  private Optional<String> expectedData(Optional<ProjectionRow> stored) {
+    if (isErased) {
+      return Optional.empty();
+    }
+    return hasDeleted
+        ? stored.flatMap(ProjectionRow::data)
+        : merged.map(data -> ConsumerRows.dataDigest(data.text().orElse("")));
+  }
+
+  private Optional<ProjectionRow> row(Fold stands, Optional<ProjectionRow> stored) {
     return Optional.of(stands)
         .filter(after -> after.seq() > 0)
         .map(after ->
@@ -142,9 +194,9 @@ final class ConsumerFlow {
                 after.seq(),
                 voidedTo.orElse(after.standing().state()),
                 FlowType.held(after.standing()),
-                history.map(_ -> after.history().text()),
+                after.expectedHistory(stored.flatMap(ProjectionRow::history)),
                 after.type(),
-                merged.map(data -> ConsumerRows.dataDigest(data.text().orElse("")))));
+                expectedData(stored)));
   }
 
   private static String text(Optional<ProjectionRow> row) {

@@ -26,6 +26,8 @@ public record Fault(Kind kind, String where, String what) {
      * A committed step does not follow on the one before, by number or by the shape of the flow.
      */
     ILLEGAL_STEP("illegal step", "illegal transition"),
+    /** A row is at or below its flow's base, where everything must be deleted. */
+    BELOW_BASE("below base", "stored although deleted"),
     /** A flow is not the fold of its committed events. */
     FLOW_UNLIKE_OUTBOX("flow unlike outbox", "flow does not match outbox"),
     /**

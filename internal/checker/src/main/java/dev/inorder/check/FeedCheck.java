@@ -1,5 +1,6 @@
 package dev.inorder.check;
 
+import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.Ledger;
 import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.storage.FrozenDatabase;
@@ -9,13 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Whether the feed's numbers cover the typed events once each, in every flow's order. */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 final class FeedCheck {
   private static final String NUMBERS_OUT_OF_LINE =
       """
       SELECT first_number, 'the run begins at number ' || first_number || ', but the next number is ' || next FROM (
         SELECT first_number, coalesce(lag(first_number + length) OVER (ORDER BY first_number), 1) AS next FROM feed_run
-      ) AS runs WHERE first_number <> next ORDER BY 1\
+      ) AS runs WHERE first_number < next OR (first_number > next AND %s) ORDER BY 1\
       """;
+
+  /** Runs are deleted with their events. A run that is missed shows as events without a number. */
+  private static final String NOTHING_DELETED = "NOT EXISTS (SELECT 1 FROM flow_base)";
 
   private static final String OVERLAPS =
       """
@@ -38,7 +43,15 @@ final class FeedCheck {
         FROM feed_run WHERE first_position <= position ORDER BY first_position DESC LIMIT 1
       ) FROM (
         SELECT flow_id, seq, position FROM outbox UNION ALL SELECT flow_id, seq, position FROM typed_archive
-      ) AS step JOIN flow ON flow.flow_id = step.flow_id WHERE flow.type IS NOT NULL ORDER BY 1, 2\
+      ) AS step JOIN flow ON flow.flow_id = step.flow_id WHERE flow.type IS NOT NULL %s ORDER BY 1, 2\
+      """;
+
+  /** The feed serves a base under the number of the last deleted event, also during a refill. */
+  private static final String AND_BASES =
+      """
+      AND step.seq > coalesce((SELECT seq FROM flow_base WHERE flow_base.flow_id = step.flow_id), 0)
+      UNION ALL SELECT base.flow_id, base.seq, flow.type, base.position, base.number
+      FROM flow_base AS base JOIN flow ON flow.flow_id = base.flow_id WHERE flow.type IS NOT NULL AND base.number > 0\
       """;
 
   private final Report report;
@@ -70,7 +83,7 @@ final class FeedCheck {
   static Ledger<Numbered> numbered(FrozenDatabase producer) {
     return new Ledger<>(
         producer,
-        NUMBERED,
+        NUMBERED.formatted(BaseRow.isSupported(producer) ? AND_BASES : ""),
         row -> new Numbered(Place.of(row), row.text(3), row.integer(4), row.integer(5)),
         Numbered::place);
   }
@@ -80,7 +93,8 @@ final class FeedCheck {
     if (!(producer instanceof FrozenSchema) || !producer.hasColumn("feed_run", "length")) {
       return;
     }
-    for (var sql : List.of(NUMBERS_OUT_OF_LINE, OVERLAPS)) {
+    var isHoleAFault = BaseRow.isSupported(producer) ? NOTHING_DELETED : "true";
+    for (var sql : List.of(NUMBERS_OUT_OF_LINE.formatted(isHoleAFault), OVERLAPS)) {
       Ledger.forEach(
           producer.rows(sql, row -> Map.entry("run " + row.integer(1), row.text(2))),
           found -> report.add(Fault.Kind.BROKEN_FEED, found.getKey(), found.getValue()));

@@ -1,5 +1,7 @@
 package dev.inorder.check;
 
+import dev.inorder.check.rows.BaseRow;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
@@ -14,12 +16,36 @@ import java.util.stream.Stream;
  * @param type as {@link dev.inorder.event.Kind#type}
  */
 record Fold(long seq, Standing standing, History history, Optional<String> type) {
-  static Fold start() {
+  private static Fold start() {
     return new Fold(0, FlowType.START, History.START, Optional.empty());
+  }
+
+  /** Where a flow's stored events begin. */
+  static Fold start(Optional<BaseRow> base) {
+    return base.map(row -> new Fold(row.place().seq(), row.standing(), row.history(), row.type()))
+        .orElseGet(Fold::start);
+  }
+
+  /** A base event stands in for all events up to its seq, so those may be missing. */
+  Optional<Fold> jump(Base base) {
+    return Optional.of(new Fold(base.seq(), base.standing(), base.history(), base.type()))
+        .filter(_ -> base.seq() > seq);
+  }
+
+  /**
+   * The history that the flow's row must have. A row without one is older than histories, and a
+   * base without one leaves nothing to compare with.
+   */
+  Optional<String> expectedHistory(Optional<String> stored) {
+    return stored.map(own -> history.digest().orElse(own));
   }
 
   /** Where the flow stands after one more event; nothing where that does not follow. */
   Optional<Fold> after(Event event, StoredTypes types) {
+    if (event.kind().isErasure()) {
+      // A consumer applies it even without the type's definition.
+      return after(event, FlowType.UNREGISTERED, 0);
+    }
     return types
         .of(event.kind())
         .flatMap(rules ->

@@ -43,7 +43,7 @@ public final class LedgerCheck {
       if (additional.isEmpty()) {
         var report = compare(before, consumer, after);
         if (report.isCompared()) {
-          history.forEach(answered -> answered.check(after, report));
+          Answered.check(history, after, report);
           SubscriptionCheck.definitionsElsewhere(consumerDb, consumer)
               .ifPresent(first -> checkSubscriptionsOf(first, consumer, report));
         }

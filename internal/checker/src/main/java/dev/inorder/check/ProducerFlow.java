@@ -2,8 +2,11 @@ package dev.inorder.check;
 
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Report.Count;
+import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.ProducerRows.FlowRow;
 import dev.inorder.check.rows.ProducerRows.OutboxRow;
+import dev.inorder.event.Base;
+import dev.inorder.event.Event;
 import dev.inorder.event.StoredBody;
 import java.util.Optional;
 
@@ -12,16 +15,40 @@ final class ProducerFlow {
   private final String flow;
   private final Report report;
   private final StoredTypes types;
-  private Optional<Fold> fold = Optional.of(Fold.start());
+  private final long baseSeq;
+  private Optional<Fold> fold;
+  private boolean hasDeleted;
+  private boolean hasAcknowledged;
 
-  ProducerFlow(String flow, StoredTypes types, Report report) {
+  ProducerFlow(String flow, Optional<BaseRow> base, StoredTypes types, Report report) {
     this.types = types;
     this.flow = flow;
     this.report = report;
+    this.baseSeq = base.map(row -> row.place().seq()).orElse(0L);
+    this.fold = Optional.of(Fold.start(base));
+    this.hasDeleted = base.isPresent();
+    report.count(Count.DELETED_AT_PRODUCER, baseSeq);
+  }
+
+  boolean hasDeleted() {
+    return hasDeleted;
+  }
+
+  boolean hasAcknowledged() {
+    return hasAcknowledged;
+  }
+
+  long baseSeq() {
+    return baseSeq;
   }
 
   /** An event whose delivery an operator gave up, possibly because its body is lost. */
-  void acknowledged(OutboxRow row) {
+  void acknowledged(Optional<OutboxRow> row) {
+    hasAcknowledged = true;
+    row.ifPresent(this::acknowledged);
+  }
+
+  private void acknowledged(OutboxRow row) {
     report.count(Count.ACKNOWLEDGED);
     if (StoredBody.parse(row.body()).isPresent()) {
       committed(row);
@@ -37,14 +64,36 @@ final class ProducerFlow {
       report.count(Count.ACCEPTED);
     }
     var event = StoredEvent.read(report, row.place(), row.event(), row.body());
+    if (row.place().seq() <= baseSeq) {
+      // A refill stores the base as an event.
+      event
+          .filter(step -> !step.kind().isBase())
+          .ifPresent(_ ->
+              report.add(
+                  Kind.BELOW_BASE,
+                  row.place().toString(),
+                  "the outbox has %s, but the flow is deleted up to seq %d"
+                      .formatted(row.event(), baseSeq)));
+      return;
+    }
     var before = fold;
-    fold = event.flatMap(step -> before.flatMap(stood -> stood.afterCommit(step, types)));
+    fold = event.flatMap(step -> before.flatMap(stood -> after(stood, step)));
     if (event.isPresent() && before.isPresent() && fold.isEmpty()) {
       report.add(
           Kind.ILLEGAL_STEP,
           row.place().toString(),
           "%s cannot follow %s".formatted(row.body(), before.get()));
     }
+  }
+
+  private Optional<Fold> after(Fold stood, Event event) {
+    var base = Base.of(event);
+    if (base.isEmpty()) {
+      return stood.afterCommit(event, types);
+    }
+    hasDeleted = true;
+    report.count(Count.DELETED_AT_PRODUCER, event.seq() - stood.seq());
+    return stood.jump(base.get());
   }
 
   /** Compares with the flow's row; of a flow whose events are at fault nothing more is said. */
@@ -61,13 +110,12 @@ final class ProducerFlow {
                 "the row has %s, but its events give %s".formatted(text(row), text(expected))));
   }
 
-  /** A row that has no history is older than that, and needs none. */
   private Optional<FlowRow> row(Fold stands, Optional<String> history) {
     if (stands.seq() == 0) {
       return Optional.empty();
     }
     var standing = stands.standing();
-    var digest = history.map(_ -> stands.history().text());
+    var digest = stands.expectedHistory(history);
     return Optional.of(
         new FlowRow(
             flow, stands.seq(), standing.state(), standing.amount(), digest, stands.type()));

@@ -45,7 +45,11 @@ public final class Report {
     BLOCKED,
     APPLIED,
     VOIDED,
-    ACKNOWLEDGED
+    ACKNOWLEDGED,
+    /** Events that the producer's bases stand in for. */
+    DELETED_AT_PRODUCER,
+    /** The same at the consumer, which never had them if it started at a base. */
+    DELETED_AT_CONSUMER
   }
 
   /** Several reports as one. */
@@ -93,7 +97,11 @@ public final class Report {
   }
 
   void count(Count what) {
-    counts.merge(what, 1L, Long::sum);
+    count(what, 1);
+  }
+
+  void count(Count what, long number) {
+    counts.merge(what, number, Long::sum);
   }
 
   /** The faults that are told one by one. */
@@ -154,6 +162,7 @@ public final class Report {
           ", %d accepted, %d quarantined"
               .formatted(counted(Count.ACCEPTED), counted(Count.QUARANTINED));
       lines.add(sides.contains(Side.RELAY) || counted(Count.ACCEPTED) > 0 ? line + relay : line);
+      deleted("producer", Count.DELETED_AT_PRODUCER).ifPresent(lines::add);
     }
     if (sides.contains(Side.CONSUMER)) {
       lines.add(
@@ -163,7 +172,15 @@ public final class Report {
                   counted(Count.APPLIED),
                   counted(Count.PENDING),
                   counted(Count.BLOCKED)));
+      deleted("consumer", Count.DELETED_AT_CONSUMER).ifPresent(lines::add);
     }
     return lines;
+  }
+
+  private Optional<String> deleted(String side, Count count) {
+    return Optional.of(counted(count))
+        .filter(events -> events > 0)
+        .map(events ->
+            "%s: %d deleted; their flows are checked from their bases".formatted(side, events));
   }
 }

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.EventReader.Reading.NotAnEvent;
 import dev.inorder.event.EventReader.Reading.Read;
+import dev.inorder.event.StoredBody;
 import java.util.Optional;
 
 /** Reads the bodies that the databases keep. */
@@ -29,6 +31,10 @@ final class StoredEvent {
         };
     report.add(Kind.OTHER_BODY, place.toString(), id + " " + what);
     return Optional.empty();
+  }
+
+  static boolean isBase(String body) {
+    return StoredBody.parse(body).flatMap(Base::of).isPresent();
   }
 
   private static boolean isOf(Event event, Place place, String id) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.inorder.check.rows.Ledger;
+import dev.inorder.event.Kind;
 import dev.inorder.storage.FrozenDatabase;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,11 @@ record StoredSubscription(
     return !kinds.isEmpty() && starts.isObject();
   }
 
+  /** No wildcard matches an erasure or a base. */
   boolean matches(String kind) {
+    if (Kind.parse(kind).filter(Kind::isReserved).isPresent()) {
+      return kinds.contains(kind);
+    }
     return kinds.stream()
         .anyMatch(pattern ->
             pattern.endsWith("*")

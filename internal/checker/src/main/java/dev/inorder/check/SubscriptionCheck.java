@@ -3,6 +3,7 @@ package dev.inorder.check;
 import static dev.inorder.check.Sources.text;
 
 import dev.inorder.check.Fault.Kind;
+import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.Ledger;
 import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.storage.FrozenDatabase;
@@ -47,9 +48,16 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
             UNION ALL SELECT subscription, flow_id, seq, NULL, 'the event at the cursor' FROM subscription_cursor
           ) AS kept ON kept.subscription = own.id
           LEFT JOIN effect ON effect.flow_id = kept.flow_id AND effect.seq = kept.seq
-          WHERE effect.position IS NULL OR voided_to IS NOT NULL OR effect.position > fed
-          OR effect.position <> kept.position ORDER BY 1, 2\
+          WHERE (effect.position IS NULL OR voided_to IS NOT NULL OR effect.position > fed
+          OR effect.position <> kept.position)
           """;
+
+  /** A cursor, which has no position, outlives its effect. A queued event must not. */
+  private static final String AND_NO_CURSOR_BELOW_BASE =
+      """
+      AND (kept.position IS NOT NULL OR NOT EXISTS (
+        SELECT 1 FROM projection WHERE projection.flow_id = kept.flow_id AND kept.seq <= base_seq))\
+      """;
 
   private static final String HANDLED_BUT_QUEUED =
       OWN
@@ -120,8 +128,11 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
   }
 
   private void run() {
+    boolean hasBases = BaseRow.isSupported(source);
     find(Kind.SUBSCRIPTION_UNLIKE_EFFECTS, FEED_PAST_EFFECTS);
-    find(Kind.SUBSCRIPTION_UNLIKE_EFFECTS, ROWS_UNLIKE_EFFECTS);
+    find(
+        Kind.SUBSCRIPTION_UNLIKE_EFFECTS,
+        ROWS_UNLIKE_EFFECTS + (hasBases ? AND_NO_CURSOR_BELOW_BASE : "") + " ORDER BY 1, 2");
     find(Kind.HANDLED_BUT_QUEUED, HANDLED_BUT_QUEUED);
     find(Kind.STRANDED, STRANDED);
     if (!subscription.isReadable()) {

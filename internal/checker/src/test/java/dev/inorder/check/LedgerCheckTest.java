@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.check.Answered.Committed;
 import dev.inorder.check.Answered.Refused;
+import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Report.Count;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.store.ConsumerSchema;
+import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.producer.outbox.SqlOutboxArchive;
@@ -57,7 +59,7 @@ class LedgerCheckTest {
     assertThat(report.faults()).isEmpty();
     assertThat(report.isInOrder()).isTrue();
     assertThat(Arrays.stream(Count.values()).map(report::counted))
-        .containsExactly(3L, 7L, 5L, 1L, 5L, 1L, 0L, 4L, 0L, 0L);
+        .containsExactly(3L, 7L, 5L, 1L, 5L, 1L, 0L, 4L, 0L, 0L, 0L, 0L);
     assertThat(report.lines())
         .containsExactly(
             "producer: 3 flows, 7 committed, 5 accepted, 1 quarantined",
@@ -69,8 +71,22 @@ class LedgerCheckTest {
   void flowsThatAreOlderThanTheirHistoryAreInOrder() throws Exception {
     Databases.change(databases.producer(), "UPDATE flow SET history = NULL");
     Databases.change(databases.consumer(), "ALTER TABLE projection DROP COLUMN history");
-    Databases.change(databases.consumer(), "DROP TABLE projection_data");
+    Databases.change(databases.consumer(), "DROP TABLE projection_data; DROP TABLE deletion");
+    Databases.change(databases.producer(), "DROP TABLE flow_base; DROP TABLE deletion");
     assertThat(databases.check().isInOrder()).isTrue();
+  }
+
+  @Test
+  void flowIsCheckedFromItsBaseAndNothingMayStayBelowIt() throws Exception {
+    Databases.change(
+        databases.producer(), "INSERT INTO flow_base VALUES ('A', 1, 1, 0, 'reserved', NULL)");
+    assertThat(databases.check().faults()).extracting(Fault::kind).containsExactly(Kind.BELOW_BASE);
+
+    Databases.change(databases.producer(), "DELETE FROM outbox WHERE event_id = 'A1'");
+    var deleted = new Answered.Committed(new EventId("A1"), Digest.of("{}"));
+    var lost = new Answered.Committed(new EventId("L1"), Digest.of("{}"));
+    assertThat(databases.check(List.of(deleted, deleted)).faults()).isEmpty();
+    assertThat(databases.check(List.of(deleted, lost)).count(Kind.ANSWERED_AND_LOST)).isOne();
   }
 
   @Test
@@ -184,7 +200,7 @@ class LedgerCheckTest {
           UPDATE projection SET last_seq = 2 WHERE flow_id = 'A'                        | PROJECTION_UNLIKE_EFFECTS A
           UPDATE projection SET state = 'confirmed' WHERE flow_id = 'A'                 | PROJECTION_UNLIKE_EFFECTS A
           DELETE FROM projection WHERE flow_id = 'A'                                    | PROJECTION_UNLIKE_EFFECTS A
-          INSERT INTO projection VALUES ('C', 1, 'reserved', 3, 3, NULL, NULL)                | PROJECTION_UNLIKE_EFFECTS C
+          INSERT INTO projection (flow_id, last_seq, state, held, amount) VALUES ('C', 1, 'reserved', 3, 3)                | PROJECTION_UNLIKE_EFFECTS C
           UPDATE projection SET history = 'sha256:0' WHERE flow_id = 'A'                | PROJECTION_UNLIKE_EFFECTS A
           """)
   void aFaultOfTheConsumerIsFound(String planted, String found) throws Exception {

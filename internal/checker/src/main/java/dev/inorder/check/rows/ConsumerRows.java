@@ -30,6 +30,9 @@ public final class ConsumerRows {
   private static final String TYPE_AND_DATA =
       "type, (SELECT coalesce(data, '') FROM projection_data WHERE flow_id = projection.flow_id)";
 
+  private static final String OVERRULED =
+      "SELECT 1 FROM act WHERE flow_id = ? AND act IN ('void', 'acknowledge')";
+
   private ConsumerRows() {}
 
   /** A row of {@code inbox}. */
@@ -69,6 +72,12 @@ public final class ConsumerRows {
   /** Merged data is compared and shown by its digest; it is empty after an overflow. */
   public static String dataDigest(String data) {
     return data.isEmpty() ? "over the limit" : Digest.of(data).value();
+  }
+
+  /** Whether an operator has voided an event of the flow, or kept one against the producer's. */
+  public static boolean isOverruled(FrozenDatabase database, String flow) {
+    return database.hasColumn("act", "flow_id")
+        && database.find(OVERRULED, _ -> true, flow).isPresent();
   }
 
   public static Ledger<InboxRow> inbox(FrozenDatabase database) {

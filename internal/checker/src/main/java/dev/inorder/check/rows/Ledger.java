@@ -58,6 +58,11 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
     return rows.flatMap(Rows::present).map(place);
   }
 
+  /** The next row, which stays the next. */
+  public Optional<T> peek() {
+    return rows.flatMap(Rows::present);
+  }
+
   /** Takes the next row if it belongs there. */
   public Optional<T> take(Place there) {
     var row = rows.flatMap(Rows::present).filter(present -> place.apply(present).equals(there));
