@@ -78,12 +78,20 @@ public final class SchemaCommand implements Callable<Integer> {
       description = "For a node: let this role append and take events in SQL. Repeatable.")
   private List<String> applications = new ArrayList<>();
 
+  @Option(
+      names = "--eraser",
+      paramLabel = "ROLE",
+      description =
+          "For a node: let this role erase flows with outbox.erase, which --app does not allow. Repeatable.")
+  private List<String> erasers = new ArrayList<>();
+
   @Mixin private NodeOption node = new NodeOption();
 
   @Override
   public Integer call() {
     grantees.forEach(role -> requireRole("--grant", role));
     applications.forEach(role -> requireRole("--app", role));
+    erasers.forEach(role -> requireRole("--eraser", role));
     var out = command.commandLine().getOut();
     out.print(word.map(this::serviceScript).orElseGet(this::nodeScript));
     if (out.checkError() || System.out.checkError()) {
@@ -115,7 +123,9 @@ public final class SchemaCommand implements Callable<Integer> {
             file.outboxSchema(),
             script ->
                 script.createOrUpgrade(
-                    List.of(), new Callers(applications, List.of("append", "append_validated"))))
+                    List.of(),
+                    new Callers(applications, List.of("append", "append_validated")),
+                    new Callers(erasers, List.of("erase"))))
         + "\n"
         + withScript(
             Service.CONSUMER,
@@ -135,6 +145,10 @@ public final class SchemaCommand implements Callable<Integer> {
         };
     if (!applications.isEmpty()) {
       throw wrongUse("--app applies only to a node's script, which takes no SERVICE");
+    }
+    if (!erasers.isEmpty()) {
+      throw wrongUse(
+          "--eraser applies only to a node's script; for a producer, GRANT EXECUTE ON FUNCTION outbox.erase to the role");
     }
     var first = name.orElseGet(() -> defaultSchema(service));
     requireName("--schema", first);

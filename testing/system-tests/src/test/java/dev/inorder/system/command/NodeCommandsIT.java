@@ -103,7 +103,7 @@ class NodeCommandsIT {
     write(ON_SERVER);
     sql(owner, run("schema", "--grant=service", "--app=app").ok());
     write(ON_SERVER + LATER_UPSTREAM);
-    var script = run("schema", "--grant=service", "--app=app").ok();
+    var script = run("schema", "--grant=service", "--app=app", "--eraser=worker").ok();
     sql(owner, script);
     sql(owner, script);
 
@@ -114,6 +114,9 @@ class NodeCommandsIT {
           .until(
               () -> sql(as("worker", owner), "SELECT source FROM inbox.take('ship')"),
               List.of("order-desk")::equals);
+      assertThatThrownBy(() -> sql(as("app", owner), "SELECT outbox.erase('A')"))
+          .hasMessageContaining("permission denied for function erase");
+      assertThat(sql(as("worker", owner), "SELECT outbox.erase('A')")).containsExactly("2");
     }
     assertThat(sql(owner, "SELECT nspname FROM pg_namespace WHERE nspname ~ 'box'"))
         .containsExactlyInAnyOrder("outbox", "inbox", "inbox_order_desk", "inbox_stock");

@@ -195,7 +195,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
    *
    * @param others the schemas of the additional sources to create
    */
-  public String createOrUpgrade(List<String> others, Callers callers) {
+  public String createOrUpgrade(List<String> others, Callers... callers) {
     var body = new ArrayList<>(List.of(check(Requirements.UNICODE), eachSource(others)));
     body.add(setFirstSchema("CASE WHEN place = first_schema THEN '' ELSE first_schema END"));
     body.addAll(List.of(check(Ddl.foreignSource("place")), CREATE_SCHEMA, ENTER_SCHEMA));
@@ -206,9 +206,10 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
         migrateAndGrant(
             0, version -> when("coalesce(installed.version, 0) < " + version, migration(version))));
     body.add("END LOOP;");
-    if (!callers.roles.isEmpty()) {
-      body.add(GRANT_FUNCTIONS.formatted(literals(callers.roles), literals(callers.functions)));
-    }
+    Stream.of(callers)
+        .filter(each -> !each.roles.isEmpty())
+        .forEach(each ->
+            body.add(GRANT_FUNCTIONS.formatted(literals(each.roles), literals(each.functions))));
     return frame(
         "creates or upgrades to schema version " + schema.version(),
         "Generate and run it again after an upgrade or a new upstream.",
