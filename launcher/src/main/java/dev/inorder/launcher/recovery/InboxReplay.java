@@ -1,47 +1,25 @@
 package dev.inorder.launcher.recovery;
 
-import static dev.inorder.launcher.terminal.CommandFailed.refused;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.event.Kind;
-import dev.inorder.event.Limits;
 import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
-import dev.inorder.launcher.flow.FlowCommand;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.Output;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** Commits the events in one consumer's inbox at a restored producer, with their flow types. */
+/** Finds the events that one consumer has and a restored producer lacks, and recommits them. */
 final class InboxReplay {
-  private static final Query ADVANCE = new Query("/flows/advance");
-  private static final int BATCH_BYTES = Limits.BATCH_BYTES / 4;
-  private static final int REFUSALS_SHOWN = 10;
-
-  private static final int FLOWS_REMEMBERED = 1_000;
-
   private final Server producer;
   private final Holder holder;
-  private final TypeCopy types;
+  private final Recommit recommit;
 
-  /** By flow, the seq up to which a reader's events may be its own and not the producer's. */
-  private final Map<String, Long> acknowledged = new HashMap<>();
+  private boolean isInboxRead;
 
-  private long committed;
-
-  // These describe the current pass only.
-  private final List<String> refusedIds = new ArrayList<>();
-  private final Map<String, Long> refusedAfterSeq = new HashMap<>();
-  private long refused;
-  private String firstCause = "";
+  /** Whether the last pass found something to recommit, which the next one must confirm. */
+  private boolean wasAhead;
 
   /**
    * A consumer that may have events which the producer lost.
@@ -52,24 +30,23 @@ final class InboxReplay {
     String title() {
       return reader.map("reader "::concat).orElse("the consumer");
     }
+
+    /** In order of arrival, without the archive. */
+    Query inbox() {
+      return new Query("/inbox").with("source", source);
+    }
+
+    /** In seq order, with the archive. */
+    Query inbox(String flow, long afterSeq) {
+      var all = inbox().with("flow_id", flow);
+      return afterSeq == 0 ? all : all.with("after_seq", afterSeq);
+    }
   }
 
   InboxReplay(Server producer, Holder holder, Output output) {
     this.producer = producer;
     this.holder = holder;
-    this.types = new TypeCopy(producer, holder, output);
-    if (holder.reader.isPresent()) {
-      holder
-          .consumer
-          .pages(new Query("/acts").with("source", holder.source), Long.MAX_VALUE)
-          .forEach(page ->
-              page.path("items")
-                  .valueStream()
-                  .filter(act -> act.path("act").asText().equals("acknowledge"))
-                  .forEach(act ->
-                      acknowledged.merge(
-                          act.path("flow_id").asText(), act.path("seq").asLong(), Math::max)));
-    }
+    this.recommit = new Recommit(producer, holder, output);
   }
 
   Holder holder() {
@@ -77,29 +54,36 @@ final class InboxReplay {
   }
 
   long committed() {
-    return committed;
+    return recommit.events();
   }
 
   /**
    * Recommits from all of them. An inbox is in order of arrival, and another may have the events
-   * that it has archived, so an event that was refused gets another pass. A reader that has
-   * acknowledged conflicts goes last, because the others may have the original events.
+   * that it has deleted, so an event that was refused gets another pass. A reader that has
+   * acknowledged conflicts goes last, because the others may have the original events. Bases are
+   * committed only after a pass in which nobody had a further event.
    *
    * @throws CommandFailed if events remain that the producer refuses
    */
   static void run(List<InboxReplay> replays) {
     var open =
         replays.stream()
-            .sorted(Comparator.comparing(each -> !each.acknowledged.isEmpty()))
+            .sorted(Comparator.comparing(each -> each.recommit.hasAcknowledged()))
             .toList();
     long before;
     do {
-      before = total(replays);
-      open.forEach(InboxReplay::pass);
-      open = open.stream().filter(each -> each.refused > 0).toList();
-    } while (!open.isEmpty() && total(replays) > before);
-    if (!open.isEmpty()) {
-      throw open.getFirst().refusal(total(replays));
+      before = progress(replays);
+      var bases = new BaseOffers();
+      open.forEach(each -> each.pass(bases));
+      if (progress(replays) == before) {
+        open.forEach(each -> each.commitBases(bases));
+      }
+      open = open.stream().filter(each -> each.wasAhead || each.recommit.hasRefusals()).toList();
+    } while (!open.isEmpty() && progress(replays) > before);
+    for (var replay : open) {
+      if (replay.recommit.hasRefusals()) {
+        throw replay.recommit.refusal(total(replays));
+      }
     }
   }
 
@@ -107,177 +91,99 @@ final class InboxReplay {
     return replays.stream().mapToLong(InboxReplay::committed).sum();
   }
 
-  /**
-   * A typed flow can have any number of events that overtook others, so it is first read in seq
-   * order.
-   */
-  private void pass() {
-    Map.copyOf(refusedAfterSeq)
-        .forEach((flow, seq) -> replay(inbox().with("flow_id", flow).with("after_seq", seq)));
-    refused = 0;
-    refusedIds.clear();
-    refusedAfterSeq.clear();
-    replay(inbox());
+  static long flowsFromBase(List<InboxReplay> replays) {
+    return replays.stream()
+        .flatMap(each -> each.recommit.flowsFromBase().stream())
+        .distinct()
+        .count();
   }
 
-  private Query inbox() {
-    return new Query("/inbox").with("source", holder.source);
-  }
-
-  private CommandFailed refusal(long recommitted) {
-    return refused(
-        ("the producer rejected %d of %s's events, such as %s (first error: %s), and recommitted %d other events; resolve"
-                + " them (see docs/operations.md) and run resume again, or use %s--as-it-is to resume without them")
-            .formatted(
-                refused,
-                holder.title(),
-                String.join(", ", refusedIds),
-                firstCause,
-                recommitted,
-                holder.reader.map("--without %s or "::formatted).orElse("")));
-  }
-
-  private void replay(Query events) {
-    holder.consumer.pages(events, Long.MAX_VALUE).forEach(this::replay);
-  }
-
-  private void replay(JsonNode page) {
-    List<JsonNode> batch = new ArrayList<>();
-    int batchBytes = 0;
-    for (var item : page.path("items")) {
-      var advance = toAdvance(item);
-      type(advance).ifPresent(types::copy);
-      batch.add(item);
-      batchBytes += ExactJson.compact(advance).getBytes(UTF_8).length;
-      if (batchBytes >= BATCH_BYTES) {
-        commit(batch);
-        batch.clear();
-        batchBytes = 0;
-      }
-    }
-    if (!batch.isEmpty()) {
-      commit(batch);
-    }
-  }
-
-  /** Rewrites an inbox item's event in place. */
-  private static JsonNode toAdvance(JsonNode item) {
-    var advance = (ObjectNode) item.path("event");
-    return advance.put("expected_seq", advance.remove("seq").asLong() - 1);
+  private static long progress(List<InboxReplay> replays) {
+    return total(replays) + replays.stream().mapToLong(each -> each.recommit.bases()).sum();
   }
 
   /**
-   * A producer that was rolled back unnoticed may have given seqs to other events. A lost event
-   * must not follow those, so the batch is first sent in the way that commits nothing.
+   * A typed flow can have any number of events that overtook others, so one with refusals is first
+   * read in seq order. The inbox as a whole has what is not applied yet, and shows conflicts. Only
+   * the flows that are ahead after it cost a request each.
    */
-  private void commit(List<JsonNode> batch) {
-    var known = send(batch, ADVANCE);
-    Map<String, Long> forks = new HashMap<>();
-    List<JsonNode> sent = new ArrayList<>();
-    for (int i = 0; i < known.size(); i++) {
-      var item = batch.get(i);
-      if (!known.get(i).has("code")) {
-        count(item, known.get(i));
-        continue;
-      }
-      long fork = forks.computeIfAbsent(flow(item), this::forkedSeq);
-      if (seq(item) <= fork) {
-        sent.add(item);
-      } else {
-        noteRefusal(item, "the producer has another event at seq %d of its flow".formatted(fork));
-      }
+  private void pass(BaseOffers bases) {
+    boolean needsInbox = !isInboxRead || recommit.hasRefusals();
+    isInboxRead = true;
+    wasAhead = false;
+    recommit.refusedAfterSeq().forEach((flow, seq) -> replay(holder.inbox(flow, seq), bases));
+    recommit.flush();
+    recommit.forgetRefusals();
+    if (needsInbox) {
+      replay(holder.inbox(), bases);
+      recommit.flush();
     }
-    var results = send(sent, ADVANCE.with("recovered", true));
-    for (int i = 0; i < results.size(); i++) {
-      count(sent.get(i), results.get(i));
-    }
+    FlowsAhead.forEach(producer, holder, (projection, seq) -> catchUp(projection, seq, bases));
+    recommit.flush();
   }
 
-  /** The producer's last seq of the flow if the holder has another event there, else no limit. */
-  private long forkedSeq(String flow) {
-    long last =
-        producer
-            .find(Query.of("/flows/", flow))
-            .map(found -> found.path("seq").asLong())
-            .orElse(0L);
-    if (last > 0) {
-      var query = inbox().with("flow_id", flow).with("after_seq", last - 1);
-      for (var item : holder.consumer.list(query, 1)) {
-        if (toAdvance(item).path("expected_seq").asLong() == last - 1
-            && isRefused(item, send(List.of(item), ADVANCE).getFirst())) {
-          return last;
+  /** An applied base event is offered by {@link #catchUp}, if the producer needs it. */
+  private void replay(Query events, BaseOffers bases) {
+    for (var page : holder.consumer.pages(events, Long.MAX_VALUE)) {
+      for (var item : page.path("items")) {
+        var event = item.path("event");
+        if (!Recommit.isBase(event)) {
+          recommit.add(item);
+        } else if (!item.path("state").asText().equals("applied")
+            && seq(event) > recommit.committedSeq(event.path("flow_id").asText())) {
+          isInboxRead = false;
+          wasAhead = true;
+          bases.add(this, event);
         }
       }
     }
-    return Long.MAX_VALUE;
   }
 
-  private List<JsonNode> send(List<JsonNode> items, Query query) {
-    if (items.isEmpty()) {
-      return List.of();
+  /** Recommits the events that follow the producer's last one, up to a base or a hole. */
+  private void catchUp(JsonNode projection, long committed, BaseOffers bases) {
+    wasAhead = true;
+    if (offerBase(projection, committed, bases)) {
+      return;
     }
-    var body = ExactJson.MAPPER.createObjectNode();
-    items.stream().map(item -> item.get("event")).forEach(body.putArray("advances")::add);
-    return producer.post(query, body).body().path("results").valueStream().toList();
-  }
-
-  private static String flow(JsonNode item) {
-    return item.at("/event/flow_id").asText();
-  }
-
-  private static long seq(JsonNode item) {
-    return item.at("/event/expected_seq").asLong() + 1;
-  }
-
-  private void count(JsonNode item, JsonNode result) {
-    if (result.path("result").asText().equals("committed")) {
-      committed++;
-    } else if (isRefused(item, result)) {
-      noteRefusal(item, result.path("code").asText() + ", " + result.path("detail").asText());
-    }
-  }
-
-  private boolean isRefused(JsonNode item, JsonNode result) {
-    return result.has("code") && !isSettled(item, result);
-  }
-
-  /**
-   * Whether the producer needs no copy of a refused event: it has one, or an operator decided so.
-   */
-  private boolean isSettled(JsonNode item, JsonNode result) {
-    if (item.has("voided") || result.path("code").asText().equals("damaged_event")) {
-      return true;
-    }
-    long seq = seq(item);
-    if (seq <= acknowledged.getOrDefault(flow(item), 0L)) {
-      return true;
-    }
-    return result.path("current_seq").asLong(seq) >= seq
-        && producer
-            .find(Query.of("/flows/", flow(item)))
-            .filter(flow ->
-                item.has("damaged")
-                    ? flow.path("seq").asLong() >= seq
-                    : FlowCommand.isAcknowledged(flow, seq))
-            .isPresent();
-  }
-
-  /** Empty also for a damaged event, which has no kind. */
-  private static Optional<String> type(JsonNode advance) {
-    return Kind.parse(advance.path("kind").asText()).flatMap(Kind::type);
-  }
-
-  private void noteRefusal(JsonNode item, String cause) {
-    var advance = item.path("event");
-    if (type(advance).isPresent() && refusedAfterSeq.size() < FLOWS_REMEMBERED) {
-      refusedAfterSeq.merge(
-          advance.path("flow_id").asText(), advance.path("expected_seq").asLong(), Math::min);
-    }
-    if (++refused <= REFUSALS_SHOWN) {
-      refusedIds.add(advance.path("event_id").asText());
-      if (refused == 1) {
-        firstCause = advance.has("kind") ? cause : "its body is damaged";
+    var flow = projection.path("flow_id").asText();
+    long reached = committed;
+    for (var page : holder.consumer.pages(holder.inbox(flow, committed), Long.MAX_VALUE)) {
+      for (var item : page.path("items")) {
+        var event = item.path("event");
+        if (Recommit.isBase(event)) {
+          bases.add(this, event);
+          return;
+        }
+        reached += seq(event) == reached + 1 ? 1 : 0;
+        recommit.add(item);
       }
     }
+    if (reached < projection.path("last_seq").asLong()) {
+      // The consumer has deleted events since it listed the flow.
+      offerBase(
+          holder.consumer.get(Query.of("/projection/", flow).with("source", holder.source)),
+          reached,
+          bases);
+    }
+  }
+
+  private boolean offerBase(JsonNode projection, long committed, BaseOffers bases) {
+    var event = projection.at("/base/event");
+    if (seq(event) <= committed) {
+      return false;
+    }
+    bases.add(this, event);
+    return true;
+  }
+
+  private void commitBases(BaseOffers bases) {
+    bases
+        .of(this)
+        .forEach(event -> recommit.add(ExactJson.MAPPER.createObjectNode().set("event", event)));
+    recommit.flush();
+  }
+
+  private static long seq(JsonNode event) {
+    return event.path("seq").asLong();
   }
 }

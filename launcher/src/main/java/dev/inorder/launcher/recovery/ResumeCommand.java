@@ -23,7 +23,7 @@ public @Command(
     description = {
       "A restored producer rejects new events, because the consumer may already have other events at"
           + " the same seqs. This command recommits the consumer's events at the producer, with their"
-          + " flow types, and then resumes it.",
+          + " flow types, and then resumes it. Where every consumer has deleted a lost event, the flow continues from a consumer's base.",
       "With readers, it waits for each to fetch, and recommits from every one that is ahead. Start them all first:"
           + " a reader that was added after the backup is known only once it fetches.",
       "Exit code 1 if a reader is missing or some events cannot be recommitted; the producer is not resumed then."
@@ -36,7 +36,7 @@ public @Command(
       names = "--as-it-is",
       description =
           "Resume without recovering events from the consumer. If the consumer is ahead in a flow, it"
-              + " rejects that flow's next event, and the flow is quarantined.")
+              + " rejects that flow's next event, and the flow is quarantined. A consumer that has deleted events must be emptied.")
   private boolean isAsItIs;
 
   @Mixin private ResumeReaders readers = new ResumeReaders();
@@ -57,10 +57,16 @@ public @Command(
       output.print(epoch, () -> List.of("Nothing to resume: the producer was not restored."));
       return ExitCode.DONE.code();
     }
+    if (isAsItIs || readers.excludesAny()) {
+      output.warn(
+          "a consumer that is left out and has deleted events (by retention or erasure) takes new events at those"
+              + " seqs for duplicates and drops them; if it is ahead of the producer, empty its database before it receives more");
+    }
     List<InboxReplay> replays = isAsItIs ? List.of() : recover(epoch.path("source").asText());
     var next =
         (ObjectNode) servers.producer().post(new Query("/epoch"), actor.request(reason)).body();
     next.put("recovered", InboxReplay.total(replays));
+    next.put("flows_recovered_from_base", InboxReplay.flowsFromBase(replays));
     for (var replay : replays) {
       replay
           .holder()
@@ -136,6 +142,12 @@ public @Command(
         lines.add(
             "Recommitted %d events from %s's inbox."
                 .formatted(each.committed(), each.holder().title())));
+    long fromBase = InboxReplay.flowsFromBase(replays);
+    if (fromBase > 0) {
+      lines.add(
+          "Recovered %d flows from a base, because no consumer has their lost events any more."
+              .formatted(fromBase));
+    }
     if (replays.isEmpty() && !isAsItIs) {
       lines.add("Recommitted nothing: no included reader is ahead of the producer.");
     }

@@ -35,7 +35,7 @@ final class ResumeReaders {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Recover nothing from this reader, or with relay, from the relay's consumer. Repeatable.")
+          "Recover nothing from this reader, or with relay, from the relay's consumer. If it is ahead and has deleted events, it must be emptied. Repeatable.")
   private List<String> without = new ArrayList<>();
 
   @Option(
@@ -50,6 +50,10 @@ final class ResumeReaders {
 
   boolean excludes(String name) {
     return without.contains(name);
+  }
+
+  boolean excludesAny() {
+    return !without.isEmpty();
   }
 
   /** Waits until every known reader has fetched, or the time is up. */

@@ -3,11 +3,7 @@ package dev.inorder.node.feed;
 import static dev.inorder.node.feed.CommandRun.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
-import dev.inorder.producer.store.ProducerSchema;
-import dev.inorder.storage.service.Migration;
-import dev.inorder.storage.service.Storage;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
@@ -151,32 +147,8 @@ class DatabaseCommandsTest extends Network {
     assertThat(at(payments, "check").ok()).contains("4 in the inbox");
   }
 
-  /** The command runs these two migrations from the services' jars. */
-  private static void migrate(TestNode node) throws SQLException {
-    node.stop();
-    var url = newDatabase("template1");
-    var data = node.folder.resolve("data/" + node.name);
-    new Migration(ProducerSchema.SQLITE, ProducerSchema.POSTGRES)
-        .run(
-            new Storage.LocalFile(data.resolve("producer.db")),
-            new Storage.Server(url + "&currentSchema=outbox"),
-            _ -> {});
-    new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES)
-        .run(
-            new Storage.LocalFile(data.resolve("consumer.db")),
-            new Storage.Server(url + "&currentSchema=inbox"),
-            _ -> {});
-    node.useDatabase(url);
-  }
-
   private static CommandRun checkWithRuns(TestNode node, String runs) throws SQLException {
     node.inOutbox("DELETE FROM feed_run; INSERT INTO feed_run VALUES " + runs);
     return at(node, "check");
-  }
-
-  private static String producerDb(TestNode node) {
-    return node.database()
-        .map(url -> url + "&currentSchema=outbox")
-        .orElse(node.folder.resolve("data/" + node.name + "/producer.db").toString());
   }
 }

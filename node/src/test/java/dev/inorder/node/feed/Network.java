@@ -3,8 +3,12 @@ package dev.inorder.node.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.producer.store.ProducerSchema;
+import dev.inorder.storage.service.Migration;
+import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +98,30 @@ abstract class Network {
       }
       return node.restart();
     };
+  }
+
+  /** The command runs these two migrations from the services' jars. */
+  static void migrate(TestNode node) throws SQLException {
+    node.stop();
+    var url = newDatabase("template1");
+    var data = node.folder.resolve("data/" + node.name);
+    new Migration(ProducerSchema.SQLITE, ProducerSchema.POSTGRES)
+        .run(
+            new Storage.LocalFile(data.resolve("producer.db")),
+            new Storage.Server(url + "&currentSchema=outbox"),
+            _ -> {});
+    new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES)
+        .run(
+            new Storage.LocalFile(data.resolve("consumer.db")),
+            new Storage.Server(url + "&currentSchema=inbox"),
+            _ -> {});
+    node.useDatabase(url);
+  }
+
+  static String producerDb(TestNode node) {
+    return node.database()
+        .map(url -> url + "&currentSchema=outbox")
+        .orElse(node.folder.resolve("data/" + node.name + "/producer.db").toString());
   }
 
   private static String copy(Path from, Path to) throws IOException {

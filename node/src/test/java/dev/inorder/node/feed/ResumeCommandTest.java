@@ -139,8 +139,8 @@ class ResumeCommandTest extends Network {
     // The reader would accept that token.
     assertThat(at(orders, "resume --timeout=0").exit(1))
         .contains("requires a valid token", "INORDER_READER_TOKEN_PAYMENTS");
-    assertThat(at(orders, "resume --timeout=0 --without=payments").ok())
-        .contains("Recommitted nothing", "resumed");
+    assertThat(at(orders, "resume --timeout=0 --without=payments").exit(0))
+        .contains("Recommitted nothing", "resumed", "for duplicates", "empty its database");
   }
 
   @Test

@@ -1,0 +1,226 @@
+package dev.inorder.system.api;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.consumer.inbox.SqlInboxArchive;
+import dev.inorder.consumer.store.ConsumerSchema;
+import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.storage.postgres.PostgresDatabase;
+import dev.inorder.storage.sqlite.SqliteDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Check, backup, restore and resume with a relay, after events were archived or deleted. */
+@ParameterizedClass
+@MethodSource("dev.inorder.fixtures.Engine#all")
+class RecoveryAfterDeletionTest extends CommandStack {
+  private static final String PRODUCER = "PRODUCER_DB";
+  private static final String CONSUMER = "CONSUMER_DB";
+  private static final String MARKER = "ann@personal.example";
+
+  @BeforeEach
+  void connect() {
+    register(consumer, DOOR);
+    send(consumer, "PUT /flow-types/log", "type: log", "Content-Type", "application/yaml");
+    startRelay();
+  }
+
+  @Test
+  void resumeRecommitsWhatTheConsumerHasArchived() throws Exception {
+    advanceA(1, "reserved");
+    backUp();
+    advanceA(2, "confirmed");
+    advanceA(3, "released");
+    awaitJson(consumer, "/projection/A", "'last_seq':3");
+    advance("L", "L1", "log.noted", "");
+    awaitJson(consumer, "/projection/L", "'last_seq':1");
+    stopAll();
+    archiveAtConsumer("A");
+    restore(PRODUCER);
+
+    assertThat(run(producer, "resume").ok()).contains("3 events").doesNotContain("base");
+    assertThat(check().ok()).contains("4 committed");
+  }
+
+  @Test
+  void flowsContinueFromTheirBasesAfterAnyRestore() throws Exception {
+    advance("D", "D1", "door.opened", ",\"payload\":{\"n\":1}");
+    awaitJson(consumer, "/projection/D", "'last_seq':1");
+    backUp();
+    advance("D", "D2", "door.closed", "");
+    advance("D", "D3", "door.opened", "");
+    advanceA(1, "reserved");
+    advanceA(2, "confirmed");
+    deleteAllOf("D", 3, "A", 2);
+    advance("D", "D4", "door.closed", ",\"payload\":{\"m\":2}");
+    advanceA(3, "released");
+    awaitApplied("D", 4, "A", 3);
+    assertThat(check().ok()).contains("producer: 5 deleted", "consumer: 5 deleted");
+
+    restore(PRODUCER);
+    assertThat(check().exit(1)).contains("never committed: D: the consumer has applied 4");
+    assertThat(run(producer, "resume").ok()).contains("3 events", "2 flows from a base");
+    assertThat(check().ok()).contains("producer: 4 deleted");
+
+    deleteAllOf("D", 4, "A", 3);
+    restore(CONSUMER);
+    awaitJson(consumer, "/projection/D", "history_gone");
+    awaitJson(consumer, "/projection/A", "'last_seq':3");
+    awaitJson(consumer, "/projection/L", "'last_seq':2");
+    check().ok();
+    var base = json(consumer, "/projection/D").at("/blocked/event_id").asText();
+    assertThat(act(consumer, "/inbox/" + base + "/void", "")).startsWith("200");
+    advance("D", "D5", "door.opened", "");
+    advance("D", "D6", "door.closed", "");
+    awaitApplied("D", 6, "A", 3);
+    check().ok();
+
+    stopAll();
+    update(jdbcUrl(PRODUCER), "DELETE FROM outbox WHERE event_id = 'D5'");
+    update(jdbcUrl(CONSUMER), "DELETE FROM effect WHERE event_id = 'D5'");
+    assertThat(check().exit(1)).contains("illegal transition: D 6", "applied out of order: D 6");
+  }
+
+  @Test
+  void erasedPayloadIsGoneAgainAfterRestoringEitherService() throws Exception {
+    advance("D", "D1", "door.opened", ",\"payload\":{\"mail\":\"" + MARKER + "\"}");
+    awaitJson(consumer, "/projection/D", MARKER);
+    backUp();
+    assertThat(List.of(stored(PRODUCER), stored(CONSUMER))).allMatch(all -> all.contains(MARKER));
+    advance("D", "D2", "door.closed", ",\"payload\":{\"copy\":\"" + MARKER + "\"}");
+    assertThat(act(producer, "/flows/D/erase", "")).startsWith("200");
+    assertErased();
+
+    restore(PRODUCER);
+    assertThat(run(producer, "resume").ok()).contains("1 events", "1 flows from a base");
+    assertErased();
+
+    restore(CONSUMER);
+    assertErased();
+  }
+
+  private void advanceA(int seq, String kind) {
+    var more = ",\"expected_seq\":%d,\"schema\":1,\"payload\":{\"amount\":5}".formatted(seq - 1);
+    assertThat(advance("A", "A" + seq, kind, more)).startsWith("201");
+  }
+
+  private void assertErased() throws IOException {
+    awaitJson(consumer, "/projection/D", "'erasure':'erased'");
+    awaitJson(producer, "/flows/D", "'erasure':'erased'");
+    assertThat(check().ok()).contains("producer: 2 deleted", "consumer: 2 deleted");
+    assertThat(stored(PRODUCER) + stored(CONSUMER)).doesNotContain(MARKER);
+  }
+
+  /** Runs retention until both services have deleted two flows. The newest event always stays. */
+  private void deleteAllOf(String flow, int seq, String other, int otherSeq) throws IOException {
+    awaitApplied(flow, seq, other, otherSeq);
+    advance("L", "L" + seq, "log.noted", "");
+    restartWithRetention("1s");
+    for (var base : List.of(flow + " " + seq, other + " " + otherSeq)) {
+      var parts = base.split(" ", 2);
+      awaitJson(producer, "/flows/" + parts[0], "'base':{'seq':" + parts[1]);
+      awaitJson(consumer, "/projection/" + parts[0], "'base':{'seq':" + parts[1]);
+    }
+    restartWithRetention("off");
+  }
+
+  private void awaitApplied(String flow, int seq, String other, int otherSeq) throws IOException {
+    awaitJson(consumer, "/projection/" + flow, "'last_seq':" + seq);
+    awaitJson(consumer, "/projection/" + other, "'last_seq':" + otherSeq);
+  }
+
+  private void restartWithRetention(String period) {
+    settings.put("PRODUCER_RETENTION", period);
+    settings.put("CONSUMER_RETENTION", period);
+    stopAll();
+    startAll();
+  }
+
+  private void archiveAtConsumer(String flow) {
+    var place = settings.getOrDefault(CONSUMER, "");
+    var clock = InstantSource.system();
+    try (var database =
+        engine == Engine.SQLITE
+            ? SqliteDatabase.open(Path.of(place), ConsumerSchema.SQLITE, clock, _ -> {})
+            : PostgresDatabase.open(place, ConsumerSchema.POSTGRES, clock, _ -> {})) {
+      int moved =
+          database.write(tx -> SqlInboxArchive.ARCHIVE.rules().getFirst().move(tx, List.of(flow)));
+      assertThat(moved).isPositive();
+    }
+  }
+
+  private Run check() {
+    return onDatabases("check");
+  }
+
+  private Run onDatabases(String line) {
+    return run(
+        "%s --producer-db=%s --consumer-db=%s"
+            .formatted(line, settings.get(PRODUCER), settings.get(CONSUMER)));
+  }
+
+  private void backUp() {
+    if (engine == Engine.SQLITE) {
+      onDatabases("backup " + folder.resolve("backup")).ok();
+      return;
+    }
+    for (var database : List.of(CONSUMER, PRODUCER)) {
+      var schema = schema(database);
+      PostgresServer.shared()
+          .client("pg_dump", "--schema=" + schema, "--format=custom", "--file=" + schema);
+    }
+  }
+
+  private void restore(String database) {
+    stopAll();
+    if (engine == Engine.SQLITE) {
+      var service = database.equals(PRODUCER) ? "producer" : "consumer";
+      onDatabases("restore " + service + " " + folder.resolve("backup")).ok();
+    } else {
+      PostgresServer.shared().query("DROP SCHEMA " + schema(database) + " CASCADE");
+      PostgresServer.shared().client("pg_restore", schema(database));
+    }
+    startAll();
+    if (database.equals(PRODUCER)) {
+      awaitText(producer, "/epoch", "restored");
+    }
+  }
+
+  /** Its dump, or every byte of its file and its log. */
+  private String stored(String database) throws IOException {
+    if (engine == Engine.POSTGRES) {
+      return PostgresServer.shared().client("pg_dump", "--schema=" + schema(database));
+    }
+    // Closing a file would drop this process's locks on it.
+    stopAll();
+    var bytes = new StringBuilder();
+    for (var file : List.of(folder.resolve(database), folder.resolve(database + "-wal"))) {
+      bytes.append(Files.exists(file) ? Files.readString(file, ISO_8859_1) : "");
+    }
+    startAll();
+    return bytes.toString();
+  }
+
+  private String schema(String database) {
+    return settings.getOrDefault(database, "").replaceFirst(".*currentSchema=", "");
+  }
+
+  private void stopAll() {
+    List.copyOf(running).reversed().forEach(this::shutDown);
+  }
+
+  private void startAll() {
+    producer = keep(Served.producer(folder, 1000, settings));
+    consumer = keep(Served.consumer(folder, 1000, settings));
+    startRelay();
+  }
+}
