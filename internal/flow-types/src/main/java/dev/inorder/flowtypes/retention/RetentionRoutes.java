@@ -50,7 +50,9 @@ public record RetentionRoutes(Deleting deleting, InstantSource clock) {
     var period =
         Optional.ofNullable(request.query().get(RETENTION))
             .map(text ->
-                Durations.parse(text).orElseThrow(() -> Request.invalid(RETENTION, Durations.RULE)))
+                Durations.parse(text)
+                    .orElseThrow(
+                        () -> Request.invalid(RETENTION, "must be " + Durations.ruleFor(text))))
             .or(deleting::period);
     var from =
         Optional.ofNullable(request.query().get(Paging.CURSOR))
