@@ -1,5 +1,7 @@
 package dev.inorder.launcher.flow;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.client.ExactJson;
@@ -31,10 +33,11 @@ final class SourceTimeline implements Supplier<List<JsonNode>> {
 
   /**
    * The last page has no cursor after it, so it is read again without the effects that were seen.
+   * Retention may delete some of those meanwhile, so counting them is not enough.
    */
   private Optional<String> cursor = Optional.empty();
 
-  private int seen;
+  private Set<JsonNode> seen = Set.of();
   private Set<JsonNode> stalls = Set.of();
 
   SourceTimeline(Server consumer, String source, Optional<String> flow) {
@@ -71,12 +74,12 @@ final class SourceTimeline implements Supplier<List<JsonNode>> {
     var effects =
         page.path("items")
             .valueStream()
-            .skip(seen)
+            .filter(effect -> !seen.contains(effect))
             .map(effect -> entry(effect.has("voided") ? "voided" : "applied", effect))
             .toList();
     var next = Optional.ofNullable(page.path("next_cursor").textValue());
     isAtEnd = next.isEmpty();
-    seen = isAtEnd ? page.path("items").size() : 0;
+    seen = isAtEnd ? page.path("items").valueStream().collect(toSet()) : Set.of();
     cursor = isAtEnd ? cursor : next;
     return effects;
   }
