@@ -122,7 +122,7 @@ function where(flow) {
   const { explain, ledgers, processing } = flow;
   if (look(flow) === 'unhandled') return `event ${explain.unhandled.seq} is not handled`;
   const seq = processing.waiting_for ?? explain.seq;
-  if (seq <= flow.base?.seq) return `event ${seq} is deleted at the producer`;
+  if (seq <= flow.base?.seq) return `event ${seq} (deleted at the producer)`;
   const ledger = Object.keys(ledgers).find(name => seq > ledgers[name]);
   return ledger ? `event ${seq} is not ${ledger}` : `event ${seq}`;
 }

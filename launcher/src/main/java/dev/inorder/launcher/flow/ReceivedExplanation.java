@@ -146,7 +146,7 @@ final class ReceivedExplanation {
           "Evict this inbox's event, so that the producer's takes its place:",
           "evict",
           evictable.get().at("/event/event_id").asText());
-    } else if (ownAt(seq).isPresent()) {
+    } else if (seq <= received.applied() || ownAt(seq).isPresent()) {
       advise(
           "This inbox's event is applied. Keep it, and continue after it:",
           "acknowledge",

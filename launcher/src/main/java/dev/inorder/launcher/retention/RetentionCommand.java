@@ -3,6 +3,8 @@ package dev.inorder.launcher.retention;
 import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.service.Durations;
 import dev.inorder.launcher.client.ClientCommand;
@@ -16,9 +18,9 @@ import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Progress;
 import java.net.ConnectException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,12 +37,16 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Example: ./inorder retention 30d"})
 public final class RetentionCommand extends ClientCommand {
   @Parameters(
-      arity = "0..2",
+      index = "0",
+      arity = "0..1",
       paramLabel = "DURATION",
-      hideParamSyntax = true,
       description =
           "The period to preview, such as 30d or 30 days. Default: each service's retention.")
-  private List<String> duration = new ArrayList<>();
+  private Optional<String> duration = Optional.empty();
+
+  /** The second word of a duration that was not quoted. */
+  @Parameters(index = "1", arity = "0..1", hidden = true)
+  private String unit = "";
 
   @Option(
       names = "--source",
@@ -71,7 +77,7 @@ public final class RetentionCommand extends ClientCommand {
     if (duration.isEmpty()) {
       return Optional.empty();
     }
-    var text = String.join(" ", duration);
+    var text = (duration.get() + " " + unit).strip();
     return Optional.of(
         Durations.parse(text)
             .orElseThrow(() ->
@@ -106,6 +112,16 @@ public final class RetentionCommand extends ClientCommand {
     for (var key : keys.isEmpty() ? List.of(Optional.<String>empty()) : keys) {
       attempt(key.map("source "::concat).orElse("the consumer"), true, () -> addSource(query, key));
     }
+    // Beside named sources, the first one is usually unused.
+    if (keys.size() > 1 && report.path("sources") instanceof ArrayNode sources) {
+      sources.removeIf(each -> !each.has("source") && isIdle(each));
+    }
+  }
+
+  private static boolean isIdle(JsonNode found) {
+    return found.path("held").isEmpty()
+        && Stream.of("/due/events", "/deleted_events", "/erasing_flows")
+            .allMatch(count -> found.at(count).asLong() == 0);
   }
 
   private void addSource(Query query, Optional<String> key) {

@@ -16,7 +16,8 @@ class DeletionCommandsTest extends Network {
     eventually(() -> assertThat(text(orders, "explain A")).contains("Waiting on the caller"));
     eventually(() ->
         assertThat(text(payments, "retention 1 second"))
-            .contains("source orders: preview of 1s", "retention: 1s in the node's file"));
+            .contains("source orders: preview of 1s", "retention: 1s in the node's file")
+            .doesNotContain("Consumer:"));
     payments.stop();
     orders.append("order.noted", "A", 2, 3, 4);
     orders.append("order.noted", "B", 1);
