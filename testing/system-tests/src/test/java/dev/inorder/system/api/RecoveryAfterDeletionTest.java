@@ -1,7 +1,9 @@
 package dev.inorder.system.api;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.store.ConsumerSchema;
@@ -12,8 +14,10 @@ import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -25,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecoveryAfterDeletionTest extends CommandStack {
   private static final String PRODUCER = "PRODUCER_DB";
   private static final String CONSUMER = "CONSUMER_DB";
+  private static final int FLOWS = 520;
   private static final String MARKER = "ann@personal.example";
 
   @BeforeEach
@@ -91,6 +96,21 @@ class RecoveryAfterDeletionTest extends CommandStack {
   }
 
   @Test
+  void resumeRecoversSeveralPagesOfFlowsWhileTheConsumerDeletes() throws Exception {
+    appendToFlows(1, 2);
+    backUp();
+    appendToFlows(2, 1);
+    appendToFlows(3, 1);
+    settings.put("CONSUMER_RETENTION", "1s");
+    restore(PRODUCER);
+
+    run(producer, "resume").ok();
+
+    assertThat(json(producer, "/flows/F0").path("seq").asInt()).isEqualTo(3);
+    assertThat(check().ok()).contains("producer: " + FLOWS + " flows");
+  }
+
+  @Test
   void erasedPayloadIsGoneAgainAfterRestoringEitherService() throws Exception {
     advance("D", "D1", "door.opened", ",\"payload\":{\"mail\":\"" + MARKER + "\"}");
     awaitJson(consumer, "/projection/D", MARKER);
@@ -106,6 +126,24 @@ class RecoveryAfterDeletionTest extends CommandStack {
 
     restore(CONSUMER);
     assertErased();
+  }
+
+  /** Appends an event to every flow, or to every second one. */
+  private void appendToFlows(int round, int stride) {
+    var advances =
+        IntStream.range(0, FLOWS)
+            .filter(flow -> flow % stride == 0)
+            .mapToObj(flow ->
+                "{'flow_id':'F%d','event_id':'F%<d-%d','kind':'log.noted'}".formatted(flow, round));
+    assertThat(
+            postJson(
+                producer, "/flows/advance", advances.collect(joining(",", "{'advances':[", "]}"))))
+        .startsWith("200");
+    await().atMost(Duration.ofSeconds(60)).until(() -> isApplied(check().text()));
+  }
+
+  private static boolean isApplied(String report) {
+    return report.matches(".* (\\d+) committed.* \\1 applied.*");
   }
 
   private void advanceA(int seq, String kind) {
