@@ -64,6 +64,10 @@ public record SqlInboxLedger(
           SqlCuts.delete("effect", "effect").postgres()
               + " AND position < (SELECT max(position) FROM effect)");
 
+  /** It has no body, so a new subscription must not queue it. */
+  private static final String HIDE_LEFT_EFFECT =
+      "UPDATE effect SET voided_to = '@erased' WHERE flow_id = ? AND seq = ?";
+
   private static final String DELETE_LEFT_EFFECT =
       """
       DELETE FROM effect WHERE flow_id = ?1 AND seq <= (SELECT base_seq FROM projection WHERE flow_id = ?1)
@@ -184,6 +188,10 @@ public record SqlInboxLedger(
     erased.forEach(base -> tx.change(KEEP_POSITION, last, base.flowId().value()));
     SqlCuts.deleteArchived(tx, cuts, SEQ_IN_PACKED_STEP);
     tx.changeEach(DELETE_EFFECTS, ranges);
+    cuts.stream()
+        .map(Cut::base)
+        .filter(Base::isErased)
+        .forEach(base -> tx.defer(HIDE_LEFT_EFFECT, base.flowId().value(), base.seq()));
     BaseTable.put(tx, cuts);
   }
 

@@ -38,6 +38,11 @@ public record BehindFlow(
     UNHANDLED
   }
 
+  public BehindFlow withDetail(String other) {
+    return new BehindFlow(
+        flow, seq, accepted, applied, cause, reason, event, Optional.of(other), since);
+  }
+
   public boolean isStalled() {
     return cause != Cause.APPLYING;
   }

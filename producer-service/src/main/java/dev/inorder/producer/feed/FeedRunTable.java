@@ -119,8 +119,16 @@ public final class FeedRunTable {
     return view.one("SELECT " + HEAD, row -> row.integer(1));
   }
 
+  /**
+   * When the first stored event after a number was committed; if that is not found nearby, the last
+   * one.
+   */
+  public static Optional<Instant> oldestAfter(Snapshot view, long number) {
+    return committedAt(view, nextStored(view, number)).or(() -> committedAt(view, head(view)));
+  }
+
   /** When the event with a number was committed. */
-  public static Optional<Instant> committedAt(Snapshot view, long number) {
+  private static Optional<Instant> committedAt(Snapshot view, long number) {
     return slots(view, number, number).stream()
         .findFirst()
         .flatMap(slot -> view.find(COMMITTED_AT, row -> row.time(1), slot.position))

@@ -1,6 +1,7 @@
 package dev.inorder.producer.progress;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.producer.append.FlowTable;
 import dev.inorder.producer.outbox.SqlTypedEventHold;
 import dev.inorder.producer.recovery.SqlRefill;
@@ -72,6 +73,8 @@ public record SqlAppliedLedger(Database database) implements AppliedLedger {
     // First, so that another relay with the same changes waits here, and not for half of the flows.
     ConsumerPositionTable.move(tx, changes.next());
     if (changes.fromStart()) {
+      // A deletion under way would store in its bases what is taken back here.
+      DeletionTable.exclude(tx);
       tx.change(FORGET_APPLIED.in(tx));
       FlowBaseTable.forgetApplied(tx);
       FORGET.forEach(tx::change);

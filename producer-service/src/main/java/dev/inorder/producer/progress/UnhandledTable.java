@@ -2,9 +2,12 @@ package dev.inorder.producer.progress;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.StoredTime;
+import dev.inorder.flowtypes.retention.Erasure;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,6 +32,7 @@ public final class UnhandledTable {
 
   static void replace(Transaction tx, Map<FlowId, Unhandled> flows) {
     tx.change(CLEAR);
+    var erasures = ErasureTable.findAll(tx, List.copyOf(flows.keySet()));
     flows.forEach((flow, event) ->
         tx.defer(
             ADD,
@@ -37,7 +41,7 @@ public final class UnhandledTable {
             event.subscription(),
             event.cause().word(),
             event.since().toString(),
-            event.reason()));
+            event.reason().filter(_ -> !Erasure.covers(erasures, flow, event.seq()))));
   }
 
   private static Unhandled unhandled(Row row) {

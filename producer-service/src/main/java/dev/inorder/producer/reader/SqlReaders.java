@@ -5,6 +5,8 @@ import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.retention.DeletionTable;
+import dev.inorder.flowtypes.retention.Erasure;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRunTable;
 import dev.inorder.producer.feed.Point;
@@ -108,7 +110,7 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
         report.isComplete() ? contact.fetched() : isEarlierProofKept ? progress.proven() : 0;
     var before = ReaderFlowTable.ofReader(tx, reader.name());
     Map<FlowId, BehindFlow> after = new HashMap<>(isEarlierProofKept ? before : Map.of());
-    for (var flow : report.behind()) {
+    for (var flow : withoutErasedErrors(tx, report.behind())) {
       boolean fits = after.containsKey(flow.flow()) || after.size() < 2 * FeedLimits.REPORTED_FLOWS;
       if (report.isComplete() || (flow.isStalled() && fits)) {
         after.put(flow.flow(), flow);
@@ -125,13 +127,29 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
     return proven != progress.proven() || !after.equals(before) || !report.decisions().isEmpty();
   }
 
+  private static List<BehindFlow> withoutErasedErrors(Snapshot view, List<BehindFlow> flows) {
+    var erasures =
+        ErasureTable.findAll(
+            view,
+            flows.stream()
+                .filter(flow -> flow.cause() == BehindFlow.Cause.UNHANDLED)
+                .map(BehindFlow::flow)
+                .toList());
+    return flows.stream()
+        .map(flow ->
+            Erasure.covers(erasures, flow.flow(), flow.seq())
+                ? flow.withDetail("A subscription has not handled it; see the reader.")
+                : flow)
+        .toList();
+  }
+
   private static Status status(Snapshot view, Reader reader, long head, int flowLimit) {
     long fetched = reader.progress().fetched();
     boolean hasStalled = flowLimit > 0 && reader.progress().stalledFlows() > 0;
     return new Status(
         reader,
         Math.max(0, head - fetched),
-        head > fetched ? FeedRunTable.committedAt(view, fetched + 1) : Optional.empty(),
+        head > fetched ? FeedRunTable.oldestAfter(view, fetched) : Optional.empty(),
         hasStalled ? ReaderFlowTable.stalled(view, reader.name(), flowLimit) : List.of());
   }
 }

@@ -52,7 +52,7 @@ public record SqlErasures(Database database, InstantSource clock, BooleanSupplie
   private static final String UNAUDITED =
       """
       SELECT flow_id, since, coalesce(actor, 'resume'), coalesce(reason, 'recovered after a restore') FROM erasure
-      WHERE erased_at IS NULL AND audited = 0 ORDER BY flow_id LIMIT 100\
+      WHERE audited = 0 ORDER BY flow_id LIMIT 100\
       """;
 
   private static final String AUDITED = "UPDATE erasure SET audited = 1 WHERE flow_id = ?";

@@ -103,11 +103,13 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   private static final String REFILL_LATER =
       "UPDATE consumer_position SET refill_after = '', refill_seq = NULL WHERE coalesce(refill_after, '-') <> ''";
 
-  /** Each of these is a hash, which would confirm a guessed payload. */
+  /** A hash would confirm a guessed payload, and a handler's error may quote one. */
   private static final List<String> CLEAR =
       List.of(
           "UPDATE flow_base SET history = NULL WHERE flow_id = ?",
           "DELETE FROM voided WHERE flow_id = ?",
+          "UPDATE unhandled SET reason = NULL WHERE flow_id = ?",
+          "UPDATE reader_flow SET detail = NULL WHERE flow_id = ? AND cause = 'unhandled'",
           "DELETE FROM reader_decision WHERE flow_id = ? AND act = 'void'",
           "UPDATE reader_decision SET digest = '' WHERE flow_id = ?");
 

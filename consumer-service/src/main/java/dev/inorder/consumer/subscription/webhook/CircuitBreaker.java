@@ -106,7 +106,7 @@ final class CircuitBreaker {
     // Requests that were already in flight when it opened are not probes.
     if (isProbe && !now.isBefore(nextProbe)) {
       var since = outage.map(Condition::since).orElse(now.truncatedTo(ChronoUnit.MILLIS));
-      outage = Optional.of(new Condition(since, response.error()));
+      outage = Optional.of(new Condition(since, response.summary()));
       nextProbe = now.plus(Backoff.PROBE.after(++probes, delay, random));
     }
     if (isOpen()) {

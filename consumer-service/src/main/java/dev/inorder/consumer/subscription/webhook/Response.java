@@ -24,4 +24,12 @@ record Response(Result result, String error, Duration retryAfter) {
   static Response of(Result result, String error) {
     return new Response(result, error, Duration.ZERO);
   }
+
+  /**
+   * The error without the receiver's text, which may quote a payload and so is stored only with its
+   * event.
+   */
+  String summary() {
+    return error.startsWith("status ") ? error.split(": ", 2)[0] : error;
+  }
 }

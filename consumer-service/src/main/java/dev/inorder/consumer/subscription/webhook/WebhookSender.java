@@ -174,7 +174,7 @@ final class WebhookSender implements Sender {
         };
     window.finish(outgoing.queue(), attempt);
     if (response.result() == Result.GONE) {
-      gone = Optional.of("the receiver responded with " + response.error());
+      gone = Optional.of("the receiver responded with " + response.summary());
     } else {
       breaker.record(response, event.attempts(), now);
     }

@@ -37,11 +37,13 @@ public final class ErasureTable {
   }
 
   public static Map<FlowId, Erasure> findAll(Snapshot view, List<FlowId> flows) {
-    return view.map(
-        FIND_ALL,
-        row -> new FlowId(row.text(1)),
-        row -> new Erasure(row.integer(2), row.time(3).isPresent()),
-        flows.stream().map(FlowId::value).toList());
+    return flows.isEmpty()
+        ? Map.of()
+        : view.map(
+            FIND_ALL,
+            row -> new FlowId(row.text(1)),
+            row -> new Erasure(row.integer(2), row.time(3).isPresent()),
+            flows.stream().map(FlowId::value).toList());
   }
 
   /** Notes an erasure event, unless it is known. */

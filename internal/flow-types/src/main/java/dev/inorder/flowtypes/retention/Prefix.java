@@ -29,41 +29,30 @@ public record Prefix(
   }
 
   /**
-   * Cuts off some of the flow's first events. A damaged one stays until the flow can go as a whole,
-   * or is erased.
+   * Cuts off some of the flow's first events. A damaged one leaves the state as it is, and the
+   * history unknown.
    */
-  Optional<Cut> cut(
-      List<StoredStep> steps, FlowType type, Function<StoredStep, Optional<Event>> events) {
+  Cut cut(List<StoredStep> steps, FlowType type, Function<StoredStep, Optional<Event>> events) {
     if (!needsBodies(steps)) {
-      return Optional.of(
-          new Cut(baseSeq(), steps, now, type.shape().isFinal(now.standing().state())));
+      return new Cut(baseSeq(), steps, now, type.shape().isFinal(now.standing().state()));
     }
     var standing = base.map(Base::standing).orElse(type.shape().start());
     var history = base.map(Base::history).orElse(History.START);
     long seq = baseSeq();
-    int taken = 0;
-    for (; taken < steps.size(); taken++) {
-      var step = steps.get(taken);
-      var event = events.apply(step);
-      if (event.isEmpty() && !now.isErased()) {
-        break;
+    for (var step : steps) {
+      if (step.seq() > seq) {
+        var event = events.apply(step);
+        var before = step.seq() == seq + 1 ? history : History.UNKNOWN;
+        history = event.map(before::then).orElse(History.UNKNOWN);
+        standing = event.isPresent() ? type.skip(standing, event.get()) : standing;
+        seq = step.seq();
       }
-      if (event.isPresent() && step.seq() > seq) {
-        standing = type.skip(standing, event.get());
-        history = (step.seq() == seq + 1 ? history : History.UNKNOWN).then(event.get());
-      }
-      seq = step.seq();
     }
-    var next =
-        new Base(
-            now.flowId(),
-            now.type(),
-            seq,
-            new Standing(standing.state(), now.standing().amount()),
-            history,
-            now.isErased());
-    return taken == 0
-        ? Optional.empty()
-        : Optional.of(new Cut(baseSeq(), steps.subList(0, taken), next, false));
+    var reached = new Standing(standing.state(), now.standing().amount());
+    return new Cut(
+        baseSeq(),
+        steps,
+        new Base(now.flowId(), now.type(), seq, reached, history, now.isErased()),
+        false);
   }
 }

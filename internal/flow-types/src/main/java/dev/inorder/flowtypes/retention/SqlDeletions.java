@@ -222,7 +222,7 @@ public final class SqlDeletions implements Deletions {
       var type =
           known.computeIfAbsent(
               prefix.now().type(), name -> types.find(tx, name).orElse(FlowType.UNREGISTERED));
-      prefix.cut(steps, type, events).ifPresent(cuts::add);
+      cuts.add(prefix.cut(steps, type, events));
     }
     int deleted = cuts.stream().mapToInt(cut -> cut.steps().size()).sum();
     if (deleted > 0) {

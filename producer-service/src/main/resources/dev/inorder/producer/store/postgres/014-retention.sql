@@ -36,6 +36,7 @@ CREATE TABLE erasure (
   audited   smallint NOT NULL DEFAULT 0
 );
 CREATE INDEX erasure_pending ON erasure (flow_id) WHERE erased_at IS NULL;
+CREATE INDEX erasure_unaudited ON erasure (flow_id) WHERE audited = 0;
 
 ALTER TABLE consumer_position ADD COLUMN deletion smallint NOT NULL DEFAULT 0;
 

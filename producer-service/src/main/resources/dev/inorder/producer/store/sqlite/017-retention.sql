@@ -31,6 +31,7 @@ CREATE TABLE erasure (
   audited   INTEGER NOT NULL DEFAULT 0
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX erasure_pending ON erasure (flow_id) WHERE erased_at IS NULL;
+CREATE INDEX erasure_unaudited ON erasure (flow_id) WHERE audited = 0;
 
 -- Whether the relay and its consumer last announced the capability deletion.
 ALTER TABLE consumer_position ADD COLUMN deletion INTEGER NOT NULL DEFAULT 0;

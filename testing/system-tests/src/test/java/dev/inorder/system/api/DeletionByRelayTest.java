@@ -1,17 +1,28 @@
 package dev.inorder.system.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import dev.inorder.event.Base;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,15 +51,7 @@ class DeletionByRelayTest extends InProcessStack {
     assertThat(get(producer, "/outbox/A1")).startsWith("404").contains("deleted");
 
     shutDown(relay);
-    shutDown(consumer);
-    settings.put(
-        "CONSUMER_DB",
-        engine == Engine.POSTGRES
-            ? PostgresServer.newPlace()
-            : folder.resolve("new.db").toString());
-    settings.put("CONSUMER_PORT", Integer.toString(consumer.port()));
-    consumer = keep(Served.consumer(folder, 1000, settings));
-    register(consumer, DOOR);
+    emptyConsumer();
     startRelay();
     awaitJson(consumer, "/retention", "'started_at_base':2");
     advance("A", "A2", "door.closed", "");
@@ -151,5 +154,107 @@ class DeletionByRelayTest extends InProcessStack {
     assertThat(act(producer, "/flows/B/erase", "")).startsWith("409").contains("built_in_flow");
     assertThat(act(producer, "/flows/C/erase", "")).startsWith("404");
     assertThat(get(producer, "/retention?retention=30")).startsWith("400").contains("unit");
+  }
+
+  @Test
+  void handlersErrorThatQuotesAPayloadIsErasedAtTheProducerToo() throws Exception {
+    register(consumer, DOOR);
+    var isFailing = new AtomicBoolean(true);
+    var receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          var body = "Key (email)=(MARKER) already exists".getBytes(UTF_8);
+          exchange.sendResponseHeaders(isFailing.get() ? 500 : 200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    receiver.start();
+    running.add(new Served(0, List.of(), () -> receiver.stop(0)));
+    var definition =
+        "{'from':'beginning','webhook':{'url':'http://127.0.0.1:%d/','secrets':['whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw']}}"
+            .formatted(receiver.getAddress().getPort());
+    send(consumer, "PUT /subscriptions/s", definition.replace('\'', '"'), "Content-Type", JSON);
+    advance("A", "A1", "door.opened", ",\"payload\":{\"email\":\"MARKER\"}");
+    startRelay();
+    awaitText(producer, "/overview", "MARKER");
+
+    act(producer, "/flows/A/erase", "");
+    awaitJson(producer, "/flows/A", "'erasure_held_by':[{'by':'relay'}]");
+    assertThat(get(producer, "/overview")).doesNotContain("MARKER");
+    isFailing.set(false);
+    awaitJson(producer, "/flows/A", "'erasure':'erased'");
+
+    running.reversed().forEach(Served::close);
+    running.clear();
+    try (var files = Files.list(folder)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .allSatisfy(file ->
+              assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("MARKER"));
+    }
+  }
+
+  @Test
+  void damagedEventDoesNotStopItsFlowsDeletion() throws Exception {
+    send(consumer, "PUT /flow-types/log", "type: log", "Content-Type", "application/yaml");
+    advance("A", "A1", "log.written", "");
+    var relay = startRelay();
+    awaitJson(producer, "/flows/A", "'applied':1");
+    shutDown(relay);
+    damage(jdbcUrl("PRODUCER_DB"), engine == Engine.SQLITE ? "outbox" : "outbox_log", "A1");
+
+    advance("A", "A2", "log.written", "");
+
+    awaitJson(producer, "/flows/A", "'base':{'seq':1");
+  }
+
+  /**
+   * The refill's first step has a thousand flows, and would conflict with the deletion by itself.
+   */
+  @Test
+  void deletionDuringAConsumersRestartOfProgressDoesNotKeepAFlowApplied() throws Exception {
+    if (engine == Engine.POSTGRES) {
+      register(consumer, DOOR);
+      update(
+          jdbcUrl("PRODUCER_DB"),
+          "CREATE TEMP TABLE seqs AS SELECT append('0f' || n, 'door.opened') FROM generate_series(1, 1001) AS n");
+      advance("A", "A1", "door.opened", "");
+      var relay = startRelay();
+      awaitJson(producer, "/retention", "'deleted_events':1001");
+      awaitJson(producer, "/flows/A", "'applied':1");
+      shutDown(relay);
+      emptyConsumer();
+      try (var connection = DriverManager.getConnection(jdbcUrl("PRODUCER_DB"));
+          var statement = connection.createStatement()) {
+        connection.setAutoCommit(false);
+        statement.execute("LOCK TABLE stall IN EXCLUSIVE MODE");
+        startRelay();
+        awaitWaiting(statement, 1);
+        advance("Z", "Z1", "door.opened", "");
+        awaitWaiting(statement, 2);
+      }
+      awaitJson(consumer, "/projection/A", "'last_seq':1");
+    }
+  }
+
+  private static void awaitWaiting(Statement statement, int transactions) {
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() ->
+            statement
+                .executeQuery("SELECT FROM pg_locks WHERE NOT granted OFFSET " + (transactions - 1))
+                .next());
+  }
+
+  private void emptyConsumer() {
+    shutDown(consumer);
+    settings.put(
+        "CONSUMER_DB",
+        engine == Engine.POSTGRES
+            ? PostgresServer.newPlace()
+            : folder.resolve("new.db").toString());
+    settings.put("CONSUMER_PORT", Integer.toString(consumer.port()));
+    consumer = keep(Served.consumer(folder, 1000, settings));
+    register(consumer, DOOR);
   }
 }
