@@ -47,7 +47,7 @@ class TypedResumeIT extends StackTest {
   }
 
   @Test
-  void reversedFlowNeedsTwoPassesAndOneReadBySeq() throws IOException {
+  void reversedFlowNeedsTwoPasses() throws IOException {
     stack.startAll();
     register("type: log");
     run("advance", "L", "log.line", "--wait=applied");
@@ -60,14 +60,15 @@ class TypedResumeIT extends StackTest {
               .formatted(seq);
       consumer().post("/inbox", event);
     }
+    await().until(() -> consumerTables().count("effect") == 30);
     backup.restoreProducer(stack.database(Service.PRODUCER));
     stack.start(Service.PRODUCER);
 
     assertThat(run("resume")).contains("29 events");
-    // Two reads each probe the batch, probe the flow's last event and commit. The third only
-    // probes.
+    // Two reads each probe the batch, probe the flow's last event and commit. Two more only
+    // probe.
     assertThat(producer().get("/metrics").body().asText())
-        .containsPattern("_count\\{.*\"/flows/advance\".*} 7\\b");
+        .containsPattern("_count\\{.*\"/flows/advance\".*} 8\\b");
   }
 
   private void commitWithNewDefinitions() throws IOException {
