@@ -1,16 +1,19 @@
 package dev.inorder.launcher.recovery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.recovery.InboxReplay.Holder;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.function.ObjLongConsumer;
 
 /**
  * Finds the flows of which a consumer has applied more than the producer has, by merging their two
- * lists. Both are in the order of the flow IDs, which are ASCII.
+ * lists. Both are in the order of the flow IDs' UTF-8 bytes.
  */
 final class FlowsAhead {
   private final Iterator<JsonNode> pages;
@@ -37,7 +40,7 @@ final class FlowsAhead {
   }
 
   private long seqOf(String wanted) {
-    while (flow.compareTo(wanted) < 0 && hasNext()) {
+    while (Arrays.compareUnsigned(flow.getBytes(UTF_8), wanted.getBytes(UTF_8)) < 0 && hasNext()) {
       var next = flows.next();
       flow = next.path("flow_id").asText();
       seq = next.path("seq").asLong();

@@ -139,7 +139,7 @@ public final class RetryCommand extends ClientCommand {
     }
     // The consumer may also stand before steps that did not come from this producer.
     if (isCommitted || found.path("processing").has("since")) {
-      return apply(ledgers.path("committed").asLong());
+      return apply(found);
     }
     var explanation = explain();
     if (explanation.has("unhandled")) {
@@ -189,7 +189,8 @@ public final class RetryCommand extends ClientCommand {
     return actor.request(reason.orElse(BY_HAND));
   }
 
-  private int apply(long lastSeq) {
+  private int apply(JsonNode found) {
+    long lastSeq = found.at("/ledgers/committed").asLong();
     var query =
         Query.of("/projection/", flow).below("/apply").with("source", servers.relayedSource());
     var run = servers.consumer().post(query, signature()).body();
@@ -197,6 +198,10 @@ public final class RetryCommand extends ClientCommand {
     var stopped = run.path("stopped").asText();
     if (applied > 0) {
       return tell(run, "Applied %d more events of %s.".formatted(applied, flow), ExitCode.DONE);
+    }
+    if (stopped.equals("idle") && found.path("erasure").asText().equals("erasing")) {
+      return tell(
+          explain(), "The erasure of flow " + flow + " has not finished.", ExitCode.REFUSED);
     }
     return stopped.equals("idle")
         ? sendLast(lastSeq)

@@ -59,6 +59,8 @@ class ErasureTest extends Network {
     assertThat(mail.consumer("/effects?source=orders").findValuesAsText("kind"))
         .containsExactly("order.@erased");
     assertThat(mail.consumer("/projection/A?source=orders").has("data")).isFalse();
+    assertThat(orders.producer("/acts").path("items").toString())
+        .contains("\"act\":\"erase\"", "\"actor\":\"ann\"");
     assertThat(orders.producer("POST", "/flows/A/erase", SIGNED).json().toString())
         .contains("\"result\":\"erased\"", "\"seq\":3,\"events\":0");
   }

@@ -134,5 +134,5 @@ public interface Outbox {
    * @param position its place in the order in which that was asked for
    */
   record Redelivery(
-      long position, Instant at, FlowId flow, EventId event, Signature by, Action action) {}
+      long position, Instant at, FlowId flow, EventId event, Signature by, Word action) {}
 }

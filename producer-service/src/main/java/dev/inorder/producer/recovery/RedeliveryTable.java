@@ -20,6 +20,14 @@ import java.util.Optional;
 public final class RedeliveryTable {
   private static final String ADD =
       "INSERT INTO redelivery (event_id, actor, reason, at, act) VALUES (?, ?, ?, ?, ?)";
+  private static final String ERASE = "erase";
+
+  private static final String ADD_ERASURE =
+      """
+      INSERT INTO redelivery (event_id, actor, reason, at, act) SELECT event_id, ?2, ?3, ?4, ?5 FROM outbox
+      WHERE flow_id = ?1 AND seq = (SELECT seq FROM erasure WHERE flow_id = ?1)\
+      """;
+
   private static final String SELECT =
       """
       SELECT redelivery.position, at, flow_id, event_id, actor, reason, act
@@ -39,6 +47,12 @@ public final class RedeliveryTable {
         tx, now, new Entry(act.action().word(), "event " + event, by.actor(), by.reason()));
   }
 
+  /** Records who asked for a flow's erasure. */
+  public static void addErasure(Transaction tx, FlowId flow, Signature by, Instant at) {
+    tx.change(ADD_ERASURE, flow.value(), by.actor(), by.reason(), at.toString(), ERASE);
+    AuditTable.add(tx, at, new Entry(ERASE, "flow " + flow, by.actor(), by.reason()));
+  }
+
   public static List<Redelivery> list(
       Snapshot view, Optional<FlowId> flow, long before, int limit) {
     return flow.isPresent()
@@ -53,6 +67,6 @@ public final class RedeliveryTable {
         new FlowId(row.text(3)),
         new EventId(row.text(4)),
         new Signature(row.text(5), row.text(6)),
-        Word.parse(Outbox.Action.class, row.text(7)).orElseThrow());
+        Word.parse(Outbox.Action.class, row.text(7)).map(Word.class::cast).orElse(() -> ERASE));
   }
 }

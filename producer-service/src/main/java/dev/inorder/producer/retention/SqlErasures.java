@@ -18,11 +18,11 @@ import dev.inorder.producer.append.FlowTable;
 import dev.inorder.producer.append.SqlFlows;
 import dev.inorder.producer.inspect.FlowReport;
 import dev.inorder.producer.outbox.SqlTypedEventHold;
+import dev.inorder.producer.recovery.RedeliveryTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
-import dev.inorder.storage.service.AuditTable;
 import dev.inorder.types.FlowType;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -124,11 +124,7 @@ public record SqlErasures(Database database, InstantSource clock, BooleanSupplie
                     new Signature(row.text(3), row.text(4))));
     for (var request : requests) {
       tx.changeOne(AUDITED, request.flow);
-      AuditTable.add(
-          tx,
-          request.at,
-          new AuditTable.Entry(
-              "erase", "flow " + request.flow, request.by.actor(), request.by.reason()));
+      RedeliveryTable.addErasure(tx, new FlowId(request.flow), request.by, request.at);
     }
     return requests.size();
   }

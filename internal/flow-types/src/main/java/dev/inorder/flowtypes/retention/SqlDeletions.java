@@ -227,8 +227,13 @@ public final class SqlDeletions implements Deletions {
     int deleted = cuts.stream().mapToInt(cut -> cut.steps().size()).sum();
     if (deleted > 0) {
       ledger.delete(tx, cuts);
+      // A base that a refill put back was counted as the event that it stands for.
+      long first =
+          cuts.stream()
+              .flatMap(cut -> cut.steps().stream().filter(step -> step.seq() > cut.fromSeq()))
+              .count();
       DeletionTable.add(
-          tx, deleted, cuts.stream().mapToLong(cut -> cut.last().position()).max().orElseThrow());
+          tx, first, cuts.stream().mapToLong(cut -> cut.last().position()).max().orElseThrow());
     }
     return deleted;
   }
