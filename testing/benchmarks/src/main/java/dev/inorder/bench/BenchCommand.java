@@ -3,6 +3,7 @@ package dev.inorder.bench;
 import dev.inorder.bench.network.NetworkCosts;
 import dev.inorder.bench.postgres.PeerComparison;
 import dev.inorder.bench.postgres.PostgresCosts;
+import dev.inorder.bench.retention.RetentionCosts;
 import dev.inorder.bench.subscription.SubscriptionCosts;
 import dev.inorder.launcher.InorderCommand;
 import java.io.IOException;
@@ -52,6 +53,7 @@ public final class BenchCommand {
                 "postgres: WAL, CPU, memory and replicas on PostgreSQL.",
                 "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
                 "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up and idle.",
+                "retention: deletion against its targets, on both engines: soak, backlog and bytes.",
                 "peers: the cost of append, and end to end against other outbox libraries; make peers compiles them first."
               })
           Optional<String> suite,
@@ -101,10 +103,12 @@ public final class BenchCommand {
         case "postgres" -> new PostgresCosts(checkout, scale, System.out).run(isSelected);
         case "subscriptions" -> SubscriptionCosts.run(checkout, scale, isSelected, System.out);
         case "network" -> NetworkCosts.run(checkout, scale, isSelected, System.out);
+        case "retention" -> RetentionCosts.run(checkout, scale, isSelected, System.out);
         case "peers" -> PeerComparison.run(home, checkout, scale, isSelected, System.out);
         default ->
             throw wrongUse(
-                "SUITE must be postgres, subscriptions, network or peers, but is " + suite.get());
+                "SUITE must be postgres, subscriptions, network, retention or peers, but is "
+                    + suite.get());
       }
       return 0;
     }

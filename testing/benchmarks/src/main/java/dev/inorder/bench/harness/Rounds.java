@@ -70,7 +70,7 @@ public final class Rounds<T> {
         .toArray();
   }
 
-  private static double median(double[] values) {
+  public static double median(double[] values) {
     var sorted = Arrays.stream(values).sorted().toArray();
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }

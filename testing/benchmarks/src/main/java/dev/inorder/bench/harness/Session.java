@@ -8,6 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.sqlite.SQLiteConfig;
@@ -39,6 +40,24 @@ public final class Session implements AutoCloseable {
   public void execute(String sql) {
     try (var statement = connection.createStatement()) {
       statement.execute(sql);
+    } catch (SQLException e) {
+      throw new IllegalStateException("failed to run " + sql, e);
+    }
+  }
+
+  /** Runs a statement for each row of parameters, all in one transaction. */
+  public void executeForEach(String sql, List<List<Object>> rows) {
+    try (var statement = connection.prepareStatement(sql)) {
+      connection.setAutoCommit(false);
+      for (var row : rows) {
+        for (int i = 0; i < row.size(); i++) {
+          statement.setObject(i + 1, row.get(i));
+        }
+        statement.addBatch();
+      }
+      statement.executeBatch();
+      connection.commit();
+      connection.setAutoCommit(true);
     } catch (SQLException e) {
       throw new IllegalStateException("failed to run " + sql, e);
     }

@@ -4,6 +4,7 @@ import dev.inorder.bench.harness.Clients;
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.Signals;
+import dev.inorder.bench.harness.Target;
 import dev.inorder.bench.harness.Usage;
 import dev.inorder.bench.postgres.Cluster;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.inorder.bench.network;
 import dev.inorder.bench.harness.Rounds;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Stand;
+import dev.inorder.bench.harness.Target;
 import dev.inorder.bench.harness.Usage;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.inorder.bench.network;
 
 import dev.inorder.bench.harness.Rounds;
 import dev.inorder.bench.harness.Signals;
+import dev.inorder.bench.harness.Target;
 import dev.inorder.bench.postgres.Cluster;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.inorder.bench.network;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.bench.harness.Target;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -31,22 +32,16 @@ public final class NetworkCosts {
       throw new IllegalStateException(
           "--only matches none of: " + ROWS.stream().map(Row::name).collect(joining("; ")));
     }
-    List<Target> targets = new ArrayList<>();
+    List<List<Target>> targets = new ArrayList<>();
     for (var row : rows) {
       try (var network = new Network(checkout, scale, out)) {
         out.printf("%s (%s)%n", row.name, network.cluster().describe());
         var measured = row.measure.apply(network);
         measured.forEach(out::println);
         out.println();
-        targets.addAll(measured);
+        targets.add(measured);
       }
     }
-    if (rows.size() > 1) {
-      out.println("all targets");
-      targets.forEach(out::println);
-    }
-    if (scale != 1) {
-      out.println("The targets apply to --scale 1.");
-    }
+    Target.sumUp(targets, scale, out);
   }
 }

@@ -4,6 +4,7 @@ import dev.inorder.bench.harness.Clients;
 import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Session;
+import dev.inorder.bench.harness.Target;
 import dev.inorder.bench.harness.Usage;
 import java.util.ArrayList;
 import java.util.List;

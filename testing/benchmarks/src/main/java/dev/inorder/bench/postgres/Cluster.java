@@ -4,6 +4,7 @@ import dev.inorder.bench.harness.Databases;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Usage;
 import dev.inorder.fixtures.PostgresServer;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -56,6 +57,15 @@ public final class Cluster implements AutoCloseable {
   public String create(String database) {
     session.execute("CREATE DATABASE " + database);
     return server.url().replace("/postgres?", "/" + database + "?");
+  }
+
+  /** Suspends the whole server with STOP, autovacuum included, or resumes it with CONT. */
+  public void signal(String name) {
+    try {
+      server.signal(name);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   long walBytes() {
