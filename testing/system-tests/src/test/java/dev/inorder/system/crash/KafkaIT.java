@@ -1,6 +1,8 @@
 package dev.inorder.system.crash;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.fixtures.Engine;
@@ -125,6 +127,46 @@ class KafkaIT extends StackTest {
     assertThat(flows).allSatisfy(flow -> flow.assertApplied(consumer()));
     assertThat(faults()).isEmpty();
     assertThat(consumerTables().count("effect")).isEqualTo(SampleFlow.eventsOf(flows));
+  }
+
+  @Test
+  void replayOfTheTopicAfterRetentionAndErasureStoresNothing() throws Exception {
+    stack.start(Service.PRODUCER, Map.of("PRODUCER_RETENTION", "1s"));
+    stack.start(Service.CONSUMER, Map.of("CONSUMER_RETENTION", "1s"));
+    SampleFlow.registerTypes(producer(), consumer());
+    stack.start(Service.RELAY);
+    var person = "/flows/person:1";
+    var marker = "erase-me@example.com";
+    var advance =
+        "{\"event_id\":\"p1\",\"kind\":\"order.placed\",\"payload\":{\"total\":1,\"mail\":\"%s\"}}"
+            .formatted(marker);
+    assertThat(producer().post(person + "/advance", advance).status()).isEqualTo(201);
+    assertThat(
+            producer()
+                .post(person + "/erase", "{\"actor\":\"ann\",\"reason\":\"a request\"}")
+                .status())
+        .isEqualTo(200);
+    commit();
+    await().until(() -> producer().get(person).body().path("erasure").asText().equals("erased"));
+    await().until(() -> flows.stream().allMatch(this::isWhole));
+    var kept = "WHERE flow_id <> 'person:1'";
+    await().until(() -> producerTables().count("outbox " + kept) <= 1);
+    await().until(() -> consumerTables().count("inbox " + kept) <= 2);
+    var totals = "SELECT accepted, applied FROM ledgers";
+    var before = consumerTables().rows(totals);
+
+    try (var meddler = new TopicMeddler(broker.address(), topic)) {
+      meddler.repeatBackwards();
+      await().until(() -> meddler.left() == 0);
+    }
+
+    assertThat(consumerTables().rows(totals)).isEqualTo(before);
+    assertThat(faults()).isEmpty();
+    for (var file : List.of("producer.db", "producer.db-wal", "consumer.db", "consumer.db-wal")) {
+      assertThat(Files.readString(folder.resolve(file), ISO_8859_1).contains(marker))
+          .as("the marker is in %s", file)
+          .isFalse();
+    }
   }
 
   @Test
