@@ -7,6 +7,7 @@ import dev.inorder.system.random.Database.Rewrite;
 import dev.inorder.system.random.Play.Step;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -77,7 +78,7 @@ enum Action {
   }
 
   /** Events of the new kind are held until one replica is told of it, and then reach the other. */
-  private static void widenSubscription(World world) {
+  private static void widenSubscription(World world) throws SQLException {
     var told = world.anyOf(world.sites);
     // The other replica may reread the definition in time by chance, so once is not enough.
     for (int i = 0; i < 3; i++) {
@@ -113,14 +114,18 @@ enum Action {
   /**
    * The outbox goes back to an older dump, and {@code resume} recovers the rest from the consumer.
    * The application's rows are dumped later, which stands for recreating them as the manual says.
+   * The consumer may have deleted some of those events, and has erased a flow that is in the dump.
    */
   private static void restoreProducer(World world, Step<Database> damage) throws Exception {
     var source = world.anyOf(world.added);
     var copy = source.database().emptyCopy();
+    var marked = source.application().bookMarked(world.random);
     source.database().dumpInto(copy, "--schema=outbox");
+    source.application().erase(marked);
     damage.run(copy);
     source.application().stop();
     Invariant.awaitApplied(world, source);
+    world.awaitErased(world.inbox(source), marked);
     source.database().dumpInto(copy, "--schema=app");
     source.database().replaceWith(copy);
     world
@@ -133,14 +138,27 @@ enum Action {
     source.application().start();
   }
 
-  /** The inbox and the workers' table go back to an older dump together. */
+  /**
+   * The inbox and the workers' table go back to an older dump together, which has the payloads of a
+   * flow that was erased since.
+   */
   private static void restoreConsumer(World world, Step<Database> damage) throws Exception {
+    var holds = world.added.stream().map(each -> Hold.atProducer(world, each.producer())).toList();
+    var source = world.anyOf(world.added);
     var copy = world.consumerDb.emptyCopy();
+    var marked = source.application().bookMarked(world.random);
+    world.awaitReached(world.inbox(source), Map.of(marked, 1L));
     world.consumerDb.dumpInto(copy, "--schema=inbox*|app");
+    source.application().erase(marked);
     damage.run(copy);
+    world.awaitErased(world.inbox(source), marked);
     world.consumerDb.replaceWith(copy);
     world.consumerWasRestored();
     Invariant.SERVICES_ARE_READY.await(world);
+    for (var each : world.added) {
+      Invariant.awaitApplied(world, each);
+    }
+    holds.forEach(Hold::release);
   }
 
   private static void rewrite(World world, Rewrite rewrite) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.inorder.system.random;
 
 import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
 import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.handlers.Jdbc;
 import java.sql.Connection;
@@ -15,10 +16,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Books entries on accounts, and appends an event for each in the same transaction. Its table
- * {@code entry} is the oracle. All sources use the same flow IDs and event IDs.
+ * {@code entry} is the oracle. All sources use the same flow IDs and event IDs. Some accounts are
+ * those of persons: their payloads have a marker, and they are soon erased.
  */
 final class Application implements AutoCloseable {
   private static final int THREADS = 2;
@@ -29,6 +33,13 @@ final class Application implements AutoCloseable {
   private static final int BURST = 60;
 
   private static final int TRICKLE_ONE_IN = 20;
+
+  private static final int PERSON_ONE_IN = 12;
+  private static final Pattern MARKER = Pattern.compile("secret-[\\w:-]+\\.");
+
+  /** Of those whose entries are committed, or are in this transaction. */
+  private static final String ANY_PERSON =
+      "SELECT id FROM app.account WHERE starts_with(id, 'person:') AND NOT is_erased ORDER BY random() LIMIT 1";
 
   private static final List<String> SETTINGS =
       List.of(
@@ -106,6 +117,33 @@ final class Application implements AutoCloseable {
     return connection;
   }
 
+  /** Commits entries with a marker on a new account, which only {@link #erase} erases. */
+  FlowId bookMarked(Random random) throws SQLException {
+    var account = "client:" + entries.incrementAndGet();
+    try (var connection = DriverManager.getConnection(database.url("app"))) {
+      book(connection, account, random);
+      book(connection, account, random);
+    }
+    return new FlowId(account);
+  }
+
+  void erase(FlowId account) throws SQLException {
+    try (var connection = DriverManager.getConnection(database.url("app"))) {
+      EntryTable.erase(connection, Catalog.TYPE, account.value());
+    }
+  }
+
+  /** The markers in the payloads of the erased accounts. */
+  List<String> erasedMarkers() throws SQLException {
+    return database
+        .run("SELECT payload FROM app.entry JOIN app.account ON id = account WHERE is_erased")
+        .stream()
+        .flatMap(payload -> MARKER.matcher(payload).results())
+        .map(MatchResult::group)
+        .distinct()
+        .toList();
+  }
+
   /** The errors that were not transient. Every append is valid, so there should be none. */
   List<String> refusals() {
     return List.copyOf(refusals);
@@ -165,12 +203,20 @@ final class Application implements AutoCloseable {
   /** Stays open for a moment, so that transactions commit in another order than they appended. */
   private void transact(Connection connection, Random random)
       throws SQLException, InterruptedException {
-    var account = anyOf(ACCOUNTS, random) + (entries.get() / 100 + random.nextInt(3));
+    var account =
+        random.nextInt(PERSON_ONE_IN) == 0
+            ? "person:" + entries.incrementAndGet()
+            : anyOf(ACCOUNTS, random) + (entries.get() / 100 + random.nextInt(3));
     for (int left = 1 + random.nextInt(3); left > 0; left--) {
       var savepoint = connection.setSavepoint();
       book(connection, account, random);
       if (random.nextInt(10) == 0) {
         connection.rollback(savepoint);
+      }
+    }
+    if (random.nextInt(PERSON_ONE_IN) == 0) {
+      for (var person : Jdbc.run(connection, ANY_PERSON)) {
+        EntryTable.erase(connection, Catalog.TYPE, person);
       }
     }
     Thread.sleep(random.nextInt(30));
@@ -185,7 +231,10 @@ final class Application implements AutoCloseable {
     int entry = entries.incrementAndGet();
     var kind = catalog.anyKind(random);
     var id = random.nextBoolean() ? "entry-" + entry : "";
-    var payload = anyOf(PAYLOADS, random).formatted(entry);
+    var payload =
+        account.startsWith("person:") || account.startsWith("client:")
+            ? "{\"entry\":%d,\"mail\":\"secret-%s-%s.\"}".formatted(entry, database.name(), account)
+            : anyOf(PAYLOADS, random).formatted(entry);
     EntryTable.book(
         connection,
         new EntryTable.Entry(account, id, kind, catalog.anyVersion(kind, random), payload),

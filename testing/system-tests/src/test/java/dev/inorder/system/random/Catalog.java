@@ -33,12 +33,12 @@ final class Catalog {
     versions.incrementAndGet();
   }
 
-  /** The filtered subscription, with one more kind than is in use. */
+  /** The filtered subscription, with erasures and one more kind than is in use. */
   String nextFilter() {
     int next = kinds.get() + 1;
     return IntStream.rangeClosed(Math.max(1, next - KINDS_IN_FILTER), next)
         .mapToObj(number -> '"' + kind(number) + '"')
-        .collect(joining(",", "{\"kinds\":[", "]}"));
+        .collect(joining(",", "{\"kinds\":[\"" + TYPE + ".@erased\",", "]}"));
   }
 
   void useNextKind() {

@@ -1,13 +1,17 @@
 package dev.inorder.system.random;
 
+import static java.util.stream.Collectors.toMap;
+
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
+import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.handlers.Jdbc;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A database with a service's schema and the application's schema {@code app}, and what its
@@ -78,6 +82,18 @@ record Database(PostgresServer server, String name, String schema) {
   /** The events that the application's committed entries stand for, those of each flow in order. */
   List<Event> events() throws SQLException {
     return run(EntryTable.EVENTS).stream().map(EventReader::readStored).toList();
+  }
+
+  /** The seq up to which each flow's events are deleted from the outbox. */
+  Map<FlowId, Long> bases() throws SQLException {
+    return run("SELECT seq || ' ' || flow_id FROM outbox.flow_base").stream()
+        .map(row -> row.split(" ", 2))
+        .collect(toMap(row -> new FlowId(row[1]), row -> Long.valueOf(row[0])));
+  }
+
+  /** A plain dump of everything but the application's tables. */
+  String dump() {
+    return server.client("pg_dump", "--dbname=" + uri(), "--exclude-schema=app");
   }
 
   /** Rewrites each of the service's tables that has a primary key, in a transaction of its own. */

@@ -18,15 +18,36 @@ import java.util.concurrent.ConcurrentHashMap;
  * One reader of one producer's feed.
  *
  * @param type the only type that it reads
- * @param start present if it reads {@code from: now}
+ * @param start present if the reader joins late
  */
 record Edge(
     Peer producer, Peer reader, FeedLinks.Link link, Optional<String> type, Optional<Start> start) {
 
-  /** The last seq of each flow before the reader was started, and after its first fetch. */
+  /**
+   * The last seq of each flow that the reader's handlers miss, before the reader was started and
+   * after its first fetch. With {@code from: now} they miss what is committed, and otherwise what
+   * is deleted.
+   */
   static final class Start {
+    final boolean isFromNow;
     final Map<FlowId, Long> before = new ConcurrentHashMap<>();
     final Map<FlowId, Long> after = new ConcurrentHashMap<>();
+
+    private Start(boolean isFromNow) {
+      this.isFromNow = isFromNow;
+    }
+
+    static Start fromNow() {
+      return new Start(/* isFromNow= */ true);
+    }
+
+    static Start fromBeginning() {
+      return new Start(/* isFromNow= */ false);
+    }
+
+    Map<FlowId, Long> missed(Database producer) throws SQLException {
+      return isFromNow ? lastSeqs(producer.events()) : producer.bases();
+    }
   }
 
   static Map<FlowId, Long> lastSeqs(List<Event> events) {
@@ -39,7 +60,7 @@ record Edge(
         .formatted(
             producer,
             link.url(),
-            start.isPresent() ? "now" : "beginning",
+            start.filter(own -> own.isFromNow).isPresent() ? "now" : "beginning",
             type.map(", types: [%s]"::formatted).orElse(""));
   }
 
@@ -53,8 +74,12 @@ record Edge(
   /** The last seq of each flow that the reader must apply. */
   Map<FlowId, Long> toApply() throws SQLException {
     var flows = new HashMap<>(lastSeqs(events()));
-    start.ifPresent(own -> own.after.forEach(flows::remove));
+    start.filter(own -> own.isFromNow).ifPresent(own -> own.after.forEach(flows::remove));
     return flows;
+  }
+
+  Inbox inbox() {
+    return new Inbox(toString(), reader::consumer, producer.name, this::events);
   }
 
   /** How far the reader says that it has applied a flow; empty if it cannot tell. */

@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -28,6 +27,12 @@ enum Invariant {
   RECEIVER_GETS_EACH_ENTRY_IN_ORDER(
       world -> ofEach(world.added, source -> receiverFaults(world, source)), Invariant::isLoss),
   SUBSCRIPTIONS_HAVE_NO_LAG(Invariant::lagging, _ -> true),
+  ERASURES_FINISH(
+      world ->
+          ofEach(
+              world.added,
+              source -> Aftermath.unfinishedErasures(source.database(), source.producer())),
+      _ -> true),
   CHECK_PASSES(world -> ofEach(world.added, source -> findings(world, source)), _ -> false);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
@@ -55,29 +60,15 @@ enum Invariant {
     world.awaitNone(name(), () -> faults(world), mayPass);
   }
 
-  /** Returns when the consumer has applied all entries of a source whose application is stopped. */
-  static void awaitApplied(World world, Source source) {
-    var consumer = world.anyConsumer();
-    Callable<List<String>> behind =
-        () -> {
-          List<String> flows = new ArrayList<>();
-          entriesPerFlow(source)
-              .forEach((flow, entries) -> {
-                var path = "/projection/%s?source=%s".formatted(flow.encoded(), source.id());
-                var projection = consumer.get(path).body();
-                if (projection.path("last_seq").asLong() != entries) {
-                  flows.add("%s has %d entries: %s".formatted(flow, entries, projection));
-                }
-              });
-          return flows;
-        };
-    world.awaitNone("the consumer applies the entries of " + source, behind, _ -> true);
+  /** Returns when the consumer has applied the entries that a source has by now. */
+  static void awaitApplied(World world, Source source) throws SQLException {
+    world.awaitReached(world.inbox(source), entriesPerFlow(source));
   }
 
   /**
    * Returns when events flow without delay, after any backoff that an earlier action has caused.
    */
-  static void awaitDelivery(World world) {
+  static void awaitDelivery(World world) throws SQLException {
     var source = world.anyOf(world.added);
     source.application().stop();
     awaitApplied(world, source);
@@ -129,8 +120,10 @@ enum Invariant {
     for (var name : List.of(World.ALL, World.FILTERED)) {
       var wanted =
           events.stream()
-              .filter(
-                  event -> name.equals(World.ALL) || !event.kind().value().equals(Catalog.NOTED))
+              .filter(event ->
+                  name.equals(World.ALL)
+                      ? !event.kind().isErasure()
+                      : !event.kind().value().equals(Catalog.NOTED))
               .toList();
       new Judge(wanted)
           .ofTable(world.consumerDb.run(HandledTable.SELECT, name, source.id()))
@@ -141,7 +134,8 @@ enum Invariant {
 
   private static List<String> receiverFaults(World world, Source source)
       throws SQLException, IOException {
-    return new Judge(source.application().events()).ofReceiver(world.received(source.id()));
+    var wanted = source.application().events().stream().filter(event -> !event.kind().isErasure());
+    return new Judge(wanted.toList()).ofReceiver(world.received(source.id()));
   }
 
   private static List<String> lagging(World world) {

@@ -1,13 +1,16 @@
 package dev.inorder.system.random;
 
 import static java.util.stream.Collectors.joining;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.handlers.LibraryWorker;
 import dev.inorder.system.handlers.Slot;
 import dev.inorder.system.handlers.SqlWorker;
 import dev.inorder.system.wire.FeedLinks;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,10 +20,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /**
  * A saga of three nodes on PostgreSQL, and a fourth on SQLite that joins late. Every fetch goes
- * through a proxy.
+ * through a proxy. Only payments has no retention, so only an erasure can remove a payload there.
  *
  * <pre>
  * orders (two replicas) -> payments -> shipping (only charges) -> orders
@@ -51,11 +55,42 @@ final class Network extends Stage {
       own(peer).addReplica(surroundings(peer.name));
     }
     orders.addReplica(surroundings("orders-2"));
+    payments.keepEverything();
   }
 
   @Override
   List<Application> applications() {
     return applications;
+  }
+
+  @Override
+  List<Inbox> inboxes() {
+    return edges.stream().map(Edge::inbox).toList();
+  }
+
+  @Override
+  Map<String, Function<String, JsonNode>> deletingLists() {
+    Map<String, Function<String, JsonNode>> lists = new HashMap<>();
+    for (var edge : edges) {
+      if (edge.producer().hasRetention()) {
+        lists.put(
+            "the outbox of " + edge.producer(),
+            query -> edge.producer().producer().get("/outbox?" + query).body());
+      }
+      if (edge.reader().hasRetention()) {
+        lists.put("the inbox of " + edge, query -> edge.inbox().get("/inbox?" + query + "&"));
+      }
+    }
+    return lists;
+  }
+
+  @Override
+  Map<String, String> contents() throws IOException {
+    Map<String, String> contents = new HashMap<>();
+    for (var peer : peers) {
+      contents.putAll(peer.contents());
+    }
+    return contents;
   }
 
   /** The one at {@link #orders}. The others append only in their workers. */
@@ -65,6 +100,10 @@ final class Network extends Stage {
 
   Slot worker(Peer peer) {
     return Objects.requireNonNull(workerOf.get(peer));
+  }
+
+  List<Edge> upstreamsOf(Peer reader) {
+    return edges.stream().filter(edge -> edge.reader().equals(reader)).toList();
   }
 
   List<Edge> readersOf(Peer producer) {
@@ -87,9 +126,11 @@ final class Network extends Stage {
                 Optional.of("charge"),
                 Optional.empty())));
     start(orders, edges, "all: { from: beginning }");
-    start(payments, edges, "saga: { from: beginning }");
+    start(payments, edges, "saga: { from: beginning, kinds: [ledger.*, ledger.@erased] }");
     start(
-        shipping, edges, "all: { from: beginning }, saga: { from: beginning, kinds: [charge.*] }");
+        shipping,
+        edges,
+        "all: { from: beginning }, saga: { from: beginning, kinds: [charge.*, charge.@erased] }");
     peers.forEach(peer -> peer.replicas.forEach(NodeProcess::awaitStart));
     defineTypes();
     applications.add(own(new Application(orders.database(), catalog, random)));
@@ -107,6 +148,7 @@ final class Network extends Stage {
               SqlWorker.Mode.ONE_TRANSACTION.name()));
     }
     own(watch).start();
+    replays.start();
   }
 
   /** Starts {@link #audit}, unless it runs, and returns once it has fetched from each upstream. */
@@ -114,26 +156,26 @@ final class Network extends Stage {
     if (peers.contains(audit)) {
       return;
     }
-    var start = new Edge.Start();
     var joining =
         List.of(
-            edge(orders, audit),
-            edge(payments, audit),
-            new Edge(
-                shipping,
-                audit,
-                links.to(shipping::anyProducerUrl),
-                Optional.empty(),
-                Optional.of(start)));
-    start.before.putAll(Edge.lastSeqs(shipping.database().events()));
+            late(orders, Edge.Start.fromBeginning()),
+            late(payments, Edge.Start.fromBeginning()),
+            late(shipping, Edge.Start.fromNow()));
+    for (var edge : joining) {
+      var start = edge.start().orElseThrow();
+      start.before.putAll(start.missed(edge.producer().database()));
+    }
     start(
         audit,
         joining,
         "webhook: { from: beginning, %s }"
             .formatted(startReceiver(audit.consumer()).replace("\":", "\": ")));
     audit.node().awaitStart();
-    joining.forEach(edge -> await(edge.toString()).until(() -> edge.atReader().has("source")));
-    start.after.putAll(Edge.lastSeqs(shipping.database().events()));
+    for (var edge : joining) {
+      await(edge.toString()).until(() -> edge.atReader().has("source"));
+      var start = edge.start().orElseThrow();
+      start.after.putAll(start.missed(edge.producer().database()));
+    }
     peers.add(audit);
     edges.addAll(joining);
   }
@@ -146,6 +188,11 @@ final class Network extends Stage {
   private Edge edge(Peer producer, Peer reader) {
     return new Edge(
         producer, reader, links.to(producer::anyProducerUrl), Optional.empty(), Optional.empty());
+  }
+
+  private Edge late(Peer producer, Edge.Start start) {
+    return new Edge(
+        producer, audit, links.to(producer::anyProducerUrl), Optional.empty(), Optional.of(start));
   }
 
   private static void start(Peer peer, List<Edge> edges, String subscriptions) {

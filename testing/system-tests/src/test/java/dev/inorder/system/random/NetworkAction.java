@@ -3,6 +3,7 @@ package dev.inorder.system.random;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.system.random.Play.Step;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -85,18 +86,22 @@ enum NetworkAction {
    * Only the outbox goes back, as in {@link Action#RESTORE_PRODUCER}. One reader has all later
    * events and the others are cut off, so {@code resume} must find the one that is furthest ahead.
    */
-  private static void restoreProducer(Network network) throws SQLException {
+  private static void restoreProducer(Network network) throws Exception {
     var database = network.orders.database();
     var readers = network.readersOf(network.orders);
     var ahead = network.anyOf(readers);
+    var hold = Hold.atConsumer(network, ahead.reader().consumer());
     var copy = database.emptyCopy();
+    var marked = network.application().bookMarked(network.random);
     database.dumpInto(copy, "--schema=outbox");
+    network.application().erase(marked);
     readers.stream().filter(edge -> !edge.equals(ahead)).forEach(edge -> edge.link().cut());
     network.awaitTraffic();
     network.application().stop();
     awaitApplied(network, ahead);
     database.dumpInto(copy, "--schema=inbox*|app");
     replace(network, network.orders, copy);
+    hold.release();
     network.application().start();
   }
 
@@ -104,8 +109,12 @@ enum NetworkAction {
    * A producer and reader goes back with its application's tables. It handles events again, and
    * appends those again that {@code resume} has already recovered from its readers.
    */
-  private static void restoreSagaNode(Network network) throws SQLException {
+  private static void restoreSagaNode(Network network) throws Exception {
     var peer = anySagaPeer(network);
+    var holds = new ArrayList<>(holdUpstreams(network, peer));
+    for (var edge : network.readersOf(peer)) {
+      holds.add(Hold.atConsumer(network, edge.reader().consumer()));
+    }
     var copy = peer.database().emptyCopy();
     peer.database().dumpInto(copy, "--schema=outbox|inbox*|app");
     var edge = network.anyOf(network.readersOf(peer));
@@ -113,6 +122,23 @@ enum NetworkAction {
     network.await(peer + " appends").until(() -> edge.events().size() > before);
     awaitApplied(network, edge);
     replace(network, peer, copy);
+    awaitCatchUp(network, peer);
+    holds.forEach(Hold::release);
+  }
+
+  private static List<Hold> holdUpstreams(Network network, Peer reader) {
+    return network.upstreamsOf(reader).stream()
+        .map(edge -> Hold.atProducer(network, edge.producer().producer()))
+        .toList();
+  }
+
+  /** Without network faults, whose backoffs would keep deletion held for most of the round. */
+  private static void awaitCatchUp(Network network, Peer reader) throws SQLException {
+    network.links.calm();
+    for (var edge : network.upstreamsOf(reader)) {
+      awaitApplied(network, edge);
+    }
+    network.links.storm();
   }
 
   /** The worker is stopped meanwhile, because a restored producer refuses its appends. */
@@ -140,12 +166,19 @@ enum NetworkAction {
     network.worker(peer).start();
   }
 
+  /** The backup has the payloads of a flow that is erased before the restore. */
   private static void restoreSqliteReader(Network network) throws SQLException {
     network.join();
     var node = network.audit.node();
     var backup =
         node.file().resolveSibling("backup" + network.random.nextLong(Long.MAX_VALUE)).toString();
+    var holds = holdUpstreams(network, network.audit);
+    var inbox = network.upstreamsOf(network.audit).getFirst().inbox();
+    var marked = network.application().bookMarked(network.random);
+    network.awaitReached(inbox, Map.of(marked, 1L));
     network.audit.run("backup", backup);
+    network.application().erase(marked);
+    network.awaitErased(inbox, marked);
     network.awaitTraffic();
     network.receivers.getFirst().awaitWork();
     network.watch.excuse(network.audit);
@@ -154,14 +187,12 @@ enum NetworkAction {
     network.consumerWasRestored();
     node.start(Map.of());
     node.awaitStart();
+    awaitCatchUp(network, network.audit);
+    holds.forEach(Hold::release);
   }
 
   /** Returns when a reader has applied what is committed by now. */
   private static void awaitApplied(Network network, Edge edge) throws SQLException {
-    edge.toApply()
-        .forEach((flow, seq) ->
-            network
-                .await("%s applies %s up to seq %d".formatted(edge, flow, seq))
-                .until(() -> edge.applied(flow).orElse(0L) >= seq));
+    network.awaitReached(edge.inbox(), edge.toApply());
   }
 }

@@ -31,6 +31,12 @@ enum NetworkInvariant {
       _ -> true),
   PRODUCERS_LEARN_OF_ALL_PROGRESS(
       network -> ofEach(network.edges, NetworkInvariant::unreported), _ -> true),
+  ERASURES_FINISH(
+      network ->
+          ofEach(
+              List.of(network.orders, network.payments, network.shipping),
+              peer -> Aftermath.unfinishedErasures(peer.database(), peer.producer())),
+      _ -> true),
   PROGRESS_IS_NEVER_OVERSTATED(NetworkInvariant::overstated, _ -> false),
   CHECK_PASSES(network -> ofEach(network.peers, peer -> peer.errorsOf("check")), _ -> false),
   CHECK_PASSES_AGAINST_EACH_UPSTREAM(
@@ -69,8 +75,7 @@ enum NetworkInvariant {
    */
   private static List<String> tableFaults(Network network) throws Exception {
     for (var reader : List.of(network.payments, network.shipping, network.orders)) {
-      var edges = network.edges.stream().filter(edge -> edge.reader().equals(reader)).toList();
-      var faults = ofEach(edges, NetworkInvariant::tableFaults);
+      var faults = ofEach(network.upstreamsOf(reader), NetworkInvariant::tableFaults);
       if (!faults.isEmpty()) {
         return faults;
       }
@@ -87,6 +92,7 @@ enum NetworkInvariant {
           name.equals(EntryTable.SAGA) && reader.subscriptions.contains(Stage.ALL);
       var wanted =
           events.stream()
+              .filter(event -> name.equals(EntryTable.SAGA) || !event.kind().isErasure())
               .filter(event -> !wantsOnlyCharges || event.kind().value().startsWith("charge."))
               .toList();
       new Judge(wanted)
@@ -106,8 +112,8 @@ enum NetworkInvariant {
   }
 
   /**
-   * With {@code from: now}, each flow starts somewhere between the reader's start and its first
-   * fetch. The log shows where.
+   * At a late reader, each flow starts somewhere between the bounds of its {@link Edge.Start}. The
+   * log shows where.
    */
   private static List<Event> wanted(Edge edge, List<ReceiverLog.Entry> log) throws SQLException {
     Map<FlowId, Long> skipped = new HashMap<>();
@@ -121,6 +127,7 @@ enum NetworkInvariant {
           }
         });
     return edge.events().stream()
+        .filter(event -> !event.kind().isErasure())
         .filter(event -> event.seq() > skipped.getOrDefault(event.flowId(), 0L))
         .toList();
   }

@@ -1,12 +1,16 @@
 package dev.inorder.system.random;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.launcher.stack.Surroundings;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +24,7 @@ final class Peer implements AutoCloseable {
   final List<String> subscriptions;
 
   private final Optional<Database> database;
+  private boolean hasRetention = true;
 
   Peer(String name, Optional<Database> database, List<String> subscriptions) {
     this.name = name;
@@ -33,12 +38,43 @@ final class Peer implements AutoCloseable {
         new NodeProcess(name, surroundings, line -> System.out.println(label + " | " + line)));
   }
 
+  /** Before it starts. */
+  void keepEverything() {
+    hasRetention = false;
+  }
+
+  boolean hasRetention() {
+    return hasRetention;
+  }
+
+  /**
+   * Its database's dump, or each byte of its SQLite files as a character, by a name. Files that a
+   * restore has renamed are left out.
+   */
+  Map<String, String> contents() throws IOException {
+    if (database.isPresent()) {
+      return Map.of(name, database().dump());
+    }
+    Map<String, String> contents = new HashMap<>();
+    try (var files =
+        Files.newDirectoryStream(
+            node().file().resolveSibling("data/" + name),
+            file -> !file.getFileName().toString().matches(".*(\\.until-.*|\\.lock|-shm)"))) {
+      for (var file : files) {
+        contents.put(file.toString(), Files.readString(file, ISO_8859_1));
+      }
+    }
+    assertThat(contents).as("the SQLite files of %s", name).hasSizeGreaterThanOrEqualTo(10);
+    return contents;
+  }
+
   /** Starts all replicas with more keys in their files, and does not wait. */
   void start(String keys) {
     var storage =
         database.map(own -> "database: \"%s\"\n".formatted(own.url("service"))).orElse("");
     for (var replica : replicas) {
-      replica.configure(storage + keys);
+      replica.configure(
+          storage + (hasRetention ? "retention: " + Stage.RETENTION + "\n" : "") + keys);
       replica.start(Map.of());
     }
   }

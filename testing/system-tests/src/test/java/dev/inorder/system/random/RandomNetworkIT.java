@@ -47,6 +47,11 @@ class RandomNetworkIT {
               invariant.await(network);
             }
           }
+          play.note("aftermath");
+          Aftermath.verify(network);
+          for (var invariant : NetworkInvariant.values()) {
+            invariant.await(network);
+          }
           assertThat(network.links.hasDealtAll()).as("each network fault has occurred").isTrue();
           assertThat(network.watch.comparisons()).isPositive();
           for (var edge : network.edges) {
@@ -62,6 +67,7 @@ class RandomNetworkIT {
     play.run(
         1,
         _ -> {
+          network.peers.forEach(Peer::keepEverything);
           network.start();
           NetworkInvariant.READERS_HAVE_NO_LAG_AND_NOTHING_PARKED.await(network);
           network.application().start();

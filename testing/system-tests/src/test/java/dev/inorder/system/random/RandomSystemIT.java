@@ -49,6 +49,11 @@ class RandomSystemIT {
               invariant.await(world);
             }
           }
+          play.note("aftermath");
+          Aftermath.verify(world);
+          for (var invariant : Invariant.values()) {
+            invariant.await(world);
+          }
         });
     for (var source : world.sources) {
       var events = source.application().events();

@@ -2,6 +2,8 @@ package dev.inorder.system.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.InorderCommand;
@@ -21,13 +23,16 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -42,6 +47,8 @@ abstract class Stage {
   static final String ALL = "all";
   static final String WEBHOOK = "webhook";
   static final String SIGNATURE = "{\"actor\":\"operator\",\"reason\":\"a test\"}";
+
+  static final String RETENTION = "3s";
 
   /** Needs the schema {@code app}. */
   static final String WORKER_SETUP =
@@ -58,6 +65,7 @@ abstract class Stage {
   private static final int FAULTS_SHOWN = 8;
 
   final Random random;
+  final Replays replays;
   final Catalog catalog = new Catalog();
   final PostgresServer server = PostgresServer.with("fsync=off");
   final List<Slot> workers = new CopyOnWriteArrayList<>();
@@ -71,10 +79,45 @@ abstract class Stage {
   Stage(Path folder, long seed) {
     this.folder = folder;
     this.random = new Random(seed);
+    this.replays = own(new Replays(this::inboxes, seed));
     this.receiverLog = folder.resolve("receiver.log");
   }
 
   abstract List<Application> applications();
+
+  /** For any thread. */
+  abstract List<Inbox> inboxes();
+
+  /** Each outbox and inbox that has a retention, by a name. It lists its events for a query. */
+  abstract Map<String, Function<String, JsonNode>> deletingLists();
+
+  /** The dump of each PostgreSQL database and the bytes of each SQLite file, by a name. */
+  abstract Map<String, String> contents() throws IOException;
+
+  Path file(String name) {
+    return folder.resolve(name);
+  }
+
+  /** Returns when an inbox has {@linkplain Inbox#reached reached} these seqs. */
+  void awaitReached(Inbox inbox, Map<FlowId, Long> seqs) {
+    var left = new HashMap<>(seqs);
+    Callable<List<String>> behind =
+        () -> {
+          left.entrySet().removeIf(flow -> inbox.reached(flow.getKey()) >= flow.getValue());
+          return left.entrySet().stream()
+              .limit(FAULTS_SHOWN)
+              .map(flow -> "%s is not reached: %s".formatted(flow, inbox.projection(flow.getKey())))
+              .toList();
+        };
+    awaitNone(inbox + " applies the entries", behind, _ -> true);
+  }
+
+  void awaitErased(Inbox inbox, FlowId flow) {
+    await("%s erases %s".formatted(inbox, flow))
+        .until(
+            () -> inbox.projection(flow),
+            projection -> projection.path("erasure").asText().equals("erased"));
+  }
 
   /** For a process that runs in a subfolder. */
   Surroundings surroundings(String name) {
@@ -219,7 +262,7 @@ abstract class Stage {
     }
   }
 
-  <T extends AutoCloseable> T own(T resource) {
+  final <T extends AutoCloseable> T own(T resource) {
     resources.push(resource);
     return resource;
   }

@@ -1,5 +1,9 @@
 package dev.inorder.system.random;
 
+import static java.util.stream.Collectors.toMap;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.system.handlers.LibraryWorker;
@@ -10,9 +14,14 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Two producers with their relays, and two replicas of one consumer. */
 final class World extends Stage {
@@ -23,7 +32,7 @@ final class World extends Stage {
   final List<Source> sources = new ArrayList<>();
 
   /** The sources that the consumer accepts. The events of the others wait at their producer. */
-  final List<Source> added = new ArrayList<>();
+  final List<Source> added = new CopyOnWriteArrayList<>();
 
   private volatile List<URI> balanced = List.of();
 
@@ -34,6 +43,37 @@ final class World extends Stage {
   @Override
   List<Application> applications() {
     return sources.stream().map(Source::application).toList();
+  }
+
+  @Override
+  List<Inbox> inboxes() {
+    return added.stream().map(this::inbox).toList();
+  }
+
+  /** At either replica. */
+  Inbox inbox(Source source) {
+    return new Inbox(
+        "the inbox of " + source,
+        () -> sites.get(ThreadLocalRandom.current().nextInt(sites.size())).client(Service.CONSUMER),
+        source.id(),
+        source.application()::events);
+  }
+
+  @Override
+  Map<String, Function<String, JsonNode>> deletingLists() {
+    Map<String, Function<String, JsonNode>> lists = new HashMap<>();
+    for (var source : added) {
+      lists.put(
+          "the outbox of " + source, query -> source.producer().get("/outbox?" + query).body());
+      lists.put(inbox(source).name(), query -> inbox(source).get("/inbox?" + query + "&"));
+    }
+    return lists;
+  }
+
+  @Override
+  Map<String, String> contents() {
+    return Stream.concat(Stream.of(consumerDb), added.stream().map(Source::database))
+        .collect(toMap(Database::name, Database::dump));
   }
 
   /** Starts everything but the workers. The applications are stopped. */
@@ -54,6 +94,7 @@ final class World extends Stage {
     catalog.useNextKind();
     put(anyConsumer(), "/subscriptions/" + WEBHOOK, "{" + startReceiver(anyConsumer()) + "}");
     deliverFirstEvents();
+    replays.start();
   }
 
   void startLibraryWorker() {

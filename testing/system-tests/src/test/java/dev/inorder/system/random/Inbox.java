@@ -1,0 +1,66 @@
+package dev.inorder.system.random;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
+import dev.inorder.launcher.client.Client;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * One source's inbox at a consumer.
+ *
+ * @param committed the events that are meant for it, by the application's tables
+ */
+record Inbox(
+    String name, Supplier<Client> consumer, String source, Callable<List<Event>> committed) {
+  private static final int BATCH = 500;
+
+  JsonNode projection(FlowId flow) {
+    return get("/projection/" + flow.encoded() + "?");
+  }
+
+  JsonNode get(String pathAndQuery) {
+    return consumer.get().get(pathAndQuery + "source=" + source).body();
+  }
+
+  /** The seq that a flow is applied up to. An erasure counts while it waits for the handlers. */
+  long reached(FlowId flow) {
+    var projection = projection(flow);
+    return projection.path("last_seq").asLong()
+        + (projection.path("erasure").asText().equals("erasing") ? 1 : 0);
+  }
+
+  /** Delivers again those of the events that are applied, and returns the result of each. */
+  List<String> replay(List<Event> events) {
+    Map<FlowId, Long> applied = new HashMap<>();
+    var old =
+        events.stream()
+            .filter(event ->
+                event.seq()
+                    <= applied.computeIfAbsent(
+                        event.flowId(), flow -> projection(flow).path("last_seq").asLong()))
+            .toList();
+    return old.stream().gather(Gatherers.windowFixed(BATCH)).flatMap(this::deliver).toList();
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  private Stream<String> deliver(List<Event> events) {
+    var batch = events.stream().map(Event::body).collect(joining(",", "{\"events\":[", "]}"));
+    var reply = consumer.get().post("/inbox/batch?source=" + source, batch);
+    return reply.status() == 200
+        ? reply.body().path("results").valueStream().map(result -> result.path("result").asText())
+        : Stream.of(reply.summary());
+  }
+}

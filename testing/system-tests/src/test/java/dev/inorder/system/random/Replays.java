@@ -1,0 +1,58 @@
+package dev.inorder.system.random;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Keeps delivering events of any age again, whether they are stored, deleted or erased. It takes
+ * only applied ones, so that it cannot make up for a loss.
+ */
+final class Replays implements AutoCloseable {
+  private static final Duration PACE = Duration.ofMillis(700);
+  private static final int EVENTS = 5;
+
+  private final Supplier<List<Inbox>> inboxes;
+  private final Random random;
+  private final AtomicLong duplicates = new AtomicLong();
+  private volatile boolean isClosed;
+
+  Replays(Supplier<List<Inbox>> inboxes, long seed) {
+    this.inboxes = inboxes;
+    this.random = new Random(seed);
+  }
+
+  void start() {
+    Thread.ofPlatform().daemon().start(this::run);
+  }
+
+  long duplicates() {
+    return duplicates.get();
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+  }
+
+  private void run() {
+    while (!isClosed) {
+      try {
+        var all = inboxes.get();
+        var inbox = all.get(random.nextInt(all.size()));
+        var events = new ArrayList<>(inbox.committed().call());
+        Collections.shuffle(events, random);
+        var results = inbox.replay(events.stream().limit(EVENTS).toList());
+        duplicates.addAndGet(Collections.frequency(results, "duplicate"));
+      } catch (Exception _) {
+        // A service or its database is down.
+      }
+      LockSupport.parkNanos(PACE.toNanos());
+    }
+  }
+}
