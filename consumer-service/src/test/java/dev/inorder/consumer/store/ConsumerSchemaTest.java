@@ -20,7 +20,7 @@ class ConsumerSchemaTest {
   private static final List<String> ONE_OF_EACH =
       List.of(
           "INSERT INTO inbox (event_id, flow_id, seq, body) VALUES ('A1', 'A', 1, '{}')",
-          "INSERT INTO projection VALUES ('A', 1, 'reserved', 3, 3, NULL, NULL)",
+          "INSERT INTO projection (flow_id, last_seq, state, amount, held) VALUES ('A', 1, 'reserved', 3, 3)",
           "INSERT INTO effect (position, event_id, flow_id, seq, kind, held, at) VALUES (1, 'A1', 'A', 1, 'reserved', 3, 1)",
           "INSERT INTO schema_support VALUES (1, 1)",
           "INSERT INTO stall (flow_id, seq, since) VALUES ('A', 2, '2026-12-01T04:22:17Z')");
@@ -50,7 +50,7 @@ class ConsumerSchemaTest {
         "inbox_reason_is_of_the_blocked | UPDATE inbox SET state = 'blocked'",
         "inbox_reason_is_of_the_blocked | UPDATE inbox SET reason = 'unknown_kind'",
         "NOT NULL constraint failed: inbox.body | UPDATE inbox SET body = NULL",
-        "projection.flow_id | INSERT INTO projection VALUES ('A', 1, 'reserved', 3, 3, NULL, NULL)",
+        "projection.flow_id | INSERT INTO projection (flow_id, last_seq, state, amount, held) VALUES ('A', 1, 'reserved', 3, 3)",
         "projection_has_a_step | UPDATE projection SET last_seq = 0",
         "projection_holds_no_debt | UPDATE projection SET held = -1",
         "cannot store TEXT value in INTEGER column | UPDATE projection SET held = 'three'",
