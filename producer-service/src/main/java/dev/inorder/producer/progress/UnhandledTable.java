@@ -2,7 +2,6 @@ package dev.inorder.producer.progress;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.StoredTime;
-import dev.inorder.flowtypes.retention.Erasure;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -30,6 +29,7 @@ public final class UnhandledTable {
     return view.find(FIND, UnhandledTable::unhandled, flow.value());
   }
 
+  /** A handler's error may quote personal data, so it is not stored for an erased flow. */
   static void replace(Transaction tx, Map<FlowId, Unhandled> flows) {
     tx.change(CLEAR);
     var erasures = ErasureTable.findAll(tx, List.copyOf(flows.keySet()));
@@ -41,7 +41,7 @@ public final class UnhandledTable {
             event.subscription(),
             event.cause().word(),
             event.since().toString(),
-            event.reason().filter(_ -> !Erasure.covers(erasures, flow, event.seq()))));
+            event.reason().filter(_ -> !erasures.containsKey(flow))));
   }
 
   private static Unhandled unhandled(Row row) {

@@ -5,7 +5,6 @@ import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.retention.DeletionTable;
-import dev.inorder.flowtypes.retention.Erasure;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRunTable;
@@ -127,6 +126,7 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
     return proven != progress.proven() || !after.equals(before) || !report.decisions().isEmpty();
   }
 
+  /** A handler's error may quote personal data. */
   private static List<BehindFlow> withoutErasedErrors(Snapshot view, List<BehindFlow> flows) {
     var erasures =
         ErasureTable.findAll(
@@ -137,7 +137,7 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
                 .toList());
     return flows.stream()
         .map(flow ->
-            Erasure.covers(erasures, flow.flow(), flow.seq())
+            flow.cause() == BehindFlow.Cause.UNHANDLED && erasures.containsKey(flow.flow())
                 ? flow.withDetail("A subscription has not handled it; see the reader.")
                 : flow)
         .toList();

@@ -7,6 +7,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.StoredBody;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -24,10 +25,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decides which events go and what their flows' bases become. The service's ledger writes that. */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 public final class SqlDeletions implements Deletions {
+  private static final Logger LOG = LoggerFactory.getLogger("inorder");
+
   /** Events in one transaction. SQLite's other writers wait meanwhile. */
   private static final int DELETED_AT_ONCE = 200;
 
@@ -254,9 +259,19 @@ public final class SqlDeletions implements Deletions {
                 row -> List.of(row.text(1), row.integer(2)),
                 row -> row.text(3),
                 steps.stream().map(SqlDeletions::key).toList());
-    return step ->
-        StoredBody.parse(bodies.getOrDefault(key(step), ""))
-            .filter(event -> event.flowId().equals(step.flow()) && event.seq() == step.seq());
+    return step -> {
+      var found =
+          StoredBody.parse(bodies.getOrDefault(key(step), ""))
+              .filter(event -> event.flowId().equals(step.flow()) && event.seq() == step.seq());
+      if (found.isEmpty()) {
+        LogMembers.of(LOG.atWarn(), step.flow().value())
+            .log(
+                "deleting the damaged event at seq {} of flow {}; its base will have no history hash",
+                step.seq(),
+                step.flow());
+      }
+      return found;
+    };
   }
 
   private static List<?> key(StoredStep step) {

@@ -159,22 +159,7 @@ class DeletionByRelayTest extends InProcessStack {
   @Test
   void handlersErrorThatQuotesAPayloadIsErasedAtTheProducerToo() throws Exception {
     register(consumer, DOOR);
-    var isFailing = new AtomicBoolean(true);
-    var receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    receiver.createContext(
-        "/",
-        exchange -> {
-          var body = "Key (email)=(MARKER) already exists".getBytes(UTF_8);
-          exchange.sendResponseHeaders(isFailing.get() ? 500 : 200, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    receiver.start();
-    running.add(new Served(0, List.of(), () -> receiver.stop(0)));
-    var definition =
-        "{'from':'beginning','webhook':{'url':'http://127.0.0.1:%d/','secrets':['whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw']}}"
-            .formatted(receiver.getAddress().getPort());
-    send(consumer, "PUT /subscriptions/s", definition.replace('\'', '"'), "Content-Type", JSON);
+    var isFailing = subscribeFailingReceiver("door.*");
     advance("A", "A1", "door.opened", ",\"payload\":{\"email\":\"MARKER\"}");
     startRelay();
     awaitText(producer, "/overview", "MARKER");
@@ -192,6 +177,19 @@ class DeletionByRelayTest extends InProcessStack {
           .allSatisfy(file ->
               assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("MARKER"));
     }
+  }
+
+  @Test
+  void errorOfTheErasuresOwnHandlerIsNotStoredAtTheProducer() throws Exception {
+    register(consumer, DOOR);
+    subscribeFailingReceiver("door.@erased");
+    advance("A", "A1", "door.opened", "");
+    act(producer, "/flows/A/erase", "");
+    startRelay();
+
+    awaitText(producer, "/overview", "\"subscription\":\"s\"");
+    assertThat(get(producer, "/overview")).doesNotContain("MARKER");
+    assertThat(get(consumer, "/subscriptions/s")).contains("MARKER");
   }
 
   @Test
@@ -256,5 +254,26 @@ class DeletionByRelayTest extends InProcessStack {
     settings.put("CONSUMER_PORT", Integer.toString(consumer.port()));
     consumer = keep(Served.consumer(folder, 1000, settings));
     register(consumer, DOOR);
+  }
+
+  /** Its error quotes personal data, until the result is set to false. */
+  private AtomicBoolean subscribeFailingReceiver(String kinds) throws Exception {
+    var isFailing = new AtomicBoolean(true);
+    var receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          var body = "Key (email)=(MARKER) already exists".getBytes(UTF_8);
+          exchange.sendResponseHeaders(isFailing.get() ? 500 : 200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    receiver.start();
+    running.add(new Served(0, List.of(), () -> receiver.stop(0)));
+    var definition =
+        "{'from':'beginning','kinds':['%s'],'webhook':{'url':'http://127.0.0.1:%d/','secrets':['whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw']}}"
+            .formatted(kinds, receiver.getAddress().getPort());
+    send(consumer, "PUT /subscriptions/s", definition.replace('\'', '"'), "Content-Type", JSON);
+    return isFailing;
   }
 }
