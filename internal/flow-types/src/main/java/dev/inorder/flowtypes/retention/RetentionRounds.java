@@ -21,7 +21,7 @@ final class RetentionRounds implements DeletionLoop.Work {
   private volatile Optional<Instant> oldestHeld = Optional.empty();
   private Optional<Instant> heldInRound = Optional.empty();
   private Optional<Place> place = Optional.empty();
-  private Throttle throttle = new Throttle();
+  private Throttle throttle;
   private long roundStart;
 
   RetentionRounds(
@@ -30,6 +30,7 @@ final class RetentionRounds implements DeletionLoop.Work {
     this.period = period;
     this.clock = clock;
     this.listener = listener;
+    this.throttle = new Throttle(period, System.nanoTime());
   }
 
   /** When the oldest event that the latest round found held should have been deleted. */
@@ -43,7 +44,7 @@ final class RetentionRounds implements DeletionLoop.Work {
     if (place.isEmpty()) {
       roundStart = start;
       heldInRound = Optional.empty();
-      throttle = new Throttle();
+      throttle = new Throttle(period, start);
     }
     var window = deletions.delete(place.orElse(Place.START), clock.instant().minus(period));
     listener.deleted(window.deleted());
@@ -54,7 +55,7 @@ final class RetentionRounds implements DeletionLoop.Work {
     if (place.isEmpty() || heldInRound.isPresent()) {
       oldestHeld = heldInRound;
     }
-    var rest = throttle.after(start, window);
+    var rest = Throttle.rest(start, throttle.after(window, System.nanoTime()));
     long interval = Math.min(period.toMillis() / 2, LONGEST_INTERVAL.toMillis());
     var left = Duration.ofMillis(interval).minusNanos(System.nanoTime() - roundStart).minus(rest);
     return new Next(

@@ -1,10 +1,12 @@
 package dev.inorder.flowtypes.retention;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * How long one round of retention rests after a transaction: long enough not to be noticed, unless
- * new events would then outrun it.
+ * new events have outrun it for some time. A burst is made up for later.
  */
 final class Throttle {
   /** How many times as long as it worked it rests. */
@@ -21,14 +23,26 @@ final class Throttle {
   /** It has to delete this many times what arrives, so that a backlog shrinks. */
   private static final double LEAD = 1.2;
 
-  /** Events that it may be behind before it hurries. */
-  private static final int SLACK = 2_000;
+  private static final Duration LONGEST_PATIENCE = Duration.ofHours(1);
 
-  private static final int LARGEST_DEBT = 10 * SLACK;
+  /** How far it may fall behind, which lets a database grow by about a tenth. */
+  private final Duration patience;
 
   private long newest;
+  private long steppedAt;
+  private long arrivedAt;
+
+  /** The events that it should have deleted by now, and the nanoseconds in which they added up. */
   private double debt;
-  private long arrivedAt = System.nanoTime();
+
+  private double behind;
+
+  /** Times are those of {@link System#nanoTime}. */
+  Throttle(Duration period, long now) {
+    this.patience = Collections.min(List.of(period.dividedBy(10), LONGEST_PATIENCE));
+    this.steppedAt = now;
+    this.arrivedAt = now;
+  }
 
   /** So many times as long as has passed since a {@link System#nanoTime}. */
   static Duration rest(long start, double times) {
@@ -36,14 +50,18 @@ final class Throttle {
         Math.min((long) (times * (System.nanoTime() - start)), LONGEST_REST.toNanos()));
   }
 
-  Duration after(long start, Deletions.Window window) {
+  /** Returns how many times as long as this window took it should rest. */
+  double after(Deletions.Window window, long now) {
     long arrived = newest == 0 ? 0 : Math.max(0, window.newest() - newest);
     newest = Math.max(newest, window.newest());
-    debt = Math.clamp(debt + LEAD * arrived - window.deleted(), 0, LARGEST_DEBT);
+    double owed = debt + LEAD * arrived;
+    debt = Math.max(0, owed - window.deleted());
+    behind = debt == 0 ? 0 : (behind + (now - steppedAt)) * debt / owed;
+    steppedAt = now;
     if (arrived > 0) {
-      arrivedAt = System.nanoTime();
+      arrivedAt = now;
     }
-    boolean mayHurry = debt > SLACK || System.nanoTime() - arrivedAt > QUIET.toNanos();
-    return rest(start, mayHurry && window.deleted() > 0 ? SHORT_REST : REST);
+    boolean mayHurry = behind > patience.toNanos() || now - arrivedAt > QUIET.toNanos();
+    return mayHurry && window.deleted() > 0 ? SHORT_REST : REST;
   }
 }
