@@ -9,6 +9,7 @@ import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
@@ -32,9 +33,6 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 public final class SqlDeletions implements Deletions {
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
-
-  /** Events in one transaction. SQLite's other writers wait meanwhile. */
-  private static final int DELETED_AT_ONCE = 200;
 
   private static final String BODIES =
       """
@@ -150,7 +148,7 @@ public final class SqlDeletions implements Deletions {
       return Optional.empty();
     }
     var left =
-        ledger.first(view, flow, DELETED_AT_ONCE).stream()
+        ledger.first(view, flow, atOnce(view)).stream()
             .filter(step -> step.seq() < prefix.keptFrom())
             .toList();
     var free =
@@ -159,7 +157,12 @@ public final class SqlDeletions implements Deletions {
   }
 
   private static List<StoredStep> next(Snapshot view, SqlLedger ledger, Place from) {
-    return withinBudget(ledger.after(view, from, DELETED_AT_ONCE));
+    return withinBudget(ledger.after(view, from, atOnce(view)));
+  }
+
+  /** Events in one transaction. SQLite's other writers wait for it to end. */
+  private static int atOnce(Snapshot view) {
+    return view.dialect() == Dialect.SQLITE ? 100 : 200;
   }
 
   private static List<StoredStep> withinBudget(List<StoredStep> steps) {
