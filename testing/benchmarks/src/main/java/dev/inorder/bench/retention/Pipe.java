@@ -93,17 +93,18 @@ final class Pipe implements AutoCloseable {
 
   Session session(Service side) {
     var database = stand.database(side);
+    var file = isReader(side) ? database + ".orders" : database;
     return new Session(
         cluster.isPresent()
             ? database + "&reWriteBatchedInserts=true"
-            : "jdbc:sqlite:" + database + "?synchronous=OFF&cache_size=-200000");
+            : "jdbc:sqlite:" + file + "?synchronous=OFF&cache_size=-200000");
   }
 
   /**
    * How many events a service has ever deleted. With this period, the request examines no event.
    */
   long deleted(Service side) {
-    var source = side == Service.CONSUMER && transport == Transport.READER ? "&source=orders" : "";
+    var source = isReader(side) ? "&source=orders" : "";
     var report = stand.send(side, "GET", "/retention?retention=3650d" + source, "").require(200);
     return Long.parseLong(DELETED.matcher(report).results().findFirst().orElseThrow().group(1));
   }
@@ -147,6 +148,11 @@ final class Pipe implements AutoCloseable {
     Runtime.getRuntime().removeShutdownHook(resumeOnExit);
     stand.close();
     cluster.ifPresent(Cluster::close);
+  }
+
+  /** A reader keeps its upstream's events in a database of their own. */
+  private boolean isReader(Service side) {
+    return side == Service.CONSUMER && transport == Transport.READER;
   }
 
   private String upstreams() {

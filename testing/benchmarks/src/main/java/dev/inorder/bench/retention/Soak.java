@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Appends to a fixed set of flows at a steady rate for ten retention periods. A period is two of
@@ -23,7 +25,11 @@ final class Soak {
   private static final int PERIODS = 10;
   private static final int REFERENCE_PERIOD = 3;
   private static final int PERIOD_SECONDS = 120;
-  private static final int RATE = 200;
+  private static final int RATE = 100;
+
+  /** Callers that fall behind catch up, because their events share commits. */
+  private static final int CALLERS = 20;
+
   private static final int FLOWS = 1_000;
   private static final int PAYLOAD_BYTES = 900;
   private static final double LIMIT = 1.2;
@@ -51,25 +57,39 @@ final class Soak {
     pipe.define("stream", "{\"type\":\"stream\"}");
     setup.print("%d events/s of 1 kB over %,d flows, retention %d s", RATE, FLOWS, periodSeconds);
     List<Map<Service, Long>> peaks = new ArrayList<>();
+    long onTime = 0;
     try (var sink = new Sink(pipe.stand);
         var executor = Executors.newVirtualThreadPerTaskExecutor()) {
       long begin = System.nanoTime();
-      var load = executor.submit(() -> append(begin));
+      var callers =
+          IntStream.range(0, CALLERS)
+              .mapToObj(caller -> executor.submit(() -> append(caller, begin)))
+              .toList();
       for (int period = 1; period <= PERIODS; period++) {
         peaks.add(watch(period, begin));
+        if (events.get() >= 0.99 * RATE * period * periodSeconds) {
+          onTime++;
+        }
       }
-      var _ = Clients.result(load);
+      for (var caller : callers) {
+        var _ = Clients.result(caller);
+      }
       sink.await(events.get());
     }
     var _ = pipe.stand.finish();
-    return Pipe.SIDES.stream()
-        .map(side ->
-            Target.atMost(
-                "soak on %s: %s's size, period %d over %d"
-                    .formatted(setup.engineName(), side.word(), PERIODS, REFERENCE_PERIOD),
-                peak(peaks.getLast(), side) / peak(peaks.get(REFERENCE_PERIOD - 1), side),
-                LIMIT))
-        .toList();
+    var name = "soak on %s: ".formatted(setup.engineName());
+    var steady =
+        Target.atLeast(name + "periods that ended on schedule", (double) onTime, PERIODS - 1);
+    var sizes =
+        Pipe.SIDES.stream()
+            .map(side ->
+                Target.atMost(
+                    name
+                        + "%s's size, period %d over %d"
+                            .formatted(side.word(), PERIODS, REFERENCE_PERIOD),
+                    peak(peaks.getLast(), side) / peak(peaks.get(REFERENCE_PERIOD - 1), side),
+                    LIMIT));
+    return Stream.concat(Stream.of(steady), sizes).toList();
   }
 
   private static double peak(Map<Service, Long> peaks, Service side) {
@@ -93,14 +113,15 @@ final class Soak {
     return peaks;
   }
 
-  private void append(long begin) {
+  private void append(int caller, long begin) {
     try (var producer = new Connection(pipe.stand.url(Service.PRODUCER))) {
-      for (long i = 0; i < (long) RATE * PERIODS * periodSeconds; i = events.incrementAndGet()) {
+      for (long i = caller; i < (long) RATE * PERIODS * periodSeconds; i += CALLERS) {
         FixedRate.sleepUntil(begin + i * 1_000_000_000L / RATE);
         var advance =
             "{\"event_id\":\"%s\",\"kind\":\"stream.changed\",\"payload\":{\"text\":\"%s\"}}"
                 .formatted(UUID.randomUUID(), text());
         producer.post("/flows/stream:%d/advance".formatted(i % FLOWS), advance).require(201);
+        events.incrementAndGet();
       }
     }
   }
