@@ -103,7 +103,11 @@ class NodeSettingsTest {
     assertThat(settings.consumer().subscriptions())
         .containsExactly(
             new Definition(
-                "charge", List.of("order.placed"), Definition.From.BEGINNING, Optional.empty()));
+                "charge",
+                List.of("order.placed"),
+                Definition.From.BEGINNING,
+                Optional.empty(),
+                List.of()));
     assertThat(settings.workerRoles()).containsExactly("payments_app");
   }
 

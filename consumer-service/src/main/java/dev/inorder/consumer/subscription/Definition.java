@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Word;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 
@@ -14,8 +16,11 @@ import okhttp3.HttpUrl;
  *
  * @param kinds exact kinds, or prefixes that end in {@code *}
  * @param webhook empty if workers take the events in SQL
+ * @param roles the PostgreSQL roles that may take the events; if empty, all that may call {@code
+ *     take}
  */
-public record Definition(String name, List<String> kinds, From from, Optional<Webhook> webhook) {
+public record Definition(
+    String name, List<String> kinds, From from, Optional<Webhook> webhook, List<String> roles) {
   public static final String NAME_RULE =
       "must be 1 to 64 letters, digits, _ or -, starting with a letter or digit";
 
@@ -30,11 +35,19 @@ public record Definition(String name, List<String> kinds, From from, Optional<We
   /**
    * Where and how events are sent.
    *
+   * @param headers added to each request to {@code url}; their values are secrets
+   * @param rateLimit the limit on requests per second
    * @param concurrency the limit on requests in flight
    * @param isTemporary whether the subscription is deleted once its receiver is gone
    */
   public record Webhook(
-      HttpUrl url, List<String> secrets, int concurrency, Duration timeout, boolean isTemporary) {
+      HttpUrl url,
+      List<String> secrets,
+      Map<String, String> headers,
+      OptionalDouble rateLimit,
+      int concurrency,
+      Duration timeout,
+      boolean isTemporary) {
     /** The URL without its query, which may hold a token. */
     public String publicUrl() {
       return url.newBuilder().query(null).fragment(null).toString();
@@ -69,7 +82,11 @@ public record Definition(String name, List<String> kinds, From from, Optional<We
       hook.secrets.forEach(member.putArray("secrets")::add);
       member.put("concurrency", hook.concurrency).put("timeout_ms", hook.timeout.toMillis());
       member.put("temporary", hook.isTemporary);
+      hook.headers.forEach(
+          (header, value) -> member.withObjectProperty("headers").put(header, value));
+      hook.rateLimit.ifPresent(rate -> member.put("rate_limit", rate));
     });
+    roles.forEach(role -> json.withArrayProperty("roles").add(role));
     return json;
   }
 }

@@ -14,19 +14,25 @@ import dev.inorder.types.FlowType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import okhttp3.HttpUrl;
 
 /** Reads a definition. Its errors name the field and never repeat a value, which may be secret. */
 public final class DefinitionReader {
-  static final List<String> KEYS = List.of("kinds", "from", "webhook");
+  static final List<String> KEYS = List.of("kinds", "from", "webhook", "roles");
   static final List<String> WEBHOOK_KEYS =
-      List.of("url", "secrets", "concurrency", "timeout_ms", "temporary");
+      List.of("url", "secrets", "headers", "rate_limit", "concurrency", "timeout_ms", "temporary");
 
   private static final int MAX_KINDS = 100;
   private static final int MAX_SECRETS = 4;
+  private static final int MAX_ROLES = 32;
+  private static final int MAX_ROLE_BYTES = 63;
+  private static final double MIN_RATE = 0.001;
+  private static final double MAX_RATE = 100_000;
   private static final int MAX_URL_LENGTH = 2_000;
   private static final int DEFAULT_CONCURRENCY = 16;
   private static final int MAX_CONCURRENCY = 256;
@@ -41,6 +47,11 @@ public final class DefinitionReader {
           .formatted(MAX_URL_LENGTH);
   private static final String SECRET_RULE =
       "must be %s, such as whsec_$(openssl rand -base64 24)".formatted(SealingSecret.RULE);
+
+  private static final String RATE_RULE =
+      "must be a number of requests per second from 0.001 to 100000";
+  private static final String ROLE_RULE =
+      "must be the name of a PostgreSQL role, of at most %d bytes".formatted(MAX_ROLE_BYTES);
 
   private DefinitionReader() {}
 
@@ -60,11 +71,12 @@ public final class DefinitionReader {
         fields.has("webhook")
             ? fields.value("webhook").flatMap(value -> webhook(value, fields))
             : Optional.empty();
+    List<String> roles = fields.has("roles") ? roles(fields) : List.of();
     if (!fields.faults().isEmpty()) {
       throw new InvalidSubscription(
           name, fields.faults().stream().map(DefinitionReader::masked).toList());
     }
-    return new Definition(name, kinds, from.orElseThrow(), webhook);
+    return new Definition(name, kinds, from.orElseThrow(), webhook, roles);
   }
 
   public static Definition read(String name, String json) {
@@ -90,6 +102,8 @@ public final class DefinitionReader {
             MAX_SECRETS,
             SECRET_RULE,
             text -> SealingSecret.parse(text).isPresent());
+    Map<String, String> headers = fields.has("headers") ? WebhookHeaders.read(fields) : Map.of();
+    var rateLimit = fields.has("rate_limit") ? rateLimit(fields) : OptionalDouble.empty();
     int concurrency = number(fields, "concurrency", 1, MAX_CONCURRENCY).orElse(DEFAULT_CONCURRENCY);
     var timeout =
         Duration.ofMillis(
@@ -99,7 +113,43 @@ public final class DefinitionReader {
     fields
         .faults()
         .forEach(fault -> parent.fault(new Fault("/webhook" + fault.pointer(), fault.detail())));
-    return url.map(valid -> new Webhook(valid, secrets, concurrency, timeout, isTemporary));
+    return url.map(valid ->
+        new Webhook(valid, secrets, headers, rateLimit, concurrency, timeout, isTemporary));
+  }
+
+  private static OptionalDouble rateLimit(Fields fields) {
+    double rate =
+        fields.value("rate_limit").orElse(null) instanceof Json.Numeral(var spelling)
+            ? Double.parseDouble(spelling)
+            : 0;
+    if (rate < MIN_RATE || rate > MAX_RATE) {
+      fields.fault("rate_limit", RATE_RULE);
+    }
+    return OptionalDouble.of(rate);
+  }
+
+  /** One role needs no list. */
+  private static List<String> roles(Fields fields) {
+    if (fields.has("webhook")) {
+      fields.fault("roles", "is for workers that take events in SQL, not for a webhook");
+      return List.of();
+    }
+    return fields.value("roles").orElse(null) instanceof Json.Text
+        ? fields
+            .spelled(
+                "roles",
+                ROLE_RULE,
+                text -> Optional.of(text.strip()).filter(DefinitionReader::isRole))
+            .stream()
+            .toList()
+        : texts(fields, "roles", MAX_ROLES, ROLE_RULE, DefinitionReader::isRole);
+  }
+
+  private static boolean isRole(String text) {
+    return !text.isEmpty()
+        && UTF_8.newEncoder().canEncode(text)
+        && text.getBytes(UTF_8).length <= MAX_ROLE_BYTES
+        && text.chars().noneMatch(Character::isISOControl);
   }
 
   private static Optional<HttpUrl> url(String text) {

@@ -6,8 +6,9 @@ import dev.inorder.consumer.subscription.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.kit.http.Timestamp;
+import java.math.BigDecimal;
 
-/** Subscriptions as JSON. Secrets and the query of a URL are never included. */
+/** Subscriptions as JSON. Secrets, header values and the query of a URL are never included. */
 final class SubscriptionJson {
   private SubscriptionJson() {}
 
@@ -16,14 +17,25 @@ final class SubscriptionJson {
     var body = status(subscription, backlog).put("failing_flows", backlog.failingFlows());
     definition.kinds().forEach(body.putArray("kinds")::add);
     body.put("from", definition.from().word());
-    definition
-        .webhook()
-        .ifPresent(webhook ->
-            body.putObject("webhook")
-                .put("url", webhook.publicUrl())
-                .put("concurrency", webhook.concurrency())
-                .put("timeout_ms", webhook.timeout().toMillis())
-                .put("temporary", webhook.isTemporary()));
+    definition.webhook().ifPresent(webhook -> body.set("webhook", webhook(webhook)));
+    definition.roles().forEach(role -> body.withArrayProperty("roles").add(role));
+    return body;
+  }
+
+  private static ObjectNode webhook(Definition.Webhook webhook) {
+    var body =
+        ConsumerJson.object()
+            .put("url", webhook.publicUrl())
+            .put("concurrency", webhook.concurrency())
+            .put("timeout_ms", webhook.timeout().toMillis())
+            .put("temporary", webhook.isTemporary());
+    webhook.headers().keySet().forEach(name -> body.withArrayProperty("header_names").add(name));
+    webhook
+        .rateLimit()
+        .ifPresent(rate ->
+            body.put(
+                "rate_limit",
+                new BigDecimal(BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString())));
     return body;
   }
 

@@ -43,6 +43,21 @@ class SubscriptionDefinitionTest extends SubscriptionFixture {
           {"webhook":{"url":"http://a:hunter2@localhost",SECRETS}}| /webhook/url
           {"webhook":{"url":URL,SECRETS,"concurrency":257}}       | /webhook/concurrency
           {"webhook":{"url":URL,SECRETS,"timeout_ms":"15s"}}      | /webhook/timeout_ms
+          {"webhook":{"url":URL,SECRETS,"rate_limit":0}}          | /webhook/rate_limit
+          {"webhook":{"url":URL,SECRETS,"rate_limit":1e999}}      | /webhook/rate_limit
+          {"webhook":{"url":URL,SECRETS,"rate_limit":"5/s"}}      | /webhook/rate_limit
+          {"webhook":{"headers":["A: hunter2"]}}                  | /webhook/headers
+          {"webhook":{"headers":{"A:hunter2":"x"}}}               | /webhook/headers
+          {"webhook":{"headers":{"hunter2":null}}}                | /webhook/headers
+          {"webhook":{"headers":{"A":"hunter2\\r\\nB: c"}}}       | /webhook/headers/A
+          {"webhook":{"headers":{"A":"hunter2é"}}}                | /webhook/headers/A
+          {"webhook":{"headers":{"A":""}}}                        | /webhook/headers/A
+          {"webhook":{"headers":{"A":"hunter2","a":"hunter2"}}}   | /webhook/headers/a
+          {"webhook":{"headers":{"HOST":"hunter2"}}}              | /webhook/headers/HOST
+          {"webhook":{"headers":{"Webhook-Id":"hunter2"}}}        | /webhook/headers/Webhook-Id
+          {"roles":["app"],HOOK}                                  | /roles
+          {"roles":[]}                                            | /roles
+          {"roles":["app",""]}                                    | /roles/1
           """)
   void badDefinitionNamesTheFieldAndChangesNothing(String definition, String pointer) {
     subscribe("mail", receiver.webhook(""));
@@ -64,10 +79,11 @@ class SubscriptionDefinitionTest extends SubscriptionFixture {
 
   @Test
   void secretsAndTheQueryAreNeverShown() {
-    subscribe("mail", receiver.webhook("").replace("/hook", "/hook?token=hunter2"));
+    var more = ",\"headers\":{\"Authorization\":\"Bearer hunter2\"},\"rate_limit\":0.5";
+    subscribe("mail", receiver.webhook(more).replace("/hook", "/hook?token=hunter2"));
 
     assertThat(consumer.get("/subscriptions").body().toString())
-        .contains(receiver.url())
+        .contains(receiver.url(), "\"header_names\":[\"Authorization\"]", "\"rate_limit\":0.5")
         .doesNotContain("hunter2", Receiver.SECRET.substring(6));
     assertThat(consumer.tables().rows("SELECT entry FROM audit").toString())
         .contains("subscription mail")
