@@ -10,6 +10,7 @@ import dev.inorder.consumer.subscription.queue.Sender;
 import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.subscription.queue.SourceQueue.Selection;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.event.SourceId;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import okhttp3.OkHttpClient;
 
 /**
  * Sends one subscription's events on up to {@code concurrency} virtual threads. A flow's next event
@@ -45,27 +47,29 @@ final class WebhookSender implements Sender {
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Window window = new Window();
+  private final RateLimit limit = new RateLimit(System.nanoTime());
   private volatile WebhookClient client;
   private volatile long stopAt = System.nanoTime();
   private CircuitBreaker breaker;
   private Optional<String> gone = Optional.empty();
   private Instant lastRetryAt = Instant.EPOCH;
   private int workers;
-  private int turn;
+  private boolean isPacing;
 
   WebhookSender(Runner runner, Webhooks webhooks) {
     this.runner = runner;
     this.webhooks = webhooks;
-    this.client = new WebhookClient(webhook(), webhooks.clock());
+    this.client = newClient();
     this.breaker = new CircuitBreaker(runner.subscription().outage(), random);
   }
 
   @Override
   public Duration send(List<SourceQueue> queues) {
     var order = new ArrayList<>(queues);
-    Collections.rotate(order, turn++);
+    // A fixed rotation could fall in step with the rate limit, and always favour one source.
+    Collections.shuffle(order, random);
     for (var selection : selections()) {
-      order.forEach(queue -> read(queue, selection));
+      order.forEach(queue -> read(queue, selection, queues.size()));
     }
     synchronized (this) {
       boolean isBusy =
@@ -78,26 +82,30 @@ final class WebhookSender implements Sender {
     return List.of(Selection.RETRIES, breaker.nextTrial());
   }
 
-  private void read(SourceQueue queue, Selection selection) {
-    wanted(queue, selection)
+  private void read(SourceQueue queue, Selection selection, int sources) {
+    wanted(queue, selection, sources)
         .map(wanted -> runner.next(queue, wanted))
         .filter(events -> !events.isEmpty())
         .ifPresent(events -> start(queue, queue.source(), selection, events));
   }
 
-  private synchronized Optional<SourceQueue.Wanted> wanted(SourceQueue queue, Selection selection) {
+  private synchronized Optional<SourceQueue.Wanted> wanted(
+      SourceQueue queue, Selection selection, int sources) {
     return runner.maySend() && gone.isEmpty()
-        ? window.wanted(queue, selection, capacity(selection))
+        ? window.wanted(queue, selection, capacity(queue, selection, sources))
         : Optional.empty();
   }
 
-  private int capacity(Selection selection) {
+  /** A source gets its share of the read-ahead even if another one has filled it. */
+  private int capacity(SourceQueue queue, Selection selection, int sources) {
     if (breaker.isOpen()) {
       return mayProbe(selection) ? 1 : 0;
     }
     return selection == Selection.RETRIES
         ? Math.max(1, webhook().concurrency() / RETRY_SHARE) - window.retries()
-        : READ_AHEAD - window.waiting();
+        : Math.max(
+            READ_AHEAD - window.waiting(),
+            Math.ceilDiv(READ_AHEAD, sources) - window.waiting(queue));
   }
 
   private boolean mayProbe(Selection selection) {
@@ -122,8 +130,14 @@ final class WebhookSender implements Sender {
         breaker.trialStarted(webhooks.clock().instant());
       }
     }
-    events.forEach(event -> window.add(new Outgoing(queue, source, event)));
-    for (int left = window.waiting(); left > 0 && workers < webhook().concurrency(); left--) {
+    events.forEach(event -> window.add(new Outgoing(queue, source, event, Via.POOL)));
+    addWorkers();
+  }
+
+  /** Under a rate limit, one idle worker is enough: it adds the next when its turn has come. */
+  private void addWorkers() {
+    int wanted = limit.isSet() ? Math.min(window.waiting(), isPacing ? 0 : 1) : window.waiting();
+    for (; wanted > 0 && workers < webhook().concurrency() && !threads.isShutdown(); wanted--) {
       workers++;
       threads.execute(this::work);
     }
@@ -131,8 +145,10 @@ final class WebhookSender implements Sender {
 
   private void work() {
     for (var next = poll(); next.isPresent(); next = poll()) {
-      var attempt = finish(next.get(), deliver(next.get()));
-      webhooks.events().accept(new SubscriptionEvent.Sent(runner.subscription().name(), attempt));
+      var name = runner.subscription().name();
+      finish(next.get(), deliver(next.get()))
+          .ifPresent(
+              attempt -> webhooks.events().accept(new SubscriptionEvent.Sent(name, attempt)));
     }
     runner.wake();
   }
@@ -146,33 +162,52 @@ final class WebhookSender implements Sender {
     }
   }
 
+  /** Waits for the rate limit. The event stays in the window meanwhile, so a pause drops it. */
   private synchronized Optional<Outgoing> poll() {
+    while (!isPacing && workers <= webhook().concurrency() && hasWork()) {
+      var wait = limit.tryStart(System.nanoTime());
+      if (wait.isZero()) {
+        var next = window.poll();
+        addWorkers();
+        return Optional.of(next);
+      }
+      pace(Collections.min(List.of(wait, BUSY_POLL)));
+    }
+    workers--;
+    return Optional.empty();
+  }
+
+  private boolean hasWork() {
     if (!runner.maySend()) {
       window.dropWaiting();
     }
-    var next = workers > webhook().concurrency() ? Optional.<Outgoing>empty() : window.poll();
-    if (next.isEmpty()) {
-      workers--;
-    }
-    return next;
+    return window.waiting() > 0 && !Thread.currentThread().isInterrupted();
   }
 
-  private synchronized Attempt finish(Outgoing outgoing, Response response) {
+  /** Releases the lock while it waits. */
+  private void pace(Duration wait) {
+    isPacing = true;
+    try {
+      TimeUnit.NANOSECONDS.timedWait(this, wait.toNanos());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      isPacing = false;
+    }
+  }
+
+  private synchronized Optional<Attempt> finish(Outgoing outgoing, Response response) {
     var event = outgoing.event();
     var now = webhooks.clock().instant();
-    // Where the event is not the cause, the breaker or the pause holds it back instead.
-    Attempt attempt =
-        switch (response.result()) {
-          case SUCCESS -> new Attempt.Handled(event);
-          case UNREACHABLE, GONE -> new Attempt.Failed(event, response.error(), now, now);
-          case FAILURE -> {
-            var retryAt =
-                now.plus(Backoff.FLOW.after(event.attempts() + 1, response.retryAfter(), random));
-            lastRetryAt = Collections.max(List.of(lastRetryAt, retryAt));
-            yield new Attempt.Failed(event, response.error(), now, retryAt);
-          }
-        };
-    window.finish(outgoing.queue(), attempt);
+    var attempt = response.attempt(event, now, random);
+    if (attempt.isEmpty()) {
+      window.putBack(outgoing.onNewConnection());
+      return attempt;
+    }
+    if (attempt.get() instanceof Attempt.Failed failed) {
+      lastRetryAt = Collections.max(List.of(lastRetryAt, failed.retryAt()));
+    }
+    window.finish(outgoing.queue(), attempt.get());
     if (response.result() == Result.GONE) {
       gone = Optional.of("the receiver responded with " + response.summary());
     } else {
@@ -200,7 +235,7 @@ final class WebhookSender implements Sender {
     breaker.probeNow();
     if (!client.webhook().equals(webhook())) {
       client.close();
-      client = new WebhookClient(webhook(), webhooks.clock());
+      client = newClient();
     }
   }
 
@@ -239,7 +274,9 @@ final class WebhookSender implements Sender {
 
   @Override
   public void close() {
-    threads.shutdown();
+    synchronized (this) {
+      threads.shutdown();
+    }
     try {
       var _ = threads.awaitTermination(stopAt - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException _) {
@@ -247,6 +284,11 @@ final class WebhookSender implements Sender {
     }
     client.cancel();
     client.close();
+  }
+
+  private WebhookClient newClient() {
+    limit.set(webhook().rateLimit());
+    return new WebhookClient(webhook(), limit, webhooks.clock(), new OkHttpClient.Builder());
   }
 
   private Webhook webhook() {

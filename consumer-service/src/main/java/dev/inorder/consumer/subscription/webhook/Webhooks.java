@@ -41,7 +41,8 @@ public record Webhooks(
     var response =
         client.send(
             Message.of(outgoing.source(), queued),
-            span.flatMap(Tracing.Span::traceParent).or(() -> parent));
+            span.flatMap(Tracing.Span::traceParent).or(() -> parent),
+            outgoing.via());
     span.ifPresent(open ->
         open.end(
             queued.flow().value(),

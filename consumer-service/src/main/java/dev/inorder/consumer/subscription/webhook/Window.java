@@ -11,9 +11,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -24,20 +27,31 @@ final class Window {
   /** For large events, of which retries get half. The event that exceeds it is still read. */
   private static final int BYTES = 2 << 20;
 
-  private final Deque<Outgoing> waiting = new ArrayDeque<>();
+  /** Lanes take turns, so that neither a source nor the retries can use up a rate limit. */
+  private final SequencedMap<Lane, Deque<Outgoing>> lanes = new LinkedHashMap<>();
+
   private final Map<SourceQueue, Set<FlowId>> busy = new HashMap<>();
   private final Map<SourceQueue, List<Attempt>> finished = new HashMap<>();
   private int size;
+  private int waiting;
   private int retries;
   private long bytes;
   private long retryBytes;
+
+  private record Lane(SourceQueue queue, boolean isRetry) {}
 
   int size() {
     return size;
   }
 
   int waiting() {
-    return waiting.size();
+    return waiting;
+  }
+
+  /** How many of a source's waiting events have not failed yet. */
+  int waiting(SourceQueue queue) {
+    var lane = lanes.get(new Lane(queue, false));
+    return lane == null ? 0 : lane.size();
   }
 
   int retries() {
@@ -53,20 +67,33 @@ final class Window {
         : Optional.empty();
   }
 
-  /** Retries are few and already late, so they go first. */
   void add(Outgoing outgoing) {
-    var event = outgoing.event();
-    busy(outgoing.queue()).add(event.flow());
-    count(event, 1);
-    if (event.attempts() > 0) {
-      waiting.addFirst(outgoing);
-    } else {
-      waiting.addLast(outgoing);
-    }
+    busy(outgoing.queue()).add(outgoing.event().flow());
+    count(outgoing.event(), 1);
+    lane(outgoing).addLast(outgoing);
+    waiting++;
   }
 
-  Optional<Outgoing> poll() {
-    return Optional.ofNullable(waiting.poll());
+  /** Takes an event that {@link #poll} returned, to be sent again. */
+  void putBack(Outgoing outgoing) {
+    lane(outgoing).addFirst(outgoing);
+    waiting++;
+  }
+
+  /** Takes the next of the waiting events, of which there must be one. */
+  Outgoing poll() {
+    var lane = Objects.requireNonNull(lanes.pollFirstEntry());
+    var next = lane.getValue().removeFirst();
+    if (!lane.getValue().isEmpty()) {
+      lanes.putLast(lane.getKey(), lane.getValue());
+    }
+    waiting--;
+    return next;
+  }
+
+  private Deque<Outgoing> lane(Outgoing outgoing) {
+    return lanes.computeIfAbsent(
+        new Lane(outgoing.queue(), outgoing.event().attempts() > 0), _ -> new ArrayDeque<>());
   }
 
   void finish(SourceQueue queue, Attempt attempt) {
@@ -84,8 +111,10 @@ final class Window {
   }
 
   void dropWaiting() {
-    waiting.forEach(outgoing -> remove(outgoing.queue(), outgoing.event()));
-    waiting.clear();
+    while (waiting > 0) {
+      var outgoing = poll();
+      remove(outgoing.queue(), outgoing.event());
+    }
   }
 
   private void remove(SourceQueue queue, QueuedEvent event) {
