@@ -1,15 +1,8 @@
 package dev.inorder.consumer.subscription;
 
-import dev.inorder.flowtypes.YamlMapping;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.nodefile.ConfigValue;
-import dev.inorder.types.FlowType;
-import dev.inorder.types.InvalidFlowType;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,23 +23,17 @@ public final class SubscriptionFile {
       return List.of();
     }
     var file = settings.file(VARIABLE, "");
-    try (var in = Files.newInputStream(file)) {
-      return YamlMapping.read(in.readNBytes(FlowType.DEFINITION_BYTES + 1)).entrySet().stream()
-          .map(member -> definition(member.getKey(), member.getValue()))
-          .toList();
-    } catch (InvalidFlowType | InvalidSubscription e) {
-      throw invalid(file, String.valueOf(e.getMessage()));
-    } catch (NoSuchFileException _) {
-      throw invalid(file, "no such file");
-    } catch (IOException e) {
-      throw invalid(file, "cannot be read: " + e);
+    try {
+      return read(ConfigValue.read(file, settings), true);
+    } catch (SettingsInvalid e) {
+      throw new SettingsInvalid(VARIABLE + ": " + e.getMessage());
     }
   }
 
   /**
-   * Reads the subscriptions of a node file.
+   * Reads a mapping of names to definitions, with its variables expanded.
    *
-   * @param hasSqlWorkers whether the node's database offers {@code take}
+   * @param hasSqlWorkers whether the database may offer {@code take}
    * @throws SettingsInvalid if a definition is faulty
    */
   public static List<Definition> read(ConfigValue mapping, boolean hasSqlWorkers) {
@@ -75,7 +62,8 @@ public final class SubscriptionFile {
     member.get("webhook").allowKeys(DefinitionReader.WEBHOOK_KEYS);
     try {
       return definition(
-          member.key(), member.without("roles").json(Set.of("concurrency", "timeout_ms")));
+          member.key(),
+          member.without("roles").json(Set.of("concurrency", "timeout_ms", "rate_limit")));
     } catch (InvalidSubscription e) {
       var fault = e.faults().getFirst();
       throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()
@@ -104,9 +92,5 @@ public final class SubscriptionFile {
       throw new InvalidSubscription(name, "the name", Definition.NAME_RULE);
     }
     return DefinitionReader.read(name, json);
-  }
-
-  private static SettingsInvalid invalid(Path file, String problem) {
-    return new SettingsInvalid("%s: %s: %s".formatted(VARIABLE, file, problem));
   }
 }

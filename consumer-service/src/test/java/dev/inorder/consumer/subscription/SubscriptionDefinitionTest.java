@@ -188,11 +188,11 @@ class SubscriptionDefinitionTest extends SubscriptionFixture {
       delimiter = '|',
       textBlock =
           """
-          mail: {kinds: 7, HOOK}  | /kinds
+          mail: {kinds: 7, HOOK}  | mail.kinds
           mail: {}                | needs PostgreSQL
           my mail: {HOOK}         | must be 1 to 64 letters
           good: {HOOK}            | good
-          mail: [                 | line
+          mail: [                 | yaml:2: syntax error
           """)
   void badFileStopsTheStartAndChangesNothing(String line, String problem) {
     var text = ("good: {HOOK}\n" + line).replace("HOOK", receiver.webhook(""));

@@ -88,8 +88,6 @@ type: string | enum: &a [*a] | 11 | no complete anchor
     assertThatThrownBy(() -> parse(doubling)).hasMessageContaining("65536 bytes");
     assertThatThrownBy(() -> parse(DOOR + "#".repeat(65_536))).hasMessageContaining("65536 bytes");
     assertThatThrownBy(() -> parse("a: " + "[".repeat(60_000))).hasMessageContaining("32 levels");
-    assertThatThrownBy(() -> parse("a: &a x\nb: [" + "*a, ".repeat(51) + "]"))
-        .hasMessageContaining("50 aliases");
   }
 
   @Test

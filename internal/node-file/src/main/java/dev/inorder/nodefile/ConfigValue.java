@@ -13,6 +13,7 @@ import dev.inorder.types.internal.Element;
 import dev.inorder.types.internal.JsonTrees;
 import dev.inorder.types.internal.YamlReader;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -39,13 +40,27 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   public static ConfigValue read(Path file, Settings settings) {
     try (var in = Files.newInputStream(file)) {
       var bytes = in.readNBytes(FlowType.DEFINITION_BYTES + 1);
-      return new ConfigValue(file, YamlReader.read(bytes, Placeholders::hide), settings);
+      var root = YamlReader.read(bytes, YamlReader.Rules.DEFINITION, Placeholders::hide);
+      Stream.of(root, root.get("subscriptions"), root.get("upstreams"))
+          .forEach(ConfigValue::removeAnchorHolders);
+      return new ConfigValue(file, root, settings);
     } catch (InvalidFlowType e) {
       throw located(e, file);
     } catch (NoSuchFileException _) {
       throw new SettingsInvalid(file + ": no such file");
     } catch (IOException e) {
       throw new SettingsInvalid(file + ": cannot be read: " + e);
+    }
+  }
+
+  /** Without an anchor, a key like {@code x-ray} is the name of a subscription or an upstream. */
+  private static void removeAnchorHolders(Element mapping) {
+    if (mapping.node() instanceof ObjectNode object) {
+      object.remove(
+          mapping.members().stream()
+              .filter(member -> member.key().startsWith("x-") && member.holdsAnchor())
+              .map(Element::key)
+              .toList());
     }
   }
 
@@ -93,7 +108,8 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   /** Refuses a mapping with any other key. */
   public void allowKeys(List<String> keys) {
     for (var member : members()) {
-      if (!keys.contains(member.key())) {
+      boolean isExtension = element.pointer().matches() && member.key().startsWith("x-");
+      if (!keys.contains(member.key()) && !isExtension) {
         throw member.invalid("is not a key; " + suggestion(member.key(), keys));
       }
     }
@@ -187,8 +203,10 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     if (element.node().isArray()) {
       return nodes.arrayNode().addAll(elements().stream().map(each -> each.tree(numbers)).toList());
     }
-    if (hasVariables() && numbers.contains(key()) && expanded().matches("[0-9]{1,9}")) {
-      return nodes.numberNode(Integer.parseInt(expanded()));
+    if (hasVariables()
+        && numbers.contains(key())
+        && expanded().matches("[0-9]{1,9}(\\.[0-9]{1,9})?")) {
+      return nodes.numberNode(new BigDecimal(expanded()));
     }
     return element.node().isTextual() ? nodes.textNode(expanded()) : element.node();
   }
@@ -199,7 +217,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
         element.node() instanceof ObjectNode all
             ? all.deepCopy().<JsonNode>without(key)
             : element.node();
-    return new ConfigValue(file, new Element(rest, element.pointer(), element.lines()), settings);
+    return new ConfigValue(file, element.with(rest), settings);
   }
 
   /** The keys that lead here, such as {@code upstreams.orders.url}. */

@@ -51,9 +51,7 @@ final class DefinitionReader {
     var reader = new DefinitionReader(root);
     var json = reader.canonical();
     var shape = reader.shape();
-    var schemas =
-        reader.schemas(
-            new Element(JsonTrees.readNormalised(json), root.pointer(), root.lines()), shape);
+    var schemas = reader.schemas(root.with(JsonTrees.readNormalised(json)), shape);
     return new FlowType(reader.type, json, shape, schemas, reader.merges(), reader.rules);
   }
 

@@ -1,6 +1,5 @@
 package dev.inorder.types;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import dev.inorder.event.Base;
 import dev.inorder.event.Data;
 import dev.inorder.event.Digest;
@@ -100,12 +99,12 @@ public final class FlowType {
    * @throws InvalidFlowType with the line and the cause
    */
   public static FlowType parse(byte[] definition) {
-    return DefinitionReader.read(YamlReader.read(definition));
+    return DefinitionReader.read(YamlReader.read(definition, YamlReader.Rules.DEFINITION));
   }
 
   /** Reads what {@link #json} returned. */
   public static FlowType ofStored(String json) {
-    return DefinitionReader.read(new Element(JsonTrees.read(json), JsonPointer.empty(), Map.of()));
+    return DefinitionReader.read(Element.of(JsonTrees.read(json)));
   }
 
   /** The type that a kind or a flow names. Without a name it is the built-in one. */

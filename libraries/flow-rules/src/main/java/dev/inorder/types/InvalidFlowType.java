@@ -6,6 +6,7 @@ import java.nio.file.Path;
 public final class InvalidFlowType extends RuntimeException {
   private final int line;
   private final String reason;
+  private boolean namesFile;
 
   public InvalidFlowType(int line, String reason) {
     this("line " + line, line, reason);
@@ -13,6 +14,7 @@ public final class InvalidFlowType extends RuntimeException {
 
   public InvalidFlowType(Path file, String reason) {
     this(file.toString(), 1, reason);
+    namesFile = true;
   }
 
   private InvalidFlowType(String place, int line, String reason) {
@@ -21,7 +23,13 @@ public final class InvalidFlowType extends RuntimeException {
     this.reason = reason;
   }
 
+  /** The same fault in a file, unless it names one already. */
   public InvalidFlowType in(Path file) {
-    return new InvalidFlowType(file + ":" + line, line, reason);
+    if (namesFile) {
+      return this;
+    }
+    var placed = new InvalidFlowType(file + ":" + line, line, reason);
+    placed.namesFile = true;
+    return placed;
   }
 }

@@ -3,25 +3,74 @@ package dev.inorder.types.internal;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.types.InvalidFlowType;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * A value in a definition, which knows its line for error messages.
  *
- * @param lines the line of each value of the document, by JSON pointer
+ * @param pointer its place in the document
  */
-public record Element(JsonNode node, JsonPointer pointer, Map<String, Integer> lines) {
+public record Element(JsonNode node, JsonPointer pointer, Source source) {
+  /** What is known of a document's values, by JSON pointer. */
+  public static final class Source {
+    final Map<String, Integer> lines = new HashMap<>();
+    final Set<String> anchored = new HashSet<>();
+    private final Map<String, Element> origins = new HashMap<>();
+    private Optional<Path> file = Optional.empty();
+  }
+
+  /** A document without lines. */
+  public static Element of(JsonNode root) {
+    return new Element(root, JsonPointer.empty(), new Source());
+  }
+
+  /** Makes the errors of this document name its file. */
+  public Element in(Path file) {
+    source.file = Optional.of(file);
+    return this;
+  }
+
+  /** Another value in this one's place. */
+  public Element with(JsonNode other) {
+    return new Element(other, pointer, source);
+  }
+
+  /** Records that this place was filled from another, to which its errors then point. */
+  public void comesFrom(Element origin) {
+    source.origins.put(pointer.toString(), origin);
+  }
+
+  /** This value where its author wrote it. */
+  public Element origin() {
+    for (var known = pointer; known != null; known = known.head()) {
+      var origin = source.origins.get(known.toString());
+      if (origin != null) {
+        return origin.at(pointer.toString().substring(known.toString().length()));
+      }
+    }
+    return this;
+  }
+
+  /** Whether this value or one inside it has a YAML anchor. */
+  public boolean holdsAnchor() {
+    return source.anchored.stream().anyMatch(at -> (at + "/").startsWith(pointer + "/"));
+  }
+
   public Element get(String key) {
-    return new Element(node.path(key), pointer.appendProperty(key), lines);
+    return new Element(node.path(key), pointer.appendProperty(key), source);
   }
 
   public Element at(String relative) {
     var path = JsonPointer.compile(relative);
-    return new Element(node.at(path), pointer.append(path), lines);
+    return new Element(node.at(path), pointer.append(path), source);
   }
 
   /** Finds a mapping by identity, here or below. */
@@ -73,9 +122,10 @@ public record Element(JsonNode node, JsonPointer pointer, Map<String, Integer> l
 
   public InvalidFlowType invalid(String reason) {
     var known = pointer;
-    while (!known.matches() && !lines.containsKey(known.toString())) {
+    while (!known.matches() && !source.lines.containsKey(known.toString())) {
       known = known.head();
     }
-    return new InvalidFlowType(lines.getOrDefault(known.toString(), 1), reason);
+    var fault = new InvalidFlowType(source.lines.getOrDefault(known.toString(), 1), reason);
+    return source.file.map(fault::in).orElse(fault);
   }
 }

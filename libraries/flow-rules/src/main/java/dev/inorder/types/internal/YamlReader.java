@@ -1,25 +1,22 @@
 package dev.inorder.types.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.inorder.event.ExactNumber;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Limits;
-import dev.inorder.event.StrictJson;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.events.NodeEvent;
@@ -29,44 +26,68 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Reads one YAML 1.2 or JSON document into a tree, within limits of size, depth and aliases. */
+/** Reads one YAML 1.2 or JSON document into a tree, within limits of size and depth. */
 public final class YamlReader {
   public static final String SIZE_RULE =
       "a definition may be at most "
           + FlowType.DEFINITION_BYTES
           + " bytes, before and after its aliases are expanded";
 
-  private static final int ALIASES = 50;
   private static final int PATH_CHARACTERS = 1024;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-  private static final Pattern NUMBER =
-      Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
-  private static final LoadSettings SETTINGS =
-      LoadSettings.builder().setBufferSize(FlowType.DEFINITION_BYTES + 1).build();
 
   private final Iterator<Event> events;
-  private final Map<String, Integer> lines = new HashMap<>();
+  private final Rules rules;
+  private final Element.Source source = new Element.Source();
   private final Map<Anchor, JsonNode> anchors = new HashMap<>();
   private int line = 1;
-  private int aliases;
   private int aliasedCharacters;
 
-  private YamlReader(String text) {
-    this.events = new Parse(SETTINGS).parseString(text).iterator();
+  /** The size limit of a document, and the meaning of an unquoted {@code <<}. */
+  public enum Rules {
+    DEFINITION(FlowType.DEFINITION_BYTES, SIZE_RULE),
+
+    /** For definitions that were stored when {@code <<} was a key like any other. */
+    WITHOUT_MERGE_KEYS(FlowType.DEFINITION_BYTES, SIZE_RULE),
+
+    /** Only the parts of such a file that a definition refers to are stored. */
+    SCHEMA_FILE(4 << 20, "a schema file may be at most 4 MiB, also with its aliases expanded");
+
+    private final int bytes;
+    private final String sizeRule;
+
+    Rules(int bytes, String sizeRule) {
+      this.bytes = bytes;
+      this.sizeRule = sizeRule;
+    }
+
+    public int bytes() {
+      return bytes;
+    }
   }
 
-  public static Element read(byte[] bytes) {
-    return read(bytes, UnaryOperator.identity());
+  private YamlReader(String text, Rules rules) {
+    // The library fails on a surrogate pair that its buffer splits.
+    var settings =
+        LoadSettings.builder()
+            .setBufferSize(text.length() + 1)
+            .setCodePointLimit(Integer.MAX_VALUE)
+            .build();
+    this.events = new Parse(settings).parseString(text).iterator();
+    this.rules = rules;
+  }
+
+  public static Element read(byte[] bytes, Rules rules) {
+    return read(bytes, rules, UnaryOperator.identity());
   }
 
   /** Reads the document after a change to its text, which must keep the lines. */
-  public static Element read(byte[] bytes, UnaryOperator<String> prepare) {
-    if (bytes.length > FlowType.DEFINITION_BYTES) {
-      throw new InvalidFlowType(1, SIZE_RULE);
+  public static Element read(byte[] bytes, Rules rules, UnaryOperator<String> prepare) {
+    if (bytes.length > rules.bytes) {
+      throw new InvalidFlowType(1, rules.sizeRule);
     }
-    var text = prepare.apply(decode(bytes));
-    // JSON allows tabs only as white space, where YAML does not.
-    var reader = new YamlReader(text.strip().startsWith("{") ? text.replace('\t', ' ') : text);
+    var text = YamlText.fromJson(prepare.apply(YamlText.decode(bytes)));
+    var reader = new YamlReader(text, rules);
     try {
       return reader.document();
     } catch (MarkedYamlEngineException e) {
@@ -74,62 +95,57 @@ public final class YamlReader {
           e.getContextMark()
               .map(mark -> " (%s from line %d)".formatted(e.getContext(), line(mark)))
               .orElse("");
+      int line = e.getProblemMark().map(YamlReader::line).orElse(reader.line);
       throw new InvalidFlowType(
-          e.getProblemMark().map(YamlReader::line).orElse(reader.line),
-          "syntax error: " + e.getProblem() + start + hint(text));
+          line, "syntax error: " + e.getProblem() + start + YamlText.hint(text, line));
     } catch (ReaderException e) {
       throw new InvalidFlowType(
-          lineOf(text, e.getCodePoint()),
+          YamlText.lineOf(text, e.getCodePoint()),
           "the character U+%04X is not allowed".formatted(e.getCodePoint()));
     } catch (YamlEngineException | IllegalArgumentException e) {
       throw reader.invalid("syntax error: " + e.getMessage());
     }
   }
 
-  private static String hint(String text) {
-    if (text.contains("\u00A0")) {
-      return "; line " + lineOf(text, 0xA0) + " has a no-break space";
-    }
-    return text.lines().anyMatch(each -> each.strip().startsWith("//"))
-        ? "; comments start with #"
-        : "";
-  }
-
-  private static String decode(byte[] bytes) {
-    if (bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE && (bytes[0] ^ bytes[1]) == 1) {
-      return new String(bytes, UTF_16); // It starts with the byte order mark of UTF-16.
-    }
-    return StrictJson.decode(bytes)
-        .orElseThrow(() ->
-            new InvalidFlowType(
-                lineOf(new String(bytes, UTF_8), 0xFFFD), "the text is not valid UTF-8"))
-        .replaceFirst("^\uFEFF", "");
-  }
-
+  /** Templates leave empty documents before and after the real one. */
   private Element document() {
+    JsonNode root = NODES.nullNode();
     next();
-    if (next().getEventId() == Event.ID.StreamEnd) {
-      return new Element(NODES.nullNode(), JsonPointer.empty(), lines);
+    while (next().getEventId() != Event.ID.StreamEnd) {
+      int start = line;
+      var first = next();
+      if (!(first instanceof ScalarEvent scalar && scalar.getValue().isEmpty())) {
+        if (!root.isNull()) {
+          throw new InvalidFlowType(
+              start, "a second document starts here; give each one a file of its own");
+        }
+        root = value(first, JsonPointer.empty(), 1);
+      }
+      next();
     }
-    var root = value(next(), JsonPointer.empty(), 1);
-    next();
-    if (next().getEventId() != Event.ID.StreamEnd) {
-      throw invalid("a second document starts here; a file can hold only one");
-    }
-    return new Element(root, JsonPointer.empty(), lines);
+    return new Element(root, JsonPointer.empty(), source);
   }
 
   private JsonNode value(Event event, JsonPointer at, int depth) {
-    lines.putIfAbsent(at.toString(), line);
+    source.lines.putIfAbsent(at.toString(), line);
     if (event instanceof AliasEvent alias) {
       return resolve(alias.getAlias());
     }
-    var value = event instanceof ScalarEvent scalar ? scalar(scalar) : collection(event, at, depth);
-    ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor, value));
+    var value =
+        event instanceof ScalarEvent scalar
+            ? YamlScalars.read(scalar, line)
+            : collection((CollectionStartEvent) event, at, depth);
+    ((NodeEvent) event)
+        .getAnchor()
+        .ifPresent(anchor -> {
+          anchors.put(anchor, value);
+          source.anchored.add(at.toString());
+        });
     return value;
   }
 
-  private JsonNode collection(Event start, JsonPointer at, int depth) {
+  private JsonNode collection(CollectionStartEvent start, JsonPointer at, int depth) {
+    YamlScalars.tag(start.getTag(), List.of("map", "seq"), line);
     if (depth > Limits.PAYLOAD_DEPTH) {
       throw tooDeep();
     }
@@ -145,9 +161,15 @@ public final class YamlReader {
 
   private JsonNode mapping(JsonPointer at, int depth) {
     var object = NODES.objectNode();
+    var merged = NODES.objectNode();
     for (var event = next(); event.getEventId() != Event.ID.MappingEnd; event = next()) {
       if (!(event instanceof ScalarEvent key)) {
-        throw invalid("a key must be a string");
+        throw invalid(
+            "a key must be text; quote it, and fill in any template such as {{ name }} first");
+      }
+      if (isMergeKey(key)) {
+        merge(value(next(), at.appendProperty("<<"), depth + 1), merged);
+        continue;
       }
       if (object.has(key.getValue())) {
         throw invalid("the key \"%s\" is given twice".formatted(key.getValue()));
@@ -159,58 +181,48 @@ public final class YamlReader {
                 + PATH_CHARACTERS
                 + " characters in total");
       }
-      lines.put(member.toString(), line);
+      source.lines.put(member.toString(), line);
+      key.getAnchor().ifPresent(anchor -> anchors.put(anchor, NODES.textNode(key.getValue())));
       object.set(key.getValue(), value(next(), member, depth + 1));
     }
-    return object;
+    return merged.setAll(object);
+  }
+
+  private boolean isMergeKey(ScalarEvent key) {
+    return rules != Rules.WITHOUT_MERGE_KEYS
+        && key.getValue().equals("<<")
+        && key.getTag().map(tag -> tag.endsWith(":merge")).orElse(key.isPlain());
+  }
+
+  /** Of several mappings, the first that has a key decides its value. */
+  private void merge(JsonNode value, ObjectNode into) {
+    for (var mapping : value.isArray() ? value : List.of(value)) {
+      if (!mapping.isObject()) {
+        throw invalid("the merge key << needs a mapping, as in <<: *name or <<: [*one, *two]");
+      }
+      mapping.properties().forEach(member -> into.putIfAbsent(member.getKey(), member.getValue()));
+    }
   }
 
   private JsonNode resolve(Anchor alias) {
     var value = anchors.get(alias);
     if (value == null) {
-      throw invalid("the alias *%s has no complete anchor before it".formatted(alias.getValue()));
-    }
-    if (++aliases > ALIASES) {
-      throw invalid("a definition may use at most " + ALIASES + " aliases");
+      throw invalid(
+          "the alias *%s has no complete anchor before it; quote text that starts with *"
+              .formatted(alias.getValue()));
     }
     if (depth(value) > Limits.PAYLOAD_DEPTH) {
       throw tooDeep();
     }
     aliasedCharacters += JsonTrees.write(value).length();
-    if (aliasedCharacters > FlowType.DEFINITION_BYTES) {
-      throw invalid(SIZE_RULE);
+    if (aliasedCharacters > rules.bytes) {
+      throw invalid(rules.sizeRule);
     }
     return value;
   }
 
   private static int depth(JsonNode node) {
     return node.valueStream().mapToInt(child -> 1 + depth(child)).max().orElse(0);
-  }
-
-  private JsonNode scalar(ScalarEvent scalar) {
-    var text = scalar.getValue();
-    if (scalar.getTag().filter(tag -> !tag.endsWith(":str")).isPresent()) {
-      throw invalid("YAML tags other than !!str are not supported");
-    }
-    if (!scalar.isPlain() || scalar.getTag().isPresent()) {
-      return NODES.textNode(text);
-    }
-    return switch (text) {
-      case "", "~", "null", "Null", "NULL" -> NODES.nullNode();
-      case "true", "True", "TRUE" -> NODES.booleanNode(true);
-      case "false", "False", "FALSE" -> NODES.booleanNode(false);
-      default -> NUMBER.matcher(text).matches() ? number(text) : NODES.textNode(text);
-    };
-  }
-
-  private JsonNode number(String text) {
-    if (text.matches("0[0-9]+")) {
-      throw invalid("put " + text + " in quotes, or remove its leading zero");
-    }
-    return NODES.numberNode(
-        ExactNumber.parse(text)
-            .orElseThrow(
-                () -> invalid("a number may have at most " + Limits.NUMBER_DIGITS + " digits")));
   }
 
   private Event next() {
@@ -221,10 +233,6 @@ public final class YamlReader {
 
   private static int line(Mark mark) {
     return mark.getLine() + 1;
-  }
-
-  private static int lineOf(String text, int character) {
-    return Math.toIntExact(text.substring(0, text.indexOf(character) + 1).lines().count());
   }
 
   private InvalidFlowType tooDeep() {
