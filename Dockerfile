@@ -87,7 +87,8 @@ COPY --from=classes /opt/inorder/producer-service.classes /opt/inorder/
 RUN --mount=type=tmpfs,target=/tmp --mount=from=debian,source=/usr,target=/usr \
     /opt/inorder/archive-classes java /opt/inorder/producer-service.jar /opt/inorder/classes.jsa
 USER 10001:10001
-ENV PRODUCER_HOST=0.0.0.0 PRODUCER_DB=/var/lib/inorder/producer.db
+# Not PRODUCER_DB, which would hide PRODUCER_DB_FILE and a mistyped variable.
+ENV PRODUCER_HOST=0.0.0.0 PRODUCER_DB_DEFAULT=/var/lib/inorder/producer.db
 EXPOSE 8081
 ENTRYPOINT ["java", "@/opt/inorder/java-options", "-jar", "/opt/inorder/producer-service.jar"]
 LABEL org.opencontainers.image.title="Inorder: producer service" \
@@ -100,7 +101,7 @@ COPY --from=classes /opt/inorder/consumer-service.classes /opt/inorder/
 RUN --mount=type=tmpfs,target=/tmp --mount=from=debian,source=/usr,target=/usr \
     /opt/inorder/archive-classes java /opt/inorder/consumer-service.jar /opt/inorder/classes.jsa
 USER 10001:10001
-ENV CONSUMER_HOST=0.0.0.0 CONSUMER_DB=/var/lib/inorder/consumer.db
+ENV CONSUMER_HOST=0.0.0.0 CONSUMER_DB_DEFAULT=/var/lib/inorder/consumer.db
 EXPOSE 8082
 ENTRYPOINT ["java", "@/opt/inorder/java-options", "-jar", "/opt/inorder/consumer-service.jar"]
 LABEL org.opencontainers.image.title="Inorder: consumer service" \

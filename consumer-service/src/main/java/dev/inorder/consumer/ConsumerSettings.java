@@ -66,9 +66,10 @@ public record ConsumerSettings(
   /** The same for the consumer of a node, whose file may have its subscriptions and upstreams. */
   public static ConsumerSettings from(
       Settings settings, Pools pools, List<Definition> subscriptions, Upstreams upstreams) {
+    var database = Storage.of(settings, "CONSUMER_DB", "data/consumer.db");
     return new ConsumerSettings(
         EntranceSettings.read(settings, "CONSUMER", 8082),
-        Storage.of(settings, "CONSUMER_DB", "data/consumer.db").sharing(pools),
+        database.sharing(pools),
         settings.choice("CONSUMER_APPLY", ApplyMode.AUTO),
         settings.numbers("CONSUMER_SCHEMAS", Set.of(1), FlowType.switchableSchemas()),
         new InboxLimits(

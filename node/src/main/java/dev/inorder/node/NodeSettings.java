@@ -4,6 +4,7 @@ import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.kit.http.Entrance;
+import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -72,7 +73,8 @@ public record NodeSettings(
   }
 
   private static boolean isOnServer(Settings settings) {
-    return Storage.of(settings.get("CONSUMER_DB", "").raw()) instanceof Storage.Server;
+    return Storage.of(new DatabaseVariable(settings, "CONSUMER_DB").read("").raw())
+        instanceof Storage.Server;
   }
 
   private static void requireDistinctPorts(NodeFile file, List<Entrance> entrances) {

@@ -54,10 +54,11 @@ public record ProducerSettings(
 
   /** The same for a producer that shares its database connections. */
   public static ProducerSettings from(Settings settings, Pools pools) {
+    var database = Storage.of(settings, "PRODUCER_DB", "data/producer.db");
     int lease = settings.integer("PRODUCER_LEASE_MS", 10_000, LEAST_LEASE_MS, LONGEST_LEASE_MS);
     return new ProducerSettings(
         EntranceSettings.read(settings, "PRODUCER", 8081),
-        Storage.of(settings, "PRODUCER_DB", "data/producer.db").sharing(pools),
+        database.sharing(pools),
         settings.integer("PRODUCER_BACKLOG_LIMIT", 10_000_000, 1, LARGEST_BACKLOG),
         Duration.ofMillis(lease),
         settings.days("PRODUCER_KEEP_DAYS"),

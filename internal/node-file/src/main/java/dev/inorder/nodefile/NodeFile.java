@@ -8,7 +8,6 @@ import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
-import dev.inorder.storage.service.Storage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class NodeFile {
       List.of("inorder.yaml", "inorder.yml", "inorder.json");
   private static final List<String> KEYS =
       List.of(
-          "name database schemas connections flows retention ports host tokens tokens_file guarded tls webhook_hosts upstreams subscriptions"
+          "name database database_file schemas connections flows retention ports host tokens tokens_file guarded tls webhook_hosts upstreams subscriptions"
               .split(" "));
   private static final int FIRST_PORT = 8081;
   private static final int MAX_PORT = 65_535;
@@ -48,6 +47,9 @@ public final class NodeFile {
     root.get("tls").allowKeys(List.of("certificate", "key"));
     if (root.get("ports").isMapping()) {
       root.get("ports").allowKeys(PORTS);
+    }
+    if (root.get("database").isPresent() && root.get("database_file").isPresent()) {
+      throw root.get("database_file").invalid("and database are both given; keep only one of them");
     }
     tokens().checkKeys();
     UpstreamNames.read(root.get("upstreams"));
@@ -172,47 +174,6 @@ public final class NodeFile {
           "must be at most 63 characters (a-z 0-9 _), and begin with neither a digit nor pg_");
     }
     return value.isSet() ? value.text() : key;
-  }
-
-  /** The value of {@code PRODUCER_DB} or {@code CONSUMER_DB}. */
-  String database(String service) {
-    var value = get("database");
-    if (!value.isSet()) {
-      return path().resolveSibling("data").resolve(name()).resolve(service + ".db").toString();
-    }
-    if (!value.text().matches("(?is)(jdbc:)?postgres(ql)?(\\+\\w+)?:.*")) {
-      return folder(value).resolve(service + ".db").toString();
-    }
-    var schema = service.equals("producer") ? outboxSchema() : inboxSchema();
-    return PostgresUrl.withSchema(url(value), schema);
-  }
-
-  private String url(ConfigValue value) {
-    var setting = root.settings().option("database", value.text());
-    try {
-      if (Storage.of(setting) instanceof Storage.Server server) {
-        return server.url();
-      }
-    } catch (SettingsInvalid e) {
-      if (!String.valueOf(e.getMessage()).startsWith("database is \"")) {
-        throw value.explain(String.valueOf(e.getMessage()));
-      }
-    }
-    throw notADatabase(value);
-  }
-
-  /** A URL that lacks its scheme or has a mistyped one must not become an empty SQLite database. */
-  private static Path folder(ConfigValue value) {
-    if (value.text().matches("(?is).*([:@=]|\\.(db|sqlite3?)$).*")
-        || Files.isRegularFile(value.path())) {
-      throw notADatabase(value);
-    }
-    return value.path();
-  }
-
-  private static SettingsInvalid notADatabase(ConfigValue value) {
-    return value.invalid(
-        "must be a URL such as postgres://USER:PASSWORD@HOST/DATABASE, or a folder for SQLite files");
   }
 
   /** The folder or file of the flow types, if there is one. */

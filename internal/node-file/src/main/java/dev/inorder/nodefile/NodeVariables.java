@@ -36,8 +36,9 @@ public final class NodeVariables {
       add(service + "_NAME", file.get("name"), _ -> file.name());
       always(service + "_RETENTION", "retention", file::retention);
     }
-    always("PRODUCER_DB", "database", () -> Optional.of(file.database("producer")));
-    always("CONSUMER_DB", "database", () -> Optional.of(file.database("consumer")));
+    var database = new NodeDatabase(file, environment);
+    always("PRODUCER_DB", "database", () -> Optional.of(database.of("producer")));
+    always("CONSUMER_DB", "database", () -> Optional.of(database.of("consumer")));
     always("PRODUCER_FLOWS", "flows", () -> file.flows().map(Object::toString));
     always("CONSUMER_SUBSCRIPTIONS", "subscriptions", Optional::empty);
     always("CONSUMER_UPSTREAMS", "upstreams", Optional::empty);

@@ -3,6 +3,7 @@ package dev.inorder.launcher.database;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import dev.inorder.check.ServiceCheck;
+import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.stack.Service;
@@ -26,14 +27,14 @@ final class Databases {
       names = "--producer-db",
       paramLabel = "FILE|URL",
       description =
-          "The producer's database. Default: $PRODUCER_DB, the node's file, then data/producer.db.")
+          "The producer's database. Default: $PRODUCER_DB, $PRODUCER_DB_FILE, the node's file, then data/producer.db.")
   private Optional<String> producer = Optional.empty();
 
   @Option(
       names = "--consumer-db",
       paramLabel = "FILE|URL",
       description =
-          "The consumer's database. Default: $CONSUMER_DB, the node's file, then data/consumer.db.")
+          "The consumer's database. Default: $CONSUMER_DB, $CONSUMER_DB_FILE, the node's file, then data/consumer.db.")
   private Optional<String> consumer = Optional.empty();
 
   @Mixin private NodeOption node = new NodeOption();
@@ -62,7 +63,7 @@ final class Databases {
     boolean isAbsent =
         !isGiven(service)
             && node.file().isEmpty()
-            && !new Settings(System.getenv()).has(service.prefix() + "DB")
+            && !new DatabaseVariable(new Settings(System.getenv()), service.prefix() + "DB").isSet()
             && storage(service) instanceof LocalFile(var path)
             && !Files.exists(path);
     return isAbsent
@@ -120,7 +121,8 @@ final class Databases {
     return Storage.of(
         option
             .map(given -> settings.option("--" + service.word() + "-db", given))
-            .orElseGet(() -> settings.get(variable, "data/" + service.word() + ".db")));
+            .orElseGet(() ->
+                new DatabaseVariable(settings, variable).read("data/" + service.word() + ".db")));
   }
 
   private static Storage present(Storage storage, String option) {

@@ -114,7 +114,7 @@ public @Command(
   private Optional<Storage> ofNode(Service service) {
     var variable = service.prefix() + "DB";
     return node.file()
-        .map(file -> Storage.of(file.variables().only(List.of(variable)).get(variable, "")));
+        .map(file -> Storage.of(file.variables().only(List.of(variable)), variable, ""));
   }
 
   private static int migrate(Path file, String url) throws InterruptedException {

@@ -20,6 +20,8 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
   static final int LARGEST_PORT = 65_535;
   private static final Pattern PADDING =
       Pattern.compile("^[\\h\\v\\x{feff}\\x{200b}]+|[\\h\\v\\x{feff}\\x{200b}]+$");
+  private static final Pattern INJECTED =
+      Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_.*|ENV_.+)");
   private static final Pattern QUOTED = Pattern.compile("(?s)\".*\"|'.*'|“.*”|‘.*’");
   private static final Pattern HOME = Pattern.compile("(~|\\$HOME|\\$\\{HOME})(?=/|$)");
   private static final Pattern FILE_SCHEME =
@@ -76,6 +78,15 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
   /** Whether Kubernetes or a Docker link injected this, for a service of the same name. */
   boolean isServiceLink() {
     return name.endsWith("_PORT") && text().matches("(tcp|udp|sctp)://.*");
+  }
+
+  /** Whether this is any of the variables that Kubernetes or a Docker link sets for a service. */
+  boolean isInjected() {
+    // Docker's ALIAS_NAME is /container/alias.
+    var alias = text().replaceFirst("^/[^/]+/", "").replace('-', '_');
+    return isServiceLink()
+        || INJECTED.matcher(name).matches()
+        || (text().startsWith("/") && name.equalsIgnoreCase(alias + "_NAME"));
   }
 
   /** The error for a value that breaks a rule. */

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 public final class Settings {
   public static final String FILE_RULE = "a file path without ? or control characters";
   private static final int MOST_DAYS = 36_500;
+  private static final int LONGEST_URL = 300;
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9.:_\\[\\]-]+");
 
   private final Map<String, String> environment;
@@ -83,6 +84,11 @@ public final class Settings {
   /** A value from the command line, which is read like that of a variable. */
   public Setting option(String name, String value) {
     return new Setting(name, value, warnings);
+  }
+
+  /** Every variable, blank ones too, ordered by name. */
+  List<Setting> allGiven() {
+    return environment.keySet().stream().sorted().map(this::given).toList();
   }
 
   /** Every variable that {@link #find} finds, ordered by name. */
@@ -147,9 +153,12 @@ public final class Settings {
     var setting = get(name, otherwise);
     return setting
         .url()
-        .filter(url -> url.toString().matches("https?://[^/?#@]+/?"))
-        .orElseThrow(
-            () -> setting.invalid("an http or https URL without credentials, path or query"));
+        .filter(url -> url.toString().matches("https?://[^/?#@]+(/[^?#]*)?"))
+        .filter(url -> url.toASCIIString().length() <= LONGEST_URL)
+        .orElseThrow(() ->
+            setting.invalid(
+                "an http or https URL without credentials or query, of at most %d characters"
+                    .formatted(LONGEST_URL)));
   }
 
   /** One of an enum's words, in any case. */

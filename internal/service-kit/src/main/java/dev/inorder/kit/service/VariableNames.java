@@ -18,14 +18,16 @@ public final class VariableNames {
   private static final String COMMON =
       "HOST PORT TOKENS TOKENS_FILE GUARDED TLS_CERTIFICATE TLS_KEY RATE_LIMIT ";
 
+  private static final String DATABASE = "DB DB_FILE DB_DEFAULT DB_CONNECTIONS ";
+
   /** Every variable of the services, the command line and Compose. */
   static final List<String> KNOWN =
       Stream.of(
-              names("PRODUCER_", COMMON + "DB FLOWS BACKLOG_LIMIT LEASE_MS KEEP_DAYS URL"),
-              names("PRODUCER_", "NAME RELAY DB_CONNECTIONS RETENTION"),
-              names("CONSUMER_", COMMON + "DB FLOWS APPLY SCHEMAS INBOX_LIMIT FLOW_LIMIT"),
+              names("PRODUCER_", COMMON + DATABASE + "FLOWS BACKLOG_LIMIT LEASE_MS KEEP_DAYS URL"),
+              names("PRODUCER_", "NAME RELAY RETENTION"),
+              names("CONSUMER_", COMMON + DATABASE + "FLOWS APPLY SCHEMAS INBOX_LIMIT FLOW_LIMIT"),
               names("CONSUMER_", "SECRETS SECRETS_FILE KEEP_DAYS RETENTION SOURCES URL"),
-              names("CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS NAME UPSTREAMS DB_CONNECTIONS"),
+              names("CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS NAME UPSTREAMS"),
               names("RELAY_", COMMON + "TLS_AUTHORITIES TRANSPORT ROAD"),
               names("RELAY_", "KAFKA TOPIC KAFKA_PROPERTIES"),
               names("RELAY_PRODUCER_", "URL TOKEN TOKEN_FILE"),
@@ -38,9 +40,8 @@ public final class VariableNames {
   private static final Pattern PROTECTION =
       Pattern.compile(".*_(TOKENS|SECRETS?|TLS_.*|RATE_LIMIT|SOURCES|KAFKA_PROPERTIES)");
   private static final Pattern OF_COMMAND_LINE =
-      Pattern.compile("INORDER_.*|(PRODUCER|CONSUMER)_(URL|PORT|DB)");
-  private static final Pattern KUBERNETES =
-      Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_.*)");
+      Pattern.compile("INORDER_.*|(PRODUCER|CONSUMER)_(URL|PORT|DB|DB_FILE)");
+
   private static final Pattern WORD_BREAK = Pattern.compile("[^A-Z0-9]+");
   private static final Set<String> FILLERS =
       Set.of(
@@ -73,7 +74,7 @@ public final class VariableNames {
    * @throws SettingsInvalid if ignoring one would leave a protection off
    */
   static void checkService(Settings settings, String service) {
-    for (var setting : unknown(settings)) {
+    for (var setting : unknown(settings.all())) {
       var meant = meantBy(service, setting.name());
       if (meant.isEmpty() && setting.name().startsWith(service + "_")) {
         setting.warn("is not a setting and is ignored");
@@ -89,7 +90,7 @@ public final class VariableNames {
 
   /** Warns of near misses of the command line's variables. */
   public static void checkCommandLine(Settings settings) {
-    for (var setting : unknown(settings)) {
+    for (var setting : unknown(settings.all())) {
       meant(setting.name())
           .filter(OF_COMMAND_LINE.asMatchPredicate())
           .ifPresent(name -> suggest(setting, name));
@@ -125,12 +126,12 @@ public final class VariableNames {
     typed.warn("is not a setting and is ignored; did you mean " + meant + "?");
   }
 
-  private static List<Setting> unknown(Settings settings) {
-    return settings.all().stream()
+  static List<Setting> unknown(List<Setting> variables) {
+    return variables.stream()
         .filter(setting -> !KNOWN.contains(setting.name()))
         // Users' own scripts set it, and it is not a slip for INORDER_NODE.
         .filter(setting -> !setting.name().equals("INORDER_HOME"))
-        .filter(setting -> !KUBERNETES.matcher(setting.name()).matches())
+        .filter(setting -> !setting.isInjected())
         .toList();
   }
 
@@ -146,7 +147,7 @@ public final class VariableNames {
       return Optional.empty();
     }
     var name =
-        words(typed)
+        words(typed.replaceFirst("(?i)_(DB|DATABASE)_PATH$", "_DB"))
             .collect(joining("_"))
             .replaceFirst("^INORDER_(?=PRODUCER|CONSUMER|RELAY|LOG)", "")
             .replaceFirst("_(DB|JDBC)_UR[IL]$", "_DB")

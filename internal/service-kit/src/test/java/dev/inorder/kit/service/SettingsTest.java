@@ -98,7 +98,7 @@ class SettingsTest {
         "ftp://a",
         "http://",
         "http:///a",
-        "http://a/b",
+        "http://a/b?c",
         "http://a?b",
         "http://a#b",
         "http://a:99999",
@@ -109,7 +109,7 @@ class SettingsTest {
   void anotherUrlIsRefused(String url) {
     assertRefused(
         url,
-        "an http or https URL without credentials, path or query",
+        "an http or https URL without credentials or query, of at most 300 characters",
         () -> with(url).url("NAME", "http://x"));
   }
 

@@ -1,5 +1,6 @@
 package dev.inorder.storage.service;
 
+import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -33,7 +34,7 @@ public sealed interface Storage {
 
   /** Reads a service's database variable. */
   static Storage of(Settings settings, String name, String otherwise) {
-    var setting = settings.get(name, otherwise);
+    var setting = new DatabaseVariable(settings, name).read(otherwise);
     var storage = of(setting);
     if (storage instanceof LocalFile(var path) && !Settings.isPlain(path)) {
       throw setting.invalid(Settings.FILE_RULE + ", or postgres://...");

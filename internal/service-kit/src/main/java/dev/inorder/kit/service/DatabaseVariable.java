@@ -1,0 +1,226 @@
+package dev.inorder.kit.service;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.inorder.kit.text.Spelling;
+import dev.inorder.kit.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads {@code PRODUCER_DB} or {@code CONSUMER_DB}. Its default is a SQLite file that is created if
+ * it is missing, so a mistake here must stop the start: the service would look healthy without any
+ * of its data. All faults are {@link SettingsInvalid}.
+ */
+public record DatabaseVariable(Settings settings, String name) {
+  private static final byte[] SQLITE_HEADER = "SQLite format 3\0".getBytes(US_ASCII);
+  private static final Pattern URL = Pattern.compile("(?is)(jdbc:)?postgres(ql)?(\\+\\w+)?:.*");
+
+  /** Other text in a file is more likely a password than a path. */
+  private static final Pattern SQLITE_PATH =
+      Pattern.compile("(?i)((jdbc:)?sqlite3?:)?[^=@:]+\\.(db|sqlite3?)");
+
+  private static final List<String> DATABASE_WORDS =
+      List.of("DATABASE", "DATASOURCE", "POSTGRES", "POSTGRESQL", "SQLITE", "STORAGE");
+
+  /** Too short to allow for any typo. */
+  private static final Pattern ABBREVIATION =
+      Pattern.compile("(D?DB|BD|PG|PSQL|SQL|JDBC|DSN)(S|B|\\d+|UR[IL]|FILE|PATH|NAME|HOST)?");
+
+  private static final Pattern PHRASE =
+      Pattern.compile(
+          "D.?|.?B|D.B|DATA(BASE|SOURCE).*|DATA(DIR|FILE|PATH)?|CONN(ECTION)?(STR(ING)?|UR[IL])");
+
+  /** Whether the variable or its {@code _FILE} variant has a value. */
+  public boolean isSet() {
+    return settings.has(name) || settings.has(fileVariable());
+  }
+
+  /** The value of the variable, or else the line in the file, or else the default. */
+  public Setting read(String otherwise) {
+    if (settings.has(name)) {
+      var direct = settings.get(name, "");
+      settings.find(fileVariable()).ifPresent(file -> checkBoth(direct, file));
+      return direct;
+    }
+    return settings
+        .find(fileVariable())
+        .map(this::fromFile)
+        .orElseGet(() -> orDefault(settings.get(name + "_DEFAULT", otherwise).raw()));
+  }
+
+  /** The default, unless the environment shows an attempt to name another database. */
+  public Setting orDefault(String path) {
+    var fallback = settings.option(name, path);
+    for (var given : VariableNames.unknown(settings.allGiven())) {
+      if (isNearMiss(given)) {
+        throw new SettingsInvalid(
+            "%s is not a setting; did you mean %s, or %s for a file that holds the URL? Ignoring it would use the SQLite file %s, so rename or unset it"
+                .formatted(given.name(), name, fileVariable(), path));
+      }
+    }
+    settings.allGiven().stream()
+        .filter(given -> given.name().equals(name) || given.name().equals(fileVariable()))
+        .forEach(blank -> checkBlank(blank, fallback));
+    return fallback;
+  }
+
+  /** Released versions took a blank value for the default, so a database there is still served. */
+  private static void checkBlank(Setting blank, Setting fallback) {
+    if (isNewFile(fallback)) {
+      throw new SettingsInvalid(
+          "%s is empty; give it a value, or unset it to use the new SQLite file %s"
+              .formatted(blank.name(), fallback.raw()));
+    }
+    blank.warn("is empty; using the existing SQLite file " + fallback.raw());
+  }
+
+  /** Released versions ignored the file, and a start script may copy it into the variable. */
+  private void checkBoth(Setting direct, Setting file) {
+    if (isNewFile(direct) && !holds(file, direct)) {
+      throw new SettingsInvalid(
+          "%s and %s are both set; set only one of them".formatted(name, file.name()));
+    }
+    file.warn("is ignored, because " + name + " is set");
+  }
+
+  private boolean holds(Setting file, Setting value) {
+    try {
+      return fromFile(file).text().equals(value.text());
+    } catch (SettingsInvalid _) {
+      return false;
+    }
+  }
+
+  private static boolean isNewFile(Setting database) {
+    return database.path().filter(Files::notExists).isPresent();
+  }
+
+  private Setting fromFile(Setting variable) {
+    var file =
+        variable
+            .path()
+            .filter(Files::exists)
+            .orElseThrow(() ->
+                new SettingsInvalid(
+                    "%s does not name an existing file that holds the database's URL; for the URL itself or a SQLite database, use %s"
+                        .formatted(variable.name(), name)));
+    return inFile(variable.name(), file);
+  }
+
+  /**
+   * The only line of a file, apart from comments. No error quotes it.
+   *
+   * @param source the variable or key that names the file
+   */
+  public Setting inFile(String source, Path file) {
+    var place = "%s (%s)".formatted(source, file);
+    var lines =
+        text(place, file)
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .toList();
+    var value = settings.option(place, lines.size() == 1 ? lines.getFirst() : "");
+    if (!isUrl(value.text()) && !SQLITE_PATH.matcher(value.text()).matches()) {
+      throw new SettingsInvalid(
+          "%s %s; it must hold one line such as postgres://USER:PASSWORD@HOST/DATABASE. For a SQLite database, use %s"
+              .formatted(
+                  place,
+                  lines.isEmpty() ? "is empty" : "is not a file with a database's URL",
+                  name));
+    }
+    return value;
+  }
+
+  /** Whether a text is meant as a PostgreSQL URL. */
+  public static boolean isUrl(String text) {
+    return URL.matcher(text).matches();
+  }
+
+  private String text(String place, Path file) {
+    try {
+      if (isSqlite(file)) {
+        throw new SettingsInvalid(
+            "%s is a SQLite database, but must be a text file that holds the database's URL; use %s instead"
+                .formatted(place, name));
+      }
+      return TextFile.read(file);
+    } catch (IOException e) {
+      throw new SettingsInvalid("%s cannot be read: %s".formatted(place, e));
+    }
+  }
+
+  private static boolean isSqlite(Path file) throws IOException {
+    // A pipe can be read only once.
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (var in = Files.newInputStream(file)) {
+      return Arrays.equals(in.readNBytes(SQLITE_HEADER.length), SQLITE_HEADER);
+    }
+  }
+
+  /** A variable that names this service, and a database by its other words or by its value. */
+  private boolean isNearMiss(Setting given) {
+    var words = new ArrayList<>(words(given.name()));
+    boolean namesProduct = words.remove("INORDER");
+    boolean isForBoth =
+        namesProduct && words.stream().noneMatch(word -> word.matches("PRODUCER|CONSUMER|RELAY"));
+    // Elsewhere in a name, as in KAFKA_CONSUMER_DB, the word is another program's.
+    boolean isForThis =
+        !words.isEmpty()
+            && (isService(words.getFirst())
+                || (isService(words.getLast()) && isDatabase(words.getFirst())));
+    if (!isForThis && !isForBoth) {
+      return false;
+    }
+    words.removeIf(this::isService);
+    return isUrl(given.text())
+        || (!isPoolSize(given)
+            && (words.stream().anyMatch(DatabaseVariable::isDatabase)
+                || PHRASE.matcher(String.join("", words)).matches()));
+  }
+
+  private List<String> words(String typed) {
+    var apart =
+        typed
+            .toUpperCase(Locale.ROOT)
+            .replace(service(), "_" + service() + "_")
+            .replaceFirst("(?<=^[A-Z]{7,9})DB", "_DB");
+    return Stream.of(apart.split("[^A-Z0-9]+"))
+        .filter(word -> !word.isEmpty() && !word.equals("S"))
+        .toList();
+  }
+
+  private static boolean isPoolSize(Setting given) {
+    return VariableNames.meant(given.name())
+        .filter(meant -> meant.endsWith("_DB_CONNECTIONS"))
+        .isPresent();
+  }
+
+  private boolean isService(String word) {
+    return Spelling.edits(word, service()) <= 1;
+  }
+
+  private static boolean isDatabase(String word) {
+    return ABBREVIATION.matcher(word).matches()
+        || Spelling.closest(word, DATABASE_WORDS, same -> same, word.length() < 8 ? 1 : 2)
+            .isPresent();
+  }
+
+  private String service() {
+    return name.replaceFirst("_DB$", "");
+  }
+
+  private String fileVariable() {
+    return name + "_FILE";
+  }
+}
