@@ -2,6 +2,7 @@ package dev.inorder.consumer;
 
 import static dev.inorder.consumer.source.SourceRoutes.SOURCE;
 
+import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.flowtypes.FlowTypeRoutes;
@@ -55,7 +56,12 @@ record SourceRouting(SourcePipelines pipelines) {
       throws InterruptedException {
     var pipeline = pipelines.pipeline(request);
     try {
-      var answer = route.apply(pipeline).endpoint().answer(request);
+      var own = route.apply(pipeline);
+      if (request.isBoundToSource(own.role()) && pipeline.origin.hasAnonymousEvents()) {
+        throw SourceRoutes.unknown(
+            "the token is bound to a source, but this inbox has events that were delivered without one; if they are that source's, deliver once with an unbound token");
+      }
+      var answer = own.endpoint().answer(request);
       if (pipelines.pipeline(request).equals(pipeline)) {
         return answer;
       }

@@ -149,7 +149,7 @@ public final class ProducerService implements AutoCloseable {
               feedRoutes(fetching, kit),
               deletion.routes(flows, afterCommit),
               monitoring(hasRelay ? overview : readersOnly, kit));
-      server = HttpServer.start(settings.entrance(), routes, kit::on);
+      server = HttpServer.start(settings.entrance().ofSource(database.identity()), routes, kit::on);
     } catch (RuntimeException e) {
       deletion.loop().close();
       head.close();

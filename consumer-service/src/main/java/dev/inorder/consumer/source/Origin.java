@@ -23,6 +23,9 @@ public interface Origin {
    */
   boolean settle(SourceId source);
 
+  /** Whether there are events, and nobody has said whose. */
+  boolean hasAnonymousEvents();
+
   /** The latest mark that came with events, if any came with one. */
   Optional<Mark> latest();
 }

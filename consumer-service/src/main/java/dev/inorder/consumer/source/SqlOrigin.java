@@ -55,6 +55,12 @@ public final class SqlOrigin implements Origin {
   }
 
   @Override
+  public boolean hasAnonymousEvents() {
+    return source().isEmpty()
+        && database.read(view -> !InboxTable.isEmpty(view) && SourceTable.find(view).isEmpty());
+  }
+
+  @Override
   public Optional<Mark> latest() {
     return database.read(SourceTable::latest);
   }

@@ -20,7 +20,7 @@ record NodeTokens(ConfigValue inline, ConfigValue file) {
     if (!inline.isMapping()) {
       return;
     }
-    inline.allowKeys(List.of("operate", "write", "read", "feed"));
+    inline.allowKeys(List.of("operate", "write", "read", "metrics", "feed"));
     for (var reader : inline.get("feed").members()) {
       if (!ServiceName.isValid(reader.key())) {
         throw reader.invalid("must be a reader's name: " + ServiceName.RULE);

@@ -26,6 +26,11 @@ public record Entrance(
     return new Entrance(host, port, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
+  /** The same for a service whose routes are all about one source. */
+  public Entrance ofSource(String source) {
+    return new Entrance(host, port, tokens.map(all -> () -> all.get().within(source)), tls, limit);
+  }
+
   public String scheme() {
     return tls.isPresent() ? "https" : "http";
   }

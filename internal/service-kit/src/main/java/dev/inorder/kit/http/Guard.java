@@ -3,6 +3,7 @@ package dev.inorder.kit.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -34,11 +35,28 @@ record Guard(Supplier<Tokens> tokens) {
           "the token is missing or unknown; send Authorization: Bearer with a token configured for this service";
       throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail));
     }
-    request.restrictTo(grants);
+    // A route without this parameter may be about any source, so no bound grant counts for it.
+    var source = request.query().getOrDefault("source", "");
+    request.restrictTo(
+        grants.stream()
+            .filter(grant -> !grant.isBound() || grant.source().equals(source))
+            .toList());
     if (!request.hasRole(needed)) {
-      var detail = "this route requires a token with the role " + needed.word();
-      throw new Refused(ProblemCode.FORBIDDEN.problem(detail));
+      throw new Refused(ProblemCode.FORBIDDEN.problem(refusal(needed, grants)));
     }
+  }
+
+  private static String refusal(Role needed, List<Tokens.Grant> grants) {
+    var sources =
+        grants.stream()
+            .filter(grant -> grant.role().mayDo(needed))
+            .map(Tokens.Grant::source)
+            .distinct()
+            .toList();
+    return sources.isEmpty()
+        ? "this route requires a token with the role " + needed.word()
+        : "the token is bound to source %s; it is valid only at that producer, and in the consumer's routes with that ?source="
+            .formatted(String.join(" and ", sources));
   }
 
   private static Optional<String> token(String authorization) {

@@ -1,6 +1,7 @@
 package dev.inorder.kit.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import dev.inorder.kit.http.server.BodyReader;
 import dev.inorder.kit.http.server.Proxied;
@@ -12,12 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.QuotedQualityCSV;
 
 /** What was asked, read strictly. */
 public final class Request {
   private static final String JSON = "application/json";
+
+  /** No segment is empty or starts with a dot, so a link cannot lead to another host. */
+  private static final Pattern PREFIX = Pattern.compile("(/[\\w~%@:+=-][\\w~%@:+=.-]*+)*+");
 
   private final String template;
   private final Context context;
@@ -99,6 +104,14 @@ public final class Request {
     return grants.map(all -> all.stream().anyMatch(grant -> grant.role().mayDo(role))).orElse(true);
   }
 
+  /** Whether the client has a role only through a token that is bound to the request's source. */
+  public boolean isBoundToSource(Role role) {
+    return grants
+        .map(all ->
+            all.stream().filter(grant -> grant.role().mayDo(role)).allMatch(Tokens.Grant::isBound))
+        .orElse(false);
+  }
+
   /**
    * The types that the client may fetch as a reader, none standing for all; empty if it is not that
    * reader.
@@ -114,6 +127,20 @@ public final class Request {
                         ? List.of()
                         : Stream.concat(one.stream(), other.stream()).toList()))
         .orElse(Optional.of(List.of()));
+  }
+
+  /**
+   * The path that proxies removed from the front of the URL, as {@code X-Forwarded-Prefix} gives
+   * it; empty if there is no valid one. Any client can send it, so it is only for links.
+   */
+  public String prefix() {
+    return header("X-Forwarded-Prefix")
+        .map(all ->
+            Stream.of(all.split(","))
+                .map(each -> each.strip().replaceFirst("/$", ""))
+                .collect(joining()))
+        .filter(PREFIX.asMatchPredicate())
+        .orElse("");
   }
 
   /** The address of the client, or of the last proxy. */

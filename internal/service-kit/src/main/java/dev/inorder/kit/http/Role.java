@@ -5,12 +5,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What somebody may do (security.md, Access control). Every role but {@code FEED} may read, too.
+ * What somebody may do (security.md, Access control). Every role but {@code FEED} and {@code
+ * METRICS} may read, too.
  */
 public enum Role {
   /** No role at all: what whoever reaches the port may ask. */
   ANYBODY,
 
+  /** Read {@code /metrics}, and nothing else. */
+  METRICS,
   /** Look at everything. */
   READ,
 
@@ -33,7 +36,8 @@ public enum Role {
   }
 
   boolean mayDo(Role needed) {
-    return this == needed || (needed == READ && this != FEED);
+    boolean reads = this != FEED && this != METRICS;
+    return this == needed || (reads && (needed == READ || needed == METRICS));
   }
 
   String word() {

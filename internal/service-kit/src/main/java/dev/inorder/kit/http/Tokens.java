@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 public final class Tokens {
   /** How a list of them is written. */
   public static final String RULE =
-      "role:token, or several separated by commas or lines, with the roles read, write, relay and"
-          + " operate, or feed:READER:token or feed:READER:TYPE+TYPE:token, and tokens of 16 to 256 characters (A-Z a-z 0-9 - . _ ~ + / =)";
+      "role:token, or several separated by commas or lines, with the roles metrics, read, write, relay and"
+          + " operate, or relay:SOURCE:token with the UUID from the producer's GET /epoch, or feed:READER:token or feed:READER:TYPE+TYPE:token, and tokens of 16 to 256 characters (A-Z a-z 0-9 - . _ ~ + / =)";
 
   /** How one by itself is written. */
   public static final String ONE = "a token of 16 to 256 characters (A-Z a-z 0-9 - . _ ~ + / =)";
@@ -32,15 +32,24 @@ public final class Tokens {
 
   private static final Pattern ENTRY =
       Pattern.compile(
-          "(?:(?i:feed):(?<reader>[^:]+)(?::(?<types>[^:+]+(?:\\+[^:+]+)*))?|(?<role>[^:]*)):(?<token>[^:]*)");
+          "(?:(?i:feed):(?<reader>[^:]+)(?::(?<types>[^:+]+(?:\\+[^:+]+)*))?|(?i:relay:(?<source>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}))|(?<role>[^:]*)):(?<token>[^:]*)");
 
   /**
    * What a token permits.
    *
    * @param reader of a feed token; otherwise empty
    * @param types those that a feed token is limited to; empty for all
+   * @param source the one that a relay token is bound to; otherwise empty
    */
-  record Grant(Role role, String reader, List<String> types) {}
+  record Grant(Role role, String reader, List<String> types, String source) {
+    Grant(Role role) {
+      this(role, "", List.of(), "");
+    }
+
+    boolean isBound() {
+      return !source.isEmpty();
+    }
+  }
 
   private record Known(Grant grant, String digest) {}
 
@@ -64,10 +73,14 @@ public final class Tokens {
   }
 
   private static Optional<Grant> grant(Matcher entry) {
+    if (entry.group("source") != null) {
+      return Optional.of(
+          new Grant(Role.RELAY, "", List.of(), entry.group("source").toLowerCase(Locale.ROOT)));
+    }
     if (entry.group("role") != null) {
       return Role.parse(entry.group("role").toLowerCase(Locale.ROOT))
           .filter(role -> role != Role.FEED)
-          .map(role -> new Grant(role, "", List.of()));
+          .map(Grant::new);
     }
     var types =
         Optional.ofNullable(entry.group("types"))
@@ -76,7 +89,20 @@ public final class Tokens {
     return Optional.of(entry.group("reader"))
         .filter(ServiceName::isValid)
         .filter(_ -> types.stream().allMatch(type -> type.matches("[a-z][a-z0-9_-]*")))
-        .map(reader -> new Grant(Role.FEED, reader, types));
+        .map(reader -> new Grant(Role.FEED, reader, types, ""));
+  }
+
+  /**
+   * These tokens at a service that has only one source: those bound to it have no further limit.
+   */
+  Tokens within(String source) {
+    return new Tokens(
+        known.stream()
+            .map(one ->
+                one.grant.source.equals(source)
+                    ? new Known(new Grant(one.grant.role), one.digest)
+                    : one)
+            .toList());
   }
 
   /** A token by itself. */

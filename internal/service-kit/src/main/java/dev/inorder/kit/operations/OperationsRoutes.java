@@ -52,7 +52,7 @@ public final class OperationsRoutes {
     return List.of(
         Route.get(Role.ANYBODY, "/health/live", _ -> status("live")),
         Route.get(Role.ANYBODY, "/health/ready", _ -> ready()),
-        Route.get(Role.READ, "/metrics", _ -> metrics()));
+        Route.get(Role.METRICS, "/metrics", _ -> metrics()));
   }
 
   private Response ready() {

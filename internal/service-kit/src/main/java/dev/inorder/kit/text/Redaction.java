@@ -8,7 +8,7 @@ public final class Redaction {
   private static final Pattern BEFORE_SECRET =
       Pattern.compile(
           "(?i)(password|pwd|secret|token)\\s*=|:/[^?]*\\?[^=]*=|whsec_"
-              + "|\\b(read|write|relay|operate)\\s*:(?=\\s*\\S{16})"
+              + "|\\b(metrics|read|write|relay|feed|operate)\\s*:(?=\\s*\\S{16})"
               // PEM, plain and in Base64
               + "|-----BEGIN|LS0tLS1CRUdJTi");
 

@@ -32,7 +32,7 @@ class GuardTest {
   private final AtomicReference<Tokens> tokens =
       new AtomicReference<>(
           Tokens.parse(
-                  "read:read%1$s,write:write%1$s,relay:relay%1$s,operate:operate%1$s"
+                  "metrics:metrics%1$s,feed:a:feed%1$s,read:read%1$s,write:write%1$s,relay:relay%1$s,operate:operate%1$s"
                       .formatted(TOKEN))
               .orElseThrow());
   private final HttpServer server =
@@ -63,10 +63,12 @@ class GuardTest {
 
   @ParameterizedTest
   @CsvSource({
-    "read, anybody read",
-    "write, anybody read write",
-    "relay, anybody read relay",
-    "operate, anybody read operate"
+    "metrics, anybody metrics",
+    "feed, anybody feed",
+    "read, anybody metrics read",
+    "write, anybody metrics read write",
+    "relay, anybody metrics read relay",
+    "operate, anybody metrics read operate"
   })
   void aTokenLetsDoWhatItsRoleIsForAndRead(String role, String allowed) throws Exception {
     for (var needed : Role.values()) {

@@ -38,6 +38,9 @@ class TokensTest {
         "0123456789abcdef",
         "anybody:0123456789abcdef",
         "read:short",
+        "relay:orders:0123456789abcdef",
+        "relay::0123456789abcdef",
+        "read:9ba75bdb-67d0-40af-965d-4caadd4c52d1:0123456789abcdef",
         "read: 0123456789abcdef",
         "read:0123456789abcdef;",
         "read:0123456789abcdef,,write:0123456789abcdef,"

@@ -134,7 +134,7 @@ final class Inspection implements AutoCloseable {
       assertThat(unknown.status()).as("%s", operation).isEqualTo(401);
       note(operation, unknown);
     }
-    if (!Set.of("", "read").contains(operation.role())) {
+    if (!Set.of("", "metrics", "read").contains(operation.role())) {
       var reader = "Bearer " + Served.READER;
       var forbidden = send(request(operation, "", sound).setHeader(AUTHORIZATION, reader));
       assertThat(forbidden.status()).as("%s", operation).isEqualTo(403);

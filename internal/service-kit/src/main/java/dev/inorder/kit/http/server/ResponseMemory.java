@@ -52,7 +52,7 @@ final class ResponseMemory {
   boolean send(Role role, int bytes, Runnable sending) {
     var share =
         switch (role) {
-          case ANYBODY, READ -> toReaders;
+          case ANYBODY, METRICS, READ -> toReaders;
           case RELAY -> toRelays;
           case FEED -> toFeeds;
           case WRITE, OPERATE -> toOthers;
