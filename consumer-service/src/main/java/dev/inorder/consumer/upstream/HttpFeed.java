@@ -7,7 +7,6 @@ import dev.inorder.peer.Contact;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,10 +41,7 @@ public final class HttpFeed implements Feed {
             .map(remote ->
                 new ServiceClient(
                     new Contact(
-                        URI.create(remote.url().toString().replaceFirst("/*$", "/")),
-                        remote.token(),
-                        remote.authorities(),
-                        Optional.empty())));
+                        remote.url(), remote.token(), remote.authorities(), Optional.empty())));
   }
 
   @Override

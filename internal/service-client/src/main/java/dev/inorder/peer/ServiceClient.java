@@ -72,7 +72,7 @@ public final class ServiceClient implements AutoCloseable {
 
   public ServiceClient(Contact contact) {
     var url = HttpUrl.get(contact.url().toString());
-    this.base = url.toString();
+    this.base = url.toString().replaceFirst("/*$", "/");
     this.client = url.isHttps() ? withTls(contact.authorities()) : CLIENT;
     this.authorization = () -> contact.token().map(token -> "Bearer " + token.get());
     this.underWay = ConcurrentHashMap.newKeySet();

@@ -115,7 +115,8 @@ public final class Client {
   }
 
   private HttpURLConnection open(String method, String path) throws IOException {
-    var connection = (HttpURLConnection) url.resolve(path).toURL().openConnection();
+    var prefix = url.getRawPath().replaceFirst("/+$", "");
+    var connection = (HttpURLConnection) url.resolve(prefix + path).toURL().openConnection();
     connection.setRequestMethod(method);
     connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
     connection.setReadTimeout(WAIT_TIMEOUT_MS);

@@ -110,7 +110,7 @@ public final class ReaderOption {
   private static Optional<Server> reported(JsonNode reader) {
     return new Setting("url", reader.path("url").asText(), _ -> {})
         .url()
-        .map(url -> consumer(Servers.origin(url), Optional.empty()));
+        .map(url -> consumer(Servers.base(url), Optional.empty()));
   }
 
   private static Server consumer(URI url, Optional<String> token) {

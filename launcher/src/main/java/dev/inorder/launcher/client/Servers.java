@@ -75,7 +75,7 @@ public final class Servers {
   }
 
   static URI url(Setting address) {
-    return origin(
+    return base(
         address
             .url()
             .orElseThrow(() ->
@@ -84,9 +84,13 @@ public final class Servers {
                         .formatted(address.name(), Redaction.of(address.raw())))));
   }
 
-  /** Requests use only the host and port, and messages must not show credentials. */
-  static URI origin(URI url) {
-    return URI.create(url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", ""));
+  /** Requests use only the host, port and path, and messages must not show credentials. */
+  static URI base(URI url) {
+    return URI.create(
+        url.getScheme()
+            + "://"
+            + url.getRawAuthority().replaceFirst(".*@", "")
+            + url.getRawPath().replaceAll("/+", "/").replaceFirst("/$", ""));
   }
 
   /** The options that a pasted command needs to reach the same consumer. */

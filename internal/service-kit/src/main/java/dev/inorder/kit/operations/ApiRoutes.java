@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.inorder.kit.http.PageFiles;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
@@ -27,7 +28,7 @@ public final class ApiRoutes {
 
   private final List<Class<?>> parts;
   private byte[] description = {};
-  private String index = "";
+  private JsonNode outline = MissingNode.getInstance();
 
   /**
    * Prepares the routes.
@@ -42,7 +43,12 @@ public final class ApiRoutes {
   public List<Route> routes() {
     return Stream.concat(
             Stream.of(
-                Route.get(Role.ANYBODY, "/", _ -> Response.text(200, "application/json", index())),
+                Route.get(
+                    Role.ANYBODY,
+                    "/",
+                    request ->
+                        Response.text(
+                            200, "application/json", RouteIndex.of(outline(), request.prefix()))),
                 Route.get(Role.ANYBODY, "/openapi.json", _ -> Response.shared(description()))),
             new PageFiles(Role.ANYBODY, "/dev/inorder/kit/operations/docs", POLICY)
                 .routes().stream())
@@ -57,11 +63,11 @@ public final class ApiRoutes {
     return description;
   }
 
-  private synchronized String index() {
-    if (index.isEmpty()) {
-      index = RouteIndex.of(merged());
+  private synchronized JsonNode outline() {
+    if (outline.isMissingNode()) {
+      outline = RouteIndex.outline(merged());
     }
-    return index;
+    return outline;
   }
 
   private JsonNode merged() {

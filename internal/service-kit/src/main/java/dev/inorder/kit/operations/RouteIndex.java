@@ -18,18 +18,11 @@ final class RouteIndex {
 
   private RouteIndex() {}
 
-  /** Indented JSON with one route per line, for reading in a terminal. */
-  static String of(JsonNode openApi) {
-    var title = openApi.at("/info/title").asText();
-    boolean isRelay = title.toLowerCase(Locale.ROOT).endsWith("relay");
-    var index =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("service", title)
-            .put("docs", "/docs")
-            .put("openapi", "/openapi.json")
-            .put("console", isRelay ? "/console/" : "served by the relay at /console/");
-    var routes = index.putObject("routes");
+  /** The title and the routes, which are all that the index needs of the document. */
+  static JsonNode outline(JsonNode openApi) {
+    var outline =
+        JsonNodeFactory.instance.objectNode().put("title", openApi.at("/info/title").asText());
+    var routes = outline.putObject("routes");
     for (var path : openApi.path("paths").properties()) {
       for (var operation : path.getValue().properties()) {
         if (METHODS.contains(operation.getKey()) && !UNLISTED.contains(path.getKey())) {
@@ -39,6 +32,22 @@ final class RouteIndex {
         }
       }
     }
-    return index.toPrettyString() + "\n";
+    return outline;
+  }
+
+  /**
+   * Indented JSON with one route per line, for reading in a terminal. Its links have the prefix.
+   */
+  static String of(JsonNode outline, String prefix) {
+    var title = outline.path("title").asText();
+    boolean isRelay = title.toLowerCase(Locale.ROOT).endsWith("relay");
+    var index =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("service", title)
+            .put("docs", prefix + "/docs")
+            .put("openapi", prefix + "/openapi.json")
+            .put("console", isRelay ? prefix + "/console/" : "served by the relay at /console/");
+    return index.set("routes", outline.path("routes")).toPrettyString() + "\n";
   }
 }

@@ -21,7 +21,7 @@ class ApiRoutesTest {
           "/docs/{file}": {"get": {"summary": "Static file"}},
           "/inbox": {"parameters": [], "post": {"summary": "Deliver"}, "get": {"summary": "List"}}}}
         """;
-    assertThat(RouteIndex.of(new ObjectMapper().readTree(openApi)))
+    assertThat(RouteIndex.of(RouteIndex.outline(new ObjectMapper().readTree(openApi)), ""))
         .isEqualToNormalizingNewlines(
             """
             {

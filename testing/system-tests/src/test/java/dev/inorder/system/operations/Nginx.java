@@ -10,15 +10,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An nginx process with a plain proxy_pass to one service. */
-final class Nginx implements AutoCloseable {
+/** An nginx process in front of services. */
+public final class Nginx implements AutoCloseable {
   private static final String PROGRAM =
       Files.exists(Path.of("/usr/sbin/nginx")) ? "/usr/sbin/nginx" : "nginx";
 
   private final int port = FreePort.find();
   private final Process process;
 
-  static final class Installed extends Needed {
+  public static final class Installed extends Needed {
     Installed() {
       super("nginx");
     }
@@ -29,7 +29,15 @@ final class Nginx implements AutoCloseable {
     }
   }
 
+  /** A plain proxy_pass to one service. */
   Nginx(Path parent, Client service, String directives) throws IOException {
+    this(
+        parent,
+        "%s location / { proxy_pass http://%s; }"
+            .formatted(directives, service.url().getAuthority()));
+  }
+
+  public Nginx(Path parent, String directives) throws IOException {
     var folder = Files.createTempDirectory(parent, "nginx");
     Files.writeString(
         folder.resolve("nginx.conf"),
@@ -39,10 +47,10 @@ final class Nginx implements AutoCloseable {
           access_log off;
           client_body_temp_path body; proxy_temp_path proxy;
           fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;
-          server { listen 127.0.0.1:%d; %s location / { proxy_pass http://%s; } }
+          server { listen 127.0.0.1:%d; %s }
         }
         """
-            .formatted(port, directives, service.url().getAuthority()));
+            .formatted(port, directives));
     process =
         new ProcessBuilder(PROGRAM, "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr")
             .redirectError(folder.resolve("log").toFile())
@@ -51,7 +59,7 @@ final class Nginx implements AutoCloseable {
     assertThat(process.isAlive()).as(Files.readString(folder.resolve("log"))).isTrue();
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + port;
   }
 

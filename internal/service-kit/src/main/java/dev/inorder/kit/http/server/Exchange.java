@@ -83,7 +83,7 @@ record Exchange(
         OtherSites.refuse(request);
       }
       if (route.lines().isEmpty() || !body.isLines()) {
-        return route.endpoint().answer(request);
+        return withPrefix(route.endpoint().answer(request), request);
       }
       var lines = route.lines().get().begin(request);
       return Response.stream(BodyReader.LINES, to -> answerLines(route, context, lines, to));
@@ -93,6 +93,11 @@ record Exchange(
     } catch (RuntimeException | Error e) {
       return problem(route, e).answer();
     }
+  }
+
+  private static Response withPrefix(Response answer, Request request) {
+    var location = answer.headers().getOrDefault("Location", "");
+    return location.startsWith("/") ? answer.with("Location", request.prefix() + location) : answer;
   }
 
   private Problem problem(Route route, Throwable failure) {
