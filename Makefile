@@ -96,6 +96,9 @@ examples: libraries ## build the example applications, and test them if Docker i
 	else echo "Skipping the tests of the examples, which need a running Docker engine"; fi
 	TESTCONTAINERS_RYUK_DISABLED=true mvn -f examples verify
 
+typescript: ## generate TypeScript clients and use them against the built services; needs npm
+	testing/typescript-client/run
+
 images: ## build the container images and print their sizes
 	REVISION=$$(git rev-parse HEAD) docker compose build
 	docker image ls --filter 'reference=inorder-*'
@@ -107,10 +110,10 @@ licences: ## regenerate THIRD-PARTY.md after changing a library
 	mvn -q package -Pimage -Dquick -am -pl producer-service,consumer-service,relay-worker,launcher
 	build/third-party . >THIRD-PARTY.md
 
-lint: ## lint JavaScript, shell, Python and workflow files, and type-check Python
+lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type-check Python
 	build/lint/run
 
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples images again licences format
+.PHONY: help check proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples typescript images again licences format

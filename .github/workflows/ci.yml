@@ -37,7 +37,7 @@ jobs:
           /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           apt-get install -y --no-install-recommends "postgresql-$POSTGRES" pgbouncer nginx-light \
             chromium chromium-driver python3 python3-psycopg prometheus strace procps \
-            openjdk-17-jre-headless maven
+            openjdk-17-jre-headless maven make nodejs npm
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
@@ -47,6 +47,8 @@ jobs:
           distribution: temurin
           java-version: 25
       - run: mvn verify
+      - run: make typescript
+        if: matrix.postgres == 15
       - name: Keep the tests' output
         if: failure()
         uses: actions/upload-artifact@v7

@@ -1,10 +1,12 @@
 import js from '@eslint/js';
 import globals from 'globals';
+import typescript from 'typescript-eslint';
 
 const pages = ['**/src/main/resources/**'];
 
 export default [
   js.configs.recommended,
+  ...typescript.configs.strict.map(config => ({ ...config, files: ['**/*.ts'] })),
   { files: pages, languageOptions: { globals: globals.browser } },
   { ignores: pages, languageOptions: { globals: globals.node } },
 ];
