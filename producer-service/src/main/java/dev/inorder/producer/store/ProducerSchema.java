@@ -50,7 +50,8 @@ public final class ProducerSchema {
               "postgres/011-pairing.sql",
               "postgres/012-unhandled.sql",
               "postgres/013-feed.sql",
-              "postgres/014-retention.sql"),
+              "postgres/014-retention.sql",
+              "postgres/015-numbers.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -72,6 +73,7 @@ public final class ProducerSchema {
               "append_history",
               "append_refuse_step",
               "append_payload",
+              "append_integer",
               "append_validated",
               "append",
               "erase"),

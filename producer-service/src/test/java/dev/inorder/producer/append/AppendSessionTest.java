@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -70,13 +71,41 @@ class AppendSessionTest {
         CREATE CAST (pg_temp.pair AS text) WITH FUNCTION pg_temp.convert AS IMPLICIT\
         """);
 
-    for (var payload :
-        List.of("NULL::checked", "ROW(1)::checked", "ROW(1)::pair", "'{}'::checked[]")) {
+    for (var payload : List.of("ROW(1)::checked", "ROW(1)::pair", "'{}'::checked[]")) {
       assertThatThrownBy(() -> column(app, "SELECT append('L', 'log.line', %s)".formatted(payload)))
           .hasMessageContaining("pass text, json or jsonb");
     }
     assertThat(column(app, "SELECT append('L', 'log.line', '{}'::document)")).containsExactly("1");
     assertThat(column(app, "SELECT append('L', 'log.line', '{}'::char(9))")).containsExactly("2");
+    assertThat(column(app, "SELECT append('L', 'log.line', NULL::checked)")).containsExactly("3");
+  }
+
+  @Test
+  void everyNumericTypeIsAcceptedAndNullIsTheDefault() throws SQLException {
+    int seq = 0;
+    for (var type : List.of("smallint", "integer", "bigint", "numeric", "real", "float8")) {
+      var sql =
+          "SELECT append('L'::varchar, 'log.line', expected_seq => %d::%s, schema => 1::%<s)"
+              .formatted(seq, type);
+      assertThat(column(app, sql)).containsExactly("" + ++seq);
+    }
+    for (var rest : List.of("event_id => 'e'", "NULL, 'e', NULL, NULL, NULL")) {
+      assertThat(column(app, "SELECT append('L', 'log.line', " + rest + ")")).containsExactly("7");
+    }
+    Map.of(
+            "schema => 1.5",
+            "schema is 1.5, but must be an integer",
+            "schema => 3000000000",
+            "schema is 3000000000, but must be from 1 to 65535",
+            "expected_seq => 9007199254740991",
+            "expected_seq is 9007199254740991, but must be from 0",
+            "expected_seq => 'NaN'",
+            "expected_seq is NaN")
+        .forEach((argument, message) ->
+            assertThatThrownBy(
+                    () -> column(app, "SELECT append('L', 'log.line', " + argument + ")"))
+                .hasMessageContaining(message)
+                .hasFieldOrPropertyWithValue("SQLState", "IN400"));
   }
 
   @Test
