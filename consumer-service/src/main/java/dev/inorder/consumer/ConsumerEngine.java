@@ -4,6 +4,7 @@ import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.source.SqlConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.store.SqlActivity;
+import dev.inorder.consumer.subscription.SqlWorkerRoles;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.SqlWebhookLeases;
 import dev.inorder.consumer.subscription.queue.WebhookLeases;
@@ -50,7 +51,7 @@ record ConsumerEngine(
               database,
               SqlInbox.onSqlite(database, settings.limits(), clock),
               SqlConsumerId.inFile(database, file),
-              new Subscriptions.Policy(settings.webhookHosts(), /* hasSqlWorkers= */ false),
+              new Subscriptions.Policy(settings.webhookHosts(), Optional.empty()),
               WebhookLeases.UNCONTESTED,
               Optional.empty());
         } catch (RuntimeException e) {
@@ -66,7 +67,8 @@ record ConsumerEngine(
             database,
             SqlInbox.onPostgres(database, settings.limits(), clock),
             SqlConsumerId.onServer(database),
-            new Subscriptions.Policy(settings.webhookHosts(), /* hasSqlWorkers= */ true),
+            new Subscriptions.Policy(
+                settings.webhookHosts(), Optional.of(new SqlWorkerRoles(database))),
             new SqlWebhookLeases(database),
             Optional.of(new SqlActivity(database)));
       }

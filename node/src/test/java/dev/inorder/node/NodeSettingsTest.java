@@ -107,7 +107,7 @@ class NodeSettingsTest {
                 List.of("order.placed"),
                 Definition.From.BEGINNING,
                 Optional.empty(),
-                List.of()));
+                List.of("payments_app")));
     assertThat(settings.workerRoles()).containsExactly("payments_app");
   }
 

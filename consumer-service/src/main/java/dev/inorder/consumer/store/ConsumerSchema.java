@@ -48,7 +48,8 @@ public final class ConsumerSchema {
               "postgres/010-functions.sql",
               "postgres/011-context.sql",
               "postgres/012-upstream.sql",
-              "postgres/013-retention.sql"),
+              "postgres/013-retention.sql",
+              "postgres/014-workers.sql"),
           List.of(
               "inbox_insert",
               "inbox_delete",
@@ -58,13 +59,18 @@ public final class ConsumerSchema {
               "subscription_damage",
               "subscription_schemas",
               "subscription_for_workers",
+              "subscription_caller",
+              "subscription_require_role",
+              "subscription_batch_size",
               "subscription_read",
               "subscription_handled",
               "subscription_fail",
               "subscription_take",
+              "subscription_peek",
               "subscription_count_rollbacks",
               "take",
               "take_with_context",
+              "peek",
               "fail"),
           Map.of("inbox_log", List.of("archive", "typed_archive")));
 

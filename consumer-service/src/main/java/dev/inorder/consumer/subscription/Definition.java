@@ -1,7 +1,9 @@
 package dev.inorder.consumer.subscription;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.inorder.event.Word;
 import java.time.Duration;
 import java.util.List;
@@ -20,14 +22,20 @@ import okhttp3.HttpUrl;
  *     take}
  */
 public record Definition(
-    String name, List<String> kinds, From from, Optional<Webhook> webhook, List<String> roles) {
+    String name, List<String> kinds, Start from, Optional<Webhook> webhook, List<String> roles) {
   public static final String NAME_RULE =
       "must be 1 to 64 letters, digits, _ or -, starting with a letter or digit";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
 
   /** Where a new subscription starts. */
-  public enum From implements Word {
+  public sealed interface Start {}
+
+  /** It takes over the progress and the unhandled events of this subscription. */
+  public record Predecessor(String name) implements Start {}
+
+  /** A start that needs no other subscription. */
+  public enum From implements Word, Start {
     NOW,
     BEGINNING
   }
@@ -72,11 +80,23 @@ public record Definition(
                 : kind.equals(pattern));
   }
 
+  Optional<String> predecessor() {
+    return from instanceof Predecessor(var other) ? Optional.of(other) : Optional.empty();
+  }
+
+  JsonNode fromJson() {
+    return switch (from) {
+      case From plain -> TextNode.valueOf(plain.word());
+      case Predecessor(var other) ->
+          JsonNodeFactory.instance.objectNode().put("subscription", other);
+    };
+  }
+
   /** The JSON that {@link DefinitionReader} reads back. It includes the secrets. */
   public ObjectNode json() {
     var json = JsonNodeFactory.instance.objectNode();
     kinds.forEach(json.putArray("kinds")::add);
-    json.put("from", from.word());
+    json.set("from", fromJson());
     webhook.ifPresent(hook -> {
       var member = json.putObject("webhook").put("url", hook.url.toString());
       hook.secrets.forEach(member.putArray("secrets")::add);

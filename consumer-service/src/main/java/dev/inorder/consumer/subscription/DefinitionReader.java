@@ -10,6 +10,7 @@ import dev.inorder.event.Json;
 import dev.inorder.event.Kind;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.StrictJson;
+import dev.inorder.event.Word;
 import dev.inorder.types.FlowType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ public final class DefinitionReader {
   private static final String SECRET_RULE =
       "must be %s, such as whsec_$(openssl rand -base64 24)".formatted(SealingSecret.RULE);
 
+  private static final String FROM_RULE = "must be now, beginning or {subscription: NAME}";
   private static final String RATE_RULE =
       "must be a number of requests per second from 0.001 to 100000";
   private static final String ROLE_RULE =
@@ -66,7 +68,7 @@ public final class DefinitionReader {
         fields.has("kinds")
             ? texts(fields, "kinds", MAX_KINDS, KIND_RULE, DefinitionReader::isPattern)
             : List.of("*");
-    var from = fields.has("from") ? fields.word("from", From.class) : Optional.of(From.NOW);
+    var from = fields.has("from") ? from(fields) : From.NOW;
     Optional<Webhook> webhook =
         fields.has("webhook")
             ? fields.value("webhook").flatMap(value -> webhook(value, fields))
@@ -76,7 +78,7 @@ public final class DefinitionReader {
       throw new InvalidSubscription(
           name, fields.faults().stream().map(DefinitionReader::masked).toList());
     }
-    return new Definition(name, kinds, from.orElseThrow(), webhook, roles);
+    return new Definition(name, kinds, from, webhook, roles);
   }
 
   public static Definition read(String name, String json) {
@@ -90,6 +92,20 @@ public final class DefinitionReader {
   /** A slip in YAML can turn a secret into the name of a field. */
   private static Fault masked(Fault fault) {
     return new Fault(fault.pointer().replaceFirst("whsec_.*", "whsec_…"), fault.detail());
+  }
+
+  private static Definition.Start from(Fields parent) {
+    if (parent.value("from").orElse(null) instanceof Json.Members json) {
+      var fields = Fields.of(json, Set.of("subscription"));
+      var name =
+          fields.spelled(
+              "subscription",
+              Definition.NAME_RULE,
+              text -> Optional.of(text).filter(Definition::isName));
+      fields.faults().forEach(fault -> parent.fault(fault.within("/from")));
+      return new Definition.Predecessor(name.orElse(""));
+    }
+    return parent.spelled("from", FROM_RULE, text -> Word.parse(From.class, text)).orElse(From.NOW);
   }
 
   private static Optional<Webhook> webhook(Json json, Fields parent) {
@@ -128,21 +144,20 @@ public final class DefinitionReader {
     return OptionalDouble.of(rate);
   }
 
-  /** One role needs no list. */
+  /** A string may list them too, so that one variable can hold them. */
   private static List<String> roles(Fields fields) {
     if (fields.has("webhook")) {
       fields.fault("roles", "is for workers that take events in SQL, not for a webhook");
       return List.of();
     }
-    return fields.value("roles").orElse(null) instanceof Json.Text
-        ? fields
-            .spelled(
-                "roles",
-                ROLE_RULE,
-                text -> Optional.of(text.strip()).filter(DefinitionReader::isRole))
-            .stream()
-            .toList()
-        : texts(fields, "roles", MAX_ROLES, ROLE_RULE, DefinitionReader::isRole);
+    if (fields.value("roles").orElse(null) instanceof Json.Text(var text)) {
+      var roles = List.of(text.strip().split("[,\\s]+", -1));
+      if (roles.size() > MAX_ROLES || !roles.stream().allMatch(DefinitionReader::isRole)) {
+        fields.fault("roles", "must list 1 to %d PostgreSQL roles".formatted(MAX_ROLES));
+      }
+      return roles;
+    }
+    return texts(fields, "roles", MAX_ROLES, ROLE_RULE, DefinitionReader::isRole);
   }
 
   private static boolean isRole(String text) {

@@ -1,7 +1,5 @@
 package dev.inorder.consumer.subscription;
 
-import static java.util.stream.Collectors.toMap;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,8 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 
 /**
  * The table {@code subscription}. Each change extends the audit chain, which other consumers poll.
@@ -33,14 +30,20 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
       SELECT name, id, definition, declared, starts, paused_at, paused_reason, down_at, down_reason
       FROM subscription WHERE ?1 IN ('', name) ORDER BY name\
       """;
-  private static final String DEFINITION =
-      "SELECT definition FROM subscription WHERE name = ? AND id = ?";
+  private static final String DEFINITION = "SELECT definition FROM subscription WHERE id = ?";
   private static final String PUT =
       """
       INSERT INTO subscription (name, id, definition, declared, starts) VALUES (?, ?, ?, ?, ?)
       ON CONFLICT (name) DO UPDATE SET definition = excluded.definition, declared = excluded.declared\
       """;
-  private static final String DELETE = "DELETE FROM subscription WHERE id = ?";
+
+  /** The row keeps its lease and outage, because its runner carries on. */
+  private static final String RENAME =
+      "UPDATE subscription SET name = ?, paused_at = NULL, paused_reason = NULL WHERE id = ?";
+
+  /** By name too, because the ID may have passed to a successor. */
+  private static final String DELETE = "DELETE FROM subscription WHERE id = ? AND name = ?";
+
   private static final String PAUSE =
       "UPDATE subscription SET paused_at = ?, paused_reason = ? WHERE id = ? AND paused_at IS NULL";
   private static final String RESUME =
@@ -73,27 +76,76 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
   public Optional<Definition> definition(Subscription subscription) {
     var name = subscription.name();
     return database.peek(
-        DEFINITION, row -> DefinitionReader.read(name, row.text(1)), name, subscription.id());
+        DEFINITION, row -> DefinitionReader.read(name, row.text(1)), subscription.id());
   }
 
   @Override
-  public List<Result> put(List<Subscription> subscriptions, Consumer<List<Subscription>> check) {
-    return database.write(tx -> {
-      var stored = list(tx, "");
-      check.accept(stored);
-      var byName = stored.stream().collect(toMap(Subscription::name, each -> each));
-      return subscriptions.stream()
-          .map(each -> put(tx, each, Optional.ofNullable(byName.get(each.name()))))
-          .toList();
-    });
+  public Optional<Subscription> find(long id) {
+    return list().stream().filter(each -> each.id() == id).findFirst();
   }
 
-  private Result put(Transaction tx, Subscription wanted, Optional<Subscription> stored) {
-    if (stored.isPresent()
-        && stored.get().definition().equals(wanted.definition())
-        && stored.get().isDeclared() == wanted.isDeclared()) {
+  @Override
+  public List<Result> put(
+      List<Subscription> subscriptions, BiConsumer<Definition, List<Subscription>> check) {
+    return database.write(tx ->
+        subscriptions.stream()
+            .map(wanted -> {
+              var stored = list(tx, "");
+              check.accept(wanted.definition(), stored);
+              return stored.stream()
+                  .filter(each -> each.name().equals(wanted.name()))
+                  .findFirst()
+                  .map(old -> update(tx, wanted, old))
+                  .orElseGet(() -> create(tx, wanted, stored));
+            })
+            .toList());
+  }
+
+  private Result update(Transaction tx, Subscription wanted, Subscription old) {
+    if (old.definition().equals(wanted.definition()) && old.isDeclared() == wanted.isDeclared()) {
       return Result.UNCHANGED;
     }
+    // inorder check can find missing events only while the kinds have never changed.
+    write(
+        tx,
+        wanted,
+        old.definition().kinds().equals(wanted.definition().kinds()) ? "update" : "change_kinds");
+    return Result.UPDATED;
+  }
+
+  private Result create(Transaction tx, Subscription wanted, List<Subscription> stored) {
+    var predecessor = Handover.predecessor(wanted.definition(), stored);
+    if (predecessor.isPresent()) {
+      takeOver(tx, wanted, predecessor.get());
+      return Result.CREATED;
+    }
+    write(tx, wanted, "create");
+    // A file may still have a predecessor that was deleted.
+    stored.stream()
+        .filter(each ->
+            wanted.isDeclared()
+                && each.definition().predecessor().equals(Optional.of(wanted.name())))
+        .findFirst()
+        .ifPresent(successor -> pause(tx, wanted, Handover.pauseFor(successor.name())));
+    return Result.CREATED;
+  }
+
+  private void takeOver(Transaction tx, Subscription wanted, Subscription old) {
+    tx.changeOne(RENAME, wanted.name(), old.id());
+    write(tx, wanted, "take_over");
+    var left =
+        new Subscription(
+            wanted.id(),
+            old.definition(),
+            old.isDeclared(),
+            wanted.starts(),
+            Optional.empty(),
+            Optional.empty());
+    write(tx, left, "create");
+    pause(tx, left, Handover.pauseFor(wanted.name()));
+  }
+
+  private void write(Transaction tx, Subscription wanted, String action) {
     tx.changeOne(
         PUT,
         wanted.name(),
@@ -101,18 +153,13 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
         wanted.definition().json().toString(),
         wanted.isDeclared(),
         JSON.valueToTree(wanted.starts()).toString());
-    // inorder check can find missing events only while the kinds have never changed.
-    var kinds = wanted.definition().kinds();
-    var update =
-        stored.map(old -> old.definition().kinds().equals(kinds) ? "update" : "change_kinds");
-    audit(tx, update.orElse("create"), wanted);
-    return stored.isPresent() ? Result.UPDATED : Result.CREATED;
+    audit(tx, action, wanted);
   }
 
   @Override
   public boolean delete(Subscription subscription) {
     return database.write(tx -> {
-      boolean isDeleted = tx.change(DELETE, subscription.id()) == 1;
+      boolean isDeleted = tx.change(DELETE, subscription.id(), subscription.name()) == 1;
       if (isDeleted) {
         audit(tx, "delete", subscription);
       }
@@ -122,17 +169,20 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
 
   @Override
   public boolean pause(Subscription subscription, Signature by) {
-    var now = clock.instant();
-    return act(
-        What.PAUSE,
-        subscription,
-        by,
-        tx -> tx.change(PAUSE, now.toEpochMilli(), by.reason(), subscription.id()));
+    return database.write(tx -> pause(tx, subscription, by));
+  }
+
+  private boolean pause(Transaction tx, Subscription subscription, Signature by) {
+    return record(
+        tx,
+        action(What.PAUSE, subscription, by),
+        tx.change(PAUSE, clock.millis(), by.reason(), subscription.id()));
   }
 
   @Override
   public boolean resume(Subscription subscription, Signature by) {
-    return act(What.RESUME, subscription, by, tx -> tx.change(RESUME, subscription.id()));
+    return database.write(tx ->
+        record(tx, action(What.RESUME, subscription, by), tx.change(RESUME, subscription.id())));
   }
 
   @Override
@@ -143,17 +193,17 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
             tx -> tx.change(SET_OUTAGE, since, outage.map(Condition::reason), subscription.id()));
   }
 
-  private boolean act(
-      What what, Subscription subscription, Signature by, Function<Transaction, Integer> change) {
-    var act =
-        new OperatorActionTable.OnSubscription(what, subscription.name(), Optional.empty(), by);
-    return database.write(tx -> {
-      boolean hasChanged = change.apply(tx) == 1;
-      if (hasChanged) {
-        OperatorActionTable.add(tx, act, clock.instant());
-      }
-      return hasChanged;
-    });
+  private static OperatorActionTable.OnSubscription action(
+      What what, Subscription subscription, Signature by) {
+    return new OperatorActionTable.OnSubscription(what, subscription.name(), Optional.empty(), by);
+  }
+
+  /** Records an action if it has changed a row, and returns whether it has. */
+  private boolean record(Transaction tx, OperatorActionTable.OnSubscription action, int rows) {
+    if (rows == 1) {
+      OperatorActionTable.add(tx, action, clock.instant());
+    }
+    return rows == 1;
   }
 
   private void audit(Transaction tx, String action, Subscription subscription) {
@@ -168,13 +218,18 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
 
   private static Subscription subscription(Row row) {
     try {
+      var definition = DefinitionReader.read(row.text(1), row.text(3));
       return new Subscription(
           row.integer(2),
-          DefinitionReader.read(row.text(1), row.text(3)),
+          definition,
           row.flag(4),
           JSON.readValue(row.text(5), new TypeReference<Map<String, Long>>() {}),
           row.time(6).map(since -> new Condition(since, row.text(7))),
-          row.time(8).map(since -> new Condition(since, row.text(9))));
+          // A successor in SQL has no endpoint, whatever its predecessor recorded.
+          definition
+              .webhook()
+              .flatMap(_ -> row.time(8))
+              .map(since -> new Condition(since, row.text(9))));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,8 +5,12 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.Transaction;
 import java.util.List;
 
-/** Lets PostgreSQL roles take events. The privileges cover every subscription. */
+/**
+ * Lets PostgreSQL roles take events. The functions check each subscription's {@code roles}
+ * themselves.
+ */
 public record SqlWorkerRoles(Database database) {
+  private static final String EXISTS = "SELECT 1 FROM pg_roles WHERE rolname = ?";
   private static final String MAY_TAKE =
       """
       SELECT has_schema_privilege(oid, current_schema(), 'USAGE')
@@ -24,6 +28,20 @@ public record SqlWorkerRoles(Database database) {
   /** Runs a statement from a setting, so that a role's name is never part of a statement here. */
   private static final String RUN = "DO $$ BEGIN EXECUTE current_setting('inorder.grant'); END $$";
 
+  /** A misspelt role would leave the events to nobody. */
+  void requireExisting(Definition definition) {
+    var roles = definition.roles();
+    for (var role : roles) {
+      if (database.read(view -> view.find(EXISTS, _ -> true, role)).isEmpty()) {
+        throw new InvalidSubscription(
+            definition.name(),
+            "/roles/" + roles.indexOf(role),
+            "names the role %s, which does not exist; create it, or remove it from roles"
+                .formatted(role));
+      }
+    }
+  }
+
   /**
    * Grants what a role lacks, and revokes nothing.
    *
@@ -33,7 +51,7 @@ public record SqlWorkerRoles(Database database) {
     for (var role : roles) {
       if (!database.writeReadCommitted(tx -> allow(tx, role))) {
         throw new DatabaseUnusable(
-            "the role %s may not take events, and the database user may not grant that; run the script of inorder schema again"
+            "the role %s may not take events, and the database user may not grant that; grant it USAGE on the schema and EXECUTE on take and fail, or for a node run the script of inorder schema again"
                 .formatted(role));
       }
     }

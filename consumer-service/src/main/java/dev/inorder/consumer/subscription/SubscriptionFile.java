@@ -5,7 +5,6 @@ import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.nodefile.ConfigValue;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** A YAML or JSON file that maps names to definitions. */
 public final class SubscriptionFile {
@@ -53,17 +52,11 @@ public final class SubscriptionFile {
   }
 
   private static Definition definition(ConfigValue member) {
-    member.allowKeys(Stream.concat(DefinitionReader.KEYS.stream(), Stream.of("roles")).toList());
-    if (member.get("roles").isPresent() && member.get("webhook").isPresent()) {
-      throw member
-          .get("roles")
-          .invalid("is for workers that take events in SQL, not for a webhook");
-    }
+    member.allowKeys(DefinitionReader.KEYS);
     member.get("webhook").allowKeys(DefinitionReader.WEBHOOK_KEYS);
     try {
       return definition(
-          member.key(),
-          member.without("roles").json(Set.of("concurrency", "timeout_ms", "rate_limit")));
+          member.key(), member.json(Set.of("concurrency", "timeout_ms", "rate_limit")));
     } catch (InvalidSubscription e) {
       var fault = e.faults().getFirst();
       throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()

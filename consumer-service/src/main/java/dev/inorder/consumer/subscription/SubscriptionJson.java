@@ -16,7 +16,7 @@ final class SubscriptionJson {
     var definition = subscription.definition();
     var body = status(subscription, backlog).put("failing_flows", backlog.failingFlows());
     definition.kinds().forEach(body.putArray("kinds")::add);
-    body.put("from", definition.from().word());
+    body.set("from", definition.fromJson());
     definition.webhook().ifPresent(webhook -> body.set("webhook", webhook(webhook)));
     definition.roles().forEach(role -> body.withArrayProperty("roles").add(role));
     return body;

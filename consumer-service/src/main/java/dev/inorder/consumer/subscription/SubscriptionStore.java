@@ -5,7 +5,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** The definitions of all sources' subscriptions. Each method is one transaction. */
 public interface SubscriptionStore {
@@ -22,15 +22,20 @@ public interface SubscriptionStore {
 
   Optional<Subscription> find(String name);
 
+  /** By its ID, which outlasts a {@linkplain Handover handover}. */
+  Optional<Subscription> find(long id);
+
   /** Its definition as it is now, or nothing if it was deleted. */
   Optional<Definition> definition(Subscription subscription);
 
   /**
-   * Stores all definitions or none. An existing subscription keeps its ID, start and pause.
+   * Stores all definitions or none. An existing subscription keeps its ID, start and pause. A new
+   * one with a predecessor swaps ID and start with it.
    *
-   * @param check sees the stored subscriptions first, and throws to refuse
+   * @param check sees each definition with the subscriptions stored before it, and throws to refuse
    */
-  List<Result> put(List<Subscription> subscriptions, Consumer<List<Subscription>> check);
+  List<Result> put(
+      List<Subscription> subscriptions, BiConsumer<Definition, List<Subscription>> check);
 
   boolean delete(Subscription subscription);
 

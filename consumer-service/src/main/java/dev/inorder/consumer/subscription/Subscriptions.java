@@ -28,9 +28,9 @@ public record Subscriptions(
   /**
    * Which definitions this consumer accepts.
    *
-   * @param hasSqlWorkers whether its database offers {@code take}
+   * @param sqlWorkers empty unless its database offers {@code take}
    */
-  public record Policy(WebhookHosts hosts, boolean hasSqlWorkers) {}
+  public record Policy(WebhookHosts hosts, Optional<SqlWorkerRoles> sqlWorkers) {}
 
   public List<Subscription> list() {
     return store.list();
@@ -65,16 +65,22 @@ public record Subscriptions(
           throw new InvalidSubscription(
               definition.name(), "/webhook/url", policy.hosts.refusal(url));
         });
+    policy.sqlWorkers.ifPresent(roles -> roles.requireExisting(definition));
     return put(List.of(created(definition, false))).getFirst();
   }
 
   /**
-   * Creates or updates the subscriptions of the file, or none of them.
+   * Creates or updates the subscriptions of the file, or none of them. Their roles are granted the
+   * functions, which a request over HTTP must not be able to do.
    *
    * @throws InvalidSubscription if one is refused
    */
   void declare(List<Definition> definitions) {
-    var _ = put(definitions.stream().map(each -> created(each, true)).toList());
+    policy.sqlWorkers.ifPresent(roles -> {
+      definitions.forEach(roles::requireExisting);
+      definitions.forEach(each -> roles.allow(each.roles()));
+    });
+    var _ = put(Handover.ordered(definitions).stream().map(each -> created(each, true)).toList());
   }
 
   public boolean delete(Subscription subscription) {
@@ -104,20 +110,11 @@ public record Subscriptions(
   private List<Result> put(List<Subscription> subscriptions) {
     for (var wanted : subscriptions) {
       find(wanted.name())
+          .or(() -> wanted.definition().predecessor().flatMap(this::find))
           .filter(old -> !old.definition().kinds().equals(wanted.definition().kinds()))
           .ifPresent(old -> sources.each(sources.discoverQueues(), queue -> catchUp(old, queue)));
     }
-    return announce(
-        store.put(
-            subscriptions,
-            stored -> {
-              var known =
-                  stored.stream().collect(toMap(Subscription::name, Subscription::definition));
-              for (var each : subscriptions) {
-                check(each.definition(), known);
-                known.put(each.name(), each.definition());
-              }
-            }));
+    return announce(store.put(subscriptions, this::check));
   }
 
   /** Queues what is already applied, so that a change of the kinds does not take it away. */
@@ -129,10 +126,10 @@ public record Subscriptions(
     return feed;
   }
 
-  private void check(Definition wanted, Map<String, Definition> known) {
+  private void check(Definition wanted, List<Subscription> known) {
     var name = wanted.name();
-    var stored = known.get(name);
-    if (wanted.webhook().isEmpty() && !policy.hasSqlWorkers) {
+    var stored = known.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
+    if (wanted.webhook().isEmpty() && policy.sqlWorkers.isEmpty()) {
       throw new InvalidSubscription(
           name,
           "/webhook",
@@ -143,31 +140,30 @@ public record Subscriptions(
         throw new InvalidSubscription(
             name, "", "exceeds the limit of %d subscriptions".formatted(SubscriptionStore.LIMIT));
       }
-    } else if (stored.from() != wanted.from()) {
+    } else if (!Handover.keepsStart(stored, wanted)) {
       throw new InvalidSubscription(
           name,
           "/from",
           "is %s and cannot be changed; repeat that value to keep the progress, or delete the subscription first"
-              .formatted(stored.from().word()));
-    } else if (stored.webhook().isPresent() != wanted.webhook().isPresent()) {
+              .formatted(
+                  stored.definition().fromJson().toString().replace("\"", "").replace(":", ": ")));
+    } else if (stored.definition().webhook().isPresent() != wanted.webhook().isPresent()) {
       throw new InvalidSubscription(
           name,
           "/webhook",
-          "cannot be added or removed; delete the subscription first, or use another name");
+          "cannot be added or removed; use another name with from: {subscription: %s}, or delete the subscription first"
+              .formatted(name));
     }
   }
 
   /** An unusable source starts at its first event, so that none is skipped. */
   private Map<String, Long> starts(Definition definition) {
-    return switch (definition.from()) {
-      case BEGINNING -> Map.of();
-      case NOW ->
-          sources
-              .each(
-                  sources.discoverQueues(), queue -> Map.entry(queue.identity(), queue.position()))
-              .stream()
-              .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
-    };
+    return definition.from() == Definition.From.BEGINNING
+        ? Map.of()
+        : sources
+            .each(sources.discoverQueues(), queue -> Map.entry(queue.identity(), queue.position()))
+            .stream()
+            .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   private Subscription created(Definition definition, boolean isDeclared) {

@@ -14,7 +14,8 @@ import java.util.List;
  * A row of {@code subscription}.
  *
  * @param starts by database identity, the effect position after which it begins
- * @param isUnchanged whether the audit shows no change of kinds; the earlier ones are not stored
+ * @param isUnchanged whether the audit shows no change of kinds or name; the earlier ones are not
+ *     stored
  */
 record StoredSubscription(
     String name, long id, List<String> kinds, JsonNode starts, boolean isUnchanged) {
@@ -25,7 +26,8 @@ record StoredSubscription(
       """
       SELECT name, id, definition, starts, coalesce((
         SELECT entry LIKE '%"act":"create"%' FROM audit
-        WHERE (entry LIKE '%"act":"create"%' OR entry LIKE '%"act":"change_kinds"%')
+        WHERE (entry LIKE '%"act":"create"%' OR entry LIKE '%"act":"change_kinds"%'
+          OR entry LIKE '%"act":"take_over"%')
         AND replace(entry, '"subject":"subscription ' || name || '"', '') <> entry
         ORDER BY position DESC LIMIT 1
       ), false)

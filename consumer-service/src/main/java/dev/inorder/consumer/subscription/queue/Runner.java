@@ -95,6 +95,12 @@ public final class Runner implements AutoCloseable {
     Optional.ofNullable(loop).ifPresent(Loop::wake);
   }
 
+  /** A successor keeps the ID, but may switch between webhooks and SQL. */
+  boolean canRun(Subscription stored) {
+    return stored.id() == subscription.id()
+        && stored.definition().webhook().isPresent() == sender.isPresent();
+  }
+
   void reload() {
     changes.incrementAndGet();
     wake();
@@ -191,9 +197,7 @@ public final class Runner implements AutoCloseable {
       if (!holdsLease()) {
         // Another consumer may have sent the buffered events, or paused the subscription.
         changes.incrementAndGet();
-        sender
-            .get()
-            .setOutage(context.store.find(subscription.name()).flatMap(Subscription::outage));
+        sender.get().setOutage(context.store.find(subscription.id()).flatMap(Subscription::outage));
       }
       leaseEnd = start + WebhookLeases.LEASE.toNanos();
       // Without an event to probe with, an outage could never end.
@@ -208,12 +212,12 @@ public final class Runner implements AutoCloseable {
     return System.nanoTime() - leaseEnd < 0;
   }
 
-  /** Returns false if the subscription was deleted. */
+  /** Returns false if the subscription was deleted, or needs another runner. */
   private boolean readChanges() {
     long seen = changes.get();
     if (seen != changesRead) {
-      var stored = context.store.find(subscription.name());
-      if (stored.filter(found -> found.id() == subscription.id()).isEmpty()) {
+      var stored = context.store.find(subscription.id()).filter(this::canRun);
+      if (stored.isEmpty()) {
         return false;
       }
       subscription = stored.get();

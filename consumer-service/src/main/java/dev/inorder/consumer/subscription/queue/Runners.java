@@ -8,7 +8,6 @@ import dev.inorder.kit.service.Loop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -64,9 +63,10 @@ public final class Runners implements AutoCloseable {
     var used = sources.each(sources.queues(), queue -> Map.entry(queue, queue.subscriptionIds()));
     var stored = context.store().list();
     var ids = stored.stream().map(Subscription::id).collect(toSet());
-    for (long id : List.copyOf(runners.keySet())) {
-      if (!ids.contains(id)) {
-        Objects.requireNonNull(runners.remove(id)).close();
+    for (var runner : List.copyOf(runners.values())) {
+      if (stored.stream().noneMatch(runner::canRun)) {
+        runners.remove(runner.subscription().id());
+        runner.close();
         // It may have written rows since they were read.
         return Duration.ZERO;
       }

@@ -286,7 +286,13 @@ class TakeTest extends TakeFixture {
           SELECT $.take(NULL)                 | 42704 | subscription NULL does not exist
           SELECT $.take('mail')               | 42809 | delivered by webhook
           SELECT $.take('stock', 0)           | 22023 | must be from 1 to 1000
-          SELECT $.take('stock', NULL)        | 22023 | must be from 1 to 1000
+          SELECT $.take('stock', 3000000000)  | 22023 | is 3000000000, but must be from 1 to 1000
+          SELECT $.take('stock', 'NaN')       | 22023 | must be from 1 to 1000
+          SELECT $.take('stock', 1.5)         | 22023 | must be an integer
+          SELECT $.peek('stock', 1001)        | 22023 | must be from 1 to 1000
+          SELECT $.peek('mail')               | 42809 | delivered by webhook
+          SELECT $.fail('stock', 'A', 1.5, '')  | 22023 | must be an integer
+          SELECT $.fail('stock', 'A', 1e30, '') | 22023 | fits a bigint
           SELECT * FROM $.subscription        | 42501 | permission denied
           SELECT $.subscription_take(1, 1)    | 42501 | permission denied
           """)

@@ -13,6 +13,9 @@ public final class SqlWorker {
   private static final int LARGEST_BATCH = 20;
   private static final int ROLLS_BACK_ONE_IN = 20;
 
+  /** While a test has given it another name. */
+  private static final String NO_SUCH_SUBSCRIPTION = "42704";
+
   private final HandledTable table = new HandledTable();
   private final Mode mode;
   private final Random random;
@@ -40,7 +43,7 @@ public final class SqlWorker {
         connection.setAutoCommit(false);
         worker.poll(connection, List.of(arguments[1].split(",", -1)));
       } catch (SQLException e) {
-        if (!Jdbc.isTransient(e)) {
+        if (!Jdbc.isTransient(e) && !NO_SUCH_SUBSCRIPTION.equals(e.getSQLState())) {
           throw e;
         }
         Thread.sleep(100);

@@ -2,6 +2,7 @@ package dev.inorder.system.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.system.random.Database.Rewrite;
 import dev.inorder.system.random.Play.Step;
@@ -25,6 +26,7 @@ enum Action {
   CRASH_POSTGRES(Action::crashPostgres),
   WIDEN_SUBSCRIPTION(Action::widenSubscription),
   PAUSE_SUBSCRIPTION(Action::pauseSubscription),
+  RENAME_SUBSCRIPTIONS(Action::renameSubscriptions),
   CHANGE_TYPE(Action::changeType),
   RESTORE_PRODUCER(world -> restoreProducer(world, _ -> {})),
   RESTORE_PRODUCER_WITHOUT_SEQUENCES(world -> restoreProducer(world, Database::resetSequences)),
@@ -99,6 +101,28 @@ enum Action {
     world.post(world.anyConsumer(), path + "/pause", World.SIGNATURE);
     world.awaitTraffic();
     world.post(world.anyConsumer(), path + "/resume", World.SIGNATURE);
+  }
+
+  /** Each gets another name under load, and then the one that the workers know again. */
+  private static void renameSubscriptions(World world) {
+    for (var names : List.of(List.of("", "renamed_"), List.of("renamed_", ""))) {
+      world.awaitTraffic();
+      for (var name : List.of(World.ALL, World.FILTERED, World.WEBHOOK)) {
+        var old = names.getFirst() + name;
+        var path = "/subscriptions/" + old;
+        var consumer = world.anyConsumer();
+        var kinds =
+            world
+                .await("GET " + path)
+                .until(() -> consumer.get(path).body().path("kinds"), JsonNode::isArray);
+        var webhook = name.equals(World.WEBHOOK) ? "," + world.webhook : "";
+        world.put(
+            world.anyConsumer(),
+            "/subscriptions/" + names.getLast() + name,
+            "{\"from\":{\"subscription\":\"%s\"},\"kinds\":%s%s}".formatted(old, kinds, webhook));
+        world.delete(world.anyConsumer(), path, "{}");
+      }
+    }
   }
 
   /** The consumer gets the new version late, so flows block until then. */

@@ -4,7 +4,6 @@ import dev.inorder.fixtures.FreePort;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.system.handlers.Receiver;
 import java.io.IOException;
-import java.util.Optional;
 
 /**
  * Keeps a service from deleting what a restore will need, by means of a reader or subscription that
@@ -30,10 +29,6 @@ record Hold(Stage stage, Client service, String path, String farewell) {
   }
 
   void release() {
-    stage
-        .await("DELETE " + path)
-        .until(
-            () -> service.send("DELETE", path, Optional.of(farewell)),
-            reply -> reply.status() == 200 || reply.status() == 404);
+    stage.delete(service, path, farewell);
   }
 }

@@ -26,6 +26,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -227,6 +228,13 @@ abstract class Stage {
     requireSuccess(await("POST " + path).until(() -> service.post(path, body), Stage::isFinal));
   }
 
+  void delete(Client service, String path, String body) {
+    await("DELETE " + path)
+        .until(
+            () -> service.send("DELETE", path, Optional.of(body)),
+            reply -> reply.status() == 200 || reply.status() == 404);
+  }
+
   /** Runs {@code inorder} in this JVM, and returns its output if it fails. */
   static List<String> errorsOf(String... arguments) {
     var output = new StringWriter();
@@ -246,7 +254,7 @@ abstract class Stage {
     var path = "/subscriptions/" + WEBHOOK;
     try {
       if (wasConsumerRestored
-          && consumer.get(path).body().path("state").asText().equals("paused")) {
+          && consumer.get(path).body().path("reason").asText().contains("was restored")) {
         consumer.post(path + "/resume", SIGNATURE);
       }
     } catch (RuntimeException _) {

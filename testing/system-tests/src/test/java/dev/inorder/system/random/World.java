@@ -34,6 +34,9 @@ final class World extends Stage {
   /** The sources that the consumer accepts. The events of the others wait at their producer. */
   final List<Source> added = new CopyOnWriteArrayList<>();
 
+  /** The member {@code webhook} of the subscription of that name. */
+  String webhook = "";
+
   private volatile List<URI> balanced = List.of();
 
   World(Path folder, long seed) {
@@ -92,7 +95,8 @@ final class World extends Stage {
     put(anyConsumer(), "/subscriptions/" + FILTERED, catalog.nextFilter());
     catalog.useNextVersion();
     catalog.useNextKind();
-    put(anyConsumer(), "/subscriptions/" + WEBHOOK, "{" + startReceiver(anyConsumer()) + "}");
+    webhook = startReceiver(anyConsumer());
+    put(anyConsumer(), "/subscriptions/" + WEBHOOK, "{" + webhook + "}");
     deliverFirstEvents();
     replays.start();
   }

@@ -2,6 +2,8 @@ package dev.inorder.system.release;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
@@ -22,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -74,6 +77,32 @@ class ReleasedSqlIT extends StackTest {
         .containsExactlyInAnyOrderElementsOf(describe(prepare(Origin.NEW)));
     callFunctions(as("app", database));
     runReleasedClient(as("app", database));
+  }
+
+  @Test
+  void upgradeKeepsViewsOnTheFunctionsAndGrantOptions() throws Exception {
+    var url = emptyDatabase();
+    SecondRelease.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
+    ReleasedData.execute(
+        url,
+        """
+        CREATE VIEW taken AS SELECT * FROM inbox.take('lines', 5);
+        CREATE VIEW appended AS SELECT outbox.append('s', 'log.text', '{}'::jsonb, schema => 0);
+        GRANT SELECT ON taken, appended TO app;
+        GRANT EXECUTE ON FUNCTION inbox.take TO app WITH GRANT OPTION
+        """);
+
+    ReleasedData.execute(url, script("producer", SecondRelease.FROM));
+    ReleasedData.execute(url, script("consumer", SecondRelease.FROM));
+
+    var app = as("app", url);
+    assertThatThrownBy(() -> SecondRelease.rows(app, "TABLE taken"))
+        .hasMessageContaining("subscription 'lines' does not exist");
+    assertThatThrownBy(() -> SecondRelease.rows(app, "TABLE appended"))
+        .hasMessageContaining("schema is 0");
+    var grants =
+        "SELECT has_function_privilege('inbox.take'::regproc, 'EXECUTE WITH GRANT OPTION'), has_function_privilege('public', 'inbox.take'::regproc, 'EXECUTE')";
+    assertThat(SecondRelease.rows(app, grants)).containsExactly("t f");
   }
 
   private void callFunctions(String app) throws SQLException {
@@ -165,9 +194,7 @@ class ReleasedSqlIT extends StackTest {
 
   /** Returns the owner's URL. Upgraded databases get the grants before the upgrade. */
   private static String prepare(Origin origin) throws IOException, SQLException {
-    var name = "db" + UUID.randomUUID().toString().replace("-", "");
-    SERVER.query("CREATE DATABASE %s OWNER migrator".formatted(name));
-    var url = as("migrator", SERVER.url().replace("/postgres?", "/" + name + "?"));
+    var url = emptyDatabase();
     if (origin == Origin.NEW) {
       ReleasedData.execute(url, script("producer") + script("consumer"));
       ReleasedData.execute(url, script("consumer", "--source=" + SecondRelease.SECOND_SOURCE));
@@ -180,6 +207,12 @@ class ReleasedSqlIT extends StackTest {
       ReleasedData.execute(url, script("consumer", SecondRelease.FROM));
     }
     return url;
+  }
+
+  private static String emptyDatabase() {
+    var name = "db" + UUID.randomUUID().toString().replace("-", "");
+    SERVER.query("CREATE DATABASE %s OWNER migrator".formatted(name));
+    return as("migrator", SERVER.url().replace("/postgres?", "/" + name + "?"));
   }
 
   private void start(String url) {

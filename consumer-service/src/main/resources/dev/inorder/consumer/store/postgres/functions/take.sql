@@ -1,22 +1,21 @@
 -- For applications: see docs/subscriptions.md.
-CREATE OR REPLACE FUNCTION take(subscription text, max_events integer DEFAULT 100)
+CREATE OR REPLACE FUNCTION take(subscription text, max_events double precision DEFAULT 100)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
 DECLARE
   own pg_catalog.record := subscription_for_workers(subscription);
   place pg_catalog.name;
+  wanted constant integer := subscription_batch_size(max_events);
   has_taken boolean;
 BEGIN
-  IF (max_events BETWEEN 1 AND 1000) IS NOT TRUE THEN
-    RAISE 'max_events is %, but must be from 1 to 1000', max_events USING ERRCODE = 'invalid_parameter_value';
-  END IF;
+  PERFORM subscription_require_role(own.name, own.definition);
   FOR place IN SELECT * FROM subscription_schemas() WHERE own.paused_at IS NULL ORDER BY gen_random_uuid() LOOP
     IF place COLLATE "C" = current_schema() THEN
-      RETURN QUERY SELECT * FROM subscription_take(own.id, max_events);
+      RETURN QUERY SELECT * FROM subscription_take(own.id, wanted);
       has_taken := FOUND;
     ELSE
       BEGIN
-        RETURN QUERY EXECUTE format('SELECT * FROM %I.subscription_take($1, $2)', place) USING own.id, max_events;
+        RETURN QUERY EXECUTE format('SELECT * FROM %I.subscription_take($1, $2)', place) USING own.id, wanted;
         has_taken := FOUND;
       EXCEPTION WHEN syntax_error_or_access_rule_violation OR invalid_schema_name THEN
         -- The consumer reports such a source. It must not stop the others.

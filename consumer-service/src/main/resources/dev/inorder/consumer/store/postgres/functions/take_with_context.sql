@@ -1,7 +1,7 @@
 -- For applications: see docs/subscriptions.md. It runs with the caller's rights, so the grants on take are the only
 -- ones, now and after any later GRANT or REVOKE. The columns of take are fixed, so subscription_take is asked through
 -- a setting to leave three more values per event there.
-CREATE OR REPLACE FUNCTION take_with_context(subscription text, max_events integer DEFAULT 100)
+CREATE OR REPLACE FUNCTION take_with_context(subscription text, max_events double precision DEFAULT 100)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json,
   committed_at timestamptz, traceparent text, attempt integer)
 LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
