@@ -78,7 +78,7 @@ public final class ConsumerService implements AutoCloseable {
             new CompletableFuture<>());
     var pipelines = SourcePipelines.open(shared);
     try {
-      FlowFiles.register(settings.flowTypes(), pipelines);
+      FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
       var subscriptions = startSubscriptions(pipelines, shared);
       shared.subscriptions().complete(subscriptions);
       shared

@@ -8,6 +8,7 @@ import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.EntranceSettings;
@@ -15,10 +16,8 @@ import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowType;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -43,7 +42,7 @@ public record ConsumerSettings(
     List<SourceId> sources,
     Optional<Duration> age,
     Optional<Supplier<List<SealingSecret>>> secrets,
-    Map<Path, FlowType> flowTypes,
+    List<FlowFile> flowTypes,
     List<Definition> subscriptions,
     WebhookHosts webhookHosts,
     Upstreams upstreams,

@@ -22,7 +22,6 @@ import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -138,7 +137,7 @@ class OperationsTest {
               List.of(),
               Optional.empty(),
               Optional.empty(),
-              Map.of(),
+              List.of(),
               List.of(),
               WebhookHosts.LOOPBACK,
               Upstreams.NONE,

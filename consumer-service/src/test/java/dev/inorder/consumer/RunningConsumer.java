@@ -102,7 +102,7 @@ public final class RunningConsumer implements AutoCloseable {
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        Map.of(),
+        List.of(),
         List.of(),
         WebhookHosts.LOOPBACK,
         Upstreams.NONE,

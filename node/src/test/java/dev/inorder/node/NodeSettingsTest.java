@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.upstream.Upstream;
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.nodefile.NodeFile;
@@ -62,7 +63,8 @@ class NodeSettingsTest {
     assertThat(settings.producer().database())
         .isEqualTo(new Storage.LocalFile(folder.resolve("data/orders/producer.db")));
     assertThat(settings.producer().flowTypes())
-        .containsOnlyKeys(folder.resolve("flows/order.yaml"));
+        .extracting(FlowFile::path)
+        .containsExactly(folder.resolve("flows/order.yaml"));
     assertThat(settings.producer().hasRelay()).isFalse();
     assertThat(ports(settings)).containsExactly(8081, 8082, 8083);
   }

@@ -105,7 +105,7 @@ public final class ProducerService implements AutoCloseable {
     types =
         new SqlFlowTypes(
             database, LateSchemas.REFUSE, clock, outcome -> kit.log().info(outcome.detail()));
-    FlowFiles.register(settings.flowTypes(), types);
+    FlowFiles.register(settings.flowTypes(), types, kit.log()::warn);
 
     outbox = new SqlOutbox(database);
     hasRelay = settings.hasRelay();

@@ -1,5 +1,6 @@
 package dev.inorder.producer;
 
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.EntranceSettings;
@@ -7,10 +8,8 @@ import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;
-import dev.inorder.types.FlowType;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,7 +29,7 @@ public record ProducerSettings(
     int backlogLimit,
     Duration lease,
     Optional<Duration> age,
-    Map<Path, FlowType> flowTypes,
+    List<FlowFile> flowTypes,
     Optional<String> name,
     boolean hasRelay,
     Optional<Duration> retention) {

@@ -5,26 +5,31 @@ import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.storage.RowsLocked;
+import dev.inorder.types.FlowFolder;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
-import dev.inorder.types.InvalidFlowType;
 import dev.inorder.types.Registration;
 import java.io.IOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/**
- * Definitions in files. The methods that read throw {@link InvalidFlowType}, which names the file.
- */
+/** Definitions in files and folders. */
 public final class FlowFiles {
   private static final Pattern NAME = Pattern.compile("(?i)[^.].*\\.(ya?ml|json)");
+  private static final int FILES = 5_000;
 
   /** Each waits 5 seconds for an application's transaction. */
   private static final int ATTEMPTS_WHILE_LOCKED = 24;
@@ -32,63 +37,76 @@ public final class FlowFiles {
   private FlowFiles() {}
 
   /**
-   * The definitions directly in a folder, without hidden files; or the path itself if it is a file.
+   * Reads a file, or all in a folder and below it, without hidden ones and those that hold schemas.
    */
-  public static List<Path> list(Path path) {
+  public static List<FlowFile> read(Path path) {
     if (!Files.exists(path)) {
-      throw new InvalidFlowType(path, "no such file or folder");
+      return List.of(FlowFile.faulty(path, "no such file or folder"));
     }
-    if (!Files.isDirectory(path)) {
-      return List.of(path);
-    }
-    try (var files = Files.list(path)) {
-      return files
-          .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
-          .sorted()
-          .toList();
+    var folder = FlowFolder.around(path);
+    try {
+      var files = list(path).stream().map(file -> FlowFile.read(file, folder)).toList();
+      return files.stream().filter(file -> !folder.isSchema(file.path())).toList();
     } catch (IOException e) {
-      throw new InvalidFlowType(path, "cannot be read: " + e);
+      return List.of(FlowFile.faulty(path, "cannot be read: " + e));
     }
   }
 
-  public static FlowType read(Path file) {
-    try (var in = Files.newInputStream(file)) {
-      return FlowType.parse(in.readNBytes(FlowType.DEFINITION_BYTES + 1));
-    } catch (InvalidFlowType e) {
-      throw e.in(file);
-    } catch (IOException e) {
-      throw new InvalidFlowType(file, "cannot be read: " + e);
-    }
-  }
+  private static SortedSet<Path> list(Path path) throws IOException {
+    SortedSet<Path> files = new TreeSet<>();
+    Files.walkFileTree(
+        path,
+        Set.of(FileVisitOption.FOLLOW_LINKS),
+        Integer.MAX_VALUE,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            return isHidden(folder) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+          }
 
-  /** Reads all that {@link #list} finds. Two files must not define the same type. */
-  public static SequencedMap<Path, FlowType> readAll(Path path) {
-    return readAll(
-        list(path),
-        fault -> {
-          throw fault;
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            if (file.equals(path) || NAME.matcher(String.valueOf(file.getFileName())).matches()) {
+              files.add(file);
+            }
+            if (files.size() > FILES) {
+              throw new IOException("it has more than " + FILES + " YAML and JSON files");
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+            return isHidden(file) || e instanceof FileSystemLoopException
+                ? FileVisitResult.CONTINUE
+                : super.visitFileFailed(file, e);
+          }
+
+          /** Kubernetes keeps a second copy of a mount in a hidden folder. */
+          private boolean isHidden(Path entry) {
+            var name = String.valueOf(entry.getFileName());
+            return !entry.equals(path) && (name.startsWith(".") || name.equals("lost+found"));
+          }
         });
+    return files;
   }
 
-  /** Reads the files, and reports each faulty one and each second definition of a type. */
-  public static SequencedMap<Path, FlowType> readAll(
-      List<Path> paths, Consumer<InvalidFlowType> faults) {
-    SequencedMap<Path, FlowType> types = new LinkedHashMap<>();
-    Map<String, Path> files = new HashMap<>();
-    for (var file : paths) {
-      try {
-        var type = read(file);
-        var other = files.putIfAbsent(type.name(), file);
-        if (other != null) {
-          throw new InvalidFlowType(
-              file, "type %s is already defined in %s".formatted(type.name(), other));
-        }
-        types.put(file, type);
-      } catch (InvalidFlowType e) {
-        faults.accept(e);
-      }
-    }
-    return types;
+  /** Makes each second definition of a type a fault. */
+  public static List<FlowFile> withUniqueNames(List<FlowFile> files) {
+    Map<String, Path> first = new HashMap<>();
+    return files.stream()
+        .map(file ->
+            file.type()
+                .or(file::unmerged)
+                .map(FlowType::name)
+                .filter(name -> first.putIfAbsent(name, file.path()) != null)
+                .map(name ->
+                    FlowFile.faulty(
+                        file.path(),
+                        "type %s is already defined in %s".formatted(name, first.get(name))))
+                .orElse(file))
+        .toList();
   }
 
   /**
@@ -96,12 +114,15 @@ public final class FlowFiles {
    *
    * @throws SettingsInvalid if a definition is faulty
    */
-  public static Map<Path, FlowType> fromSetting(Settings settings, String variable) {
-    try {
-      return settings.has(variable) ? readAll(settings.file(variable, "")) : Map.of();
-    } catch (InvalidFlowType e) {
-      throw new SettingsInvalid(variable + ": " + e.getMessage());
+  public static List<FlowFile> fromSetting(Settings settings, String variable) {
+    List<FlowFile> files =
+        settings.has(variable) ? withUniqueNames(read(settings.file(variable, ""))) : List.of();
+    for (var file : files) {
+      if (file.fault().isPresent() && file.unmerged().isEmpty()) {
+        throw new SettingsInvalid(variable + ": " + file.fault().get());
+      }
     }
+    return files;
   }
 
   /**
@@ -109,13 +130,30 @@ public final class FlowFiles {
    *
    * @throws SettingsInvalid if one is refused
    */
-  public static void register(Map<Path, FlowType> files, FlowTypes types) {
-    files.forEach((file, type) -> {
-      var outcome = register(file, type, types);
-      if (outcome.isRefused()) {
-        throw new SettingsInvalid(file + ": " + outcome.detail());
+  public static void register(List<FlowFile> files, FlowTypes types, Consumer<String> warnings) {
+    for (var file : files) {
+      var fault =
+          file.type()
+              .map(type -> register(file.path(), type, types))
+              .filter(Registration::isRefused)
+              .map(outcome -> file.path() + ": " + outcome.detail())
+              .or(file::fault);
+      if (fault.isPresent() && !keepUnmerged(file, types)) {
+        throw new SettingsInvalid(fault.get());
       }
-    });
+      fault.ifPresent(_ ->
+          warnings.accept(
+              file.path()
+                  + ": << is read as a name, as in the stored definition, so what it merges is not validated; put it in quotes, and add a schema version that uses the merge key"));
+    }
+  }
+
+  private static boolean keepUnmerged(FlowFile file, FlowTypes types) {
+    return file.unmerged()
+        .filter(type ->
+            types.find(type.name()).filter(stored -> stored.json().contains("\"<<\":")).isPresent())
+        .filter(type -> !register(file.path(), type, types).isRefused())
+        .isPresent();
   }
 
   private static Registration register(Path file, FlowType type, FlowTypes types) {

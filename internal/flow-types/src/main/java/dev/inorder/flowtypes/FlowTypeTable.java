@@ -73,9 +73,13 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
     if (stored.isEmpty()) {
       return Registration.ofNew(next, digests(view).size());
     }
-    return view.exists(IS_TYPE_USED, next.name())
+    return isUsed(view, next)
         ? Registration.ofUsed(stored.get(), next, lateSchemas(view, next))
         : Registration.ofUnused(stored.get(), next);
+  }
+
+  static boolean isUsed(Snapshot view, FlowType type) {
+    return view.exists(IS_TYPE_USED, type.name());
   }
 
   /** The kinds that have events and would get their first schema. */

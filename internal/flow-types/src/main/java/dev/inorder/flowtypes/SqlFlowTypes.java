@@ -23,15 +23,21 @@ public final class SqlFlowTypes implements FlowTypes {
   private final Consumer<Registration> outcomes;
   private final LateSchemas late;
 
-  /** What becomes of the first schema of a kind that already has events. */
+  /** What becomes of a schema that comes too late for events that are already stored. */
   public enum LateSchemas {
     /** For the producer, whose committed events must stay valid. */
-    REFUSE,
+    REFUSE("outbox"),
 
     /**
      * For the consumer, which may have applied the kind's first events before the definition came.
      */
-    OMIT
+    OMIT("inbox");
+
+    private final String ledger;
+
+    LateSchemas(String ledger) {
+      this.ledger = ledger;
+    }
   }
 
   /**
@@ -70,7 +76,7 @@ public final class SqlFlowTypes implements FlowTypes {
   @Override
   public Registration register(FlowType type) {
     try {
-      var outcome = database.writeReadCommitted(tx -> register(tx, type));
+      var outcome = registerChecked(type);
       outcomes.accept(outcome);
       return outcome;
     } catch (RowsLocked e) {
@@ -79,6 +85,33 @@ public final class SqlFlowTypes implements FlowTypes {
               .formatted(type.name()),
           e);
     }
+  }
+
+  /** Stored events are searched before the transaction, so that writers do not wait for it. */
+  private Registration registerChecked(FlowType type) {
+    var violation =
+        find(type.name())
+            .filter(stored ->
+                !type.changedSchemasSince(stored).isEmpty()
+                    && database.read(view -> FlowTypeTable.isUsed(view, type))
+                    && dryRun(type).isWritten())
+            .flatMap(stored -> new SqlSchemaViolations(database, late.ledger).first(stored, type));
+    if (violation.isEmpty()) {
+      return database.writeReadCommitted(tx -> register(tx, type));
+    }
+    var found = violation.get();
+    if (late == LateSchemas.REFUSE) {
+      return new Registration(
+          Registration.Result.INCOMPATIBLE,
+          "flow type %s: %s; allow that value too, or add a new version"
+              .formatted(type.name(), found.detail()));
+    }
+    var outcome =
+        registerChecked(
+            type.withSchemaOf(find(type.name()).orElseThrow(), found.kind(), found.version()));
+    return new Registration(
+        outcome.result(),
+        outcome.detail() + "; a stored schema is kept, because " + found.detail());
   }
 
   private Registration register(Transaction tx, FlowType given) {

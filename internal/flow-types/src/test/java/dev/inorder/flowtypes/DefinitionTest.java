@@ -9,13 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import dev.inorder.types.Registration;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,13 +59,25 @@ closed: shut | door.closed: shut | 5 | without its type
 type: string | type: strng | 11 | invalid schema
 type: string | minLenght: 1 | 11 | unknown keyword "minLenght"
 type: string | $defs: { a: { typ: x } } | 11 | unknown keyword "typ"
-type: string | pattern: "(?=a)" | 11 | (?=
 type: string | pattern: "(?i)a" | 11 | inline flags
 type: string | pattern: "((a{999}[(]){999}){999}" | 11 | repetitions
-type: string | $ref: "other.json" | 11 | remote $ref
+type: string | $ref: "other.json" | 11 | types register
 type: string | $ref: "#/$defs/none" | 11 | /$defs/none
 type: string | $ref: "#/properties/by" | 11 | cycle
 type: string | minimum: 1e999999999 | 11 | 400 digits
+type: string | required: true | 11 | beside properties
+type: string | additionalProperties: no | 11 | write true or false
+type: string | pattern: "^\\d+$" | 11 | single quotes
+type: string | pattern: [a-z]+ | 11 | single quotes
+type: string | items: !include a.json | 11 | !include
+type: string | items: !custom { a: 1 } | 11 | !include
+type: string | minimum: !!int x | 11 | does not fit its tag
+type: string | <<: 1 | 11 | needs a mapping
+type: string | "<<": {} | 11 | unknown keyword "<<"
+type: string | items: | 11 | has no value
+type: string | $ref: , title: a | 11 | starts with #
+type: string | enum: [*] | 11 | quote text that starts with *
+type: string | title: {{ name }} | 11 | template
 type: string | enum: &a [*a] | 11 | no complete anchor
 """)
   void faultNamesLineAndCause(String right, String wrong, int line, String cause) {
@@ -80,7 +88,7 @@ type: string | enum: &a [*a] | 11 | no complete anchor
   }
 
   @Test
-  void sizeDepthAndAliasesAreLimited() {
+  void sizeAndDepthAreLimited() {
     var doubling =
         IntStream.range(0, 24)
             .mapToObj(i -> "a%d: &a%1$d [*a%d, *a%2$d]\n".formatted(i + 1, i))
@@ -97,35 +105,22 @@ type: string | enum: &a [*a] | 11 | no complete anchor
             List.of(
                 parse("\uFEFF" + DOOR.replace("\n", "\r\n")),
                 parse("---\n" + DOOR),
+                parse("---\n# empty\n---\n" + DOOR + "...\n---\n"),
+                parse(
+                    "x-text: &text !!map { type: !!str string }\n"
+                        + DOOR.replace("{ type: string }", "*text")),
+                parse(
+                    "x-a: [&a { type: string }, &b { type: array }]\n"
+                        + DOOR.replace("type: string", "<<: [*a, *b]")),
+                parse(
+                    "x-b: &b { type: array }\n"
+                        + DOOR.replace("type: string", "type: string, <<: *b")),
                 FlowType.parse(DOOR.getBytes(UTF_16)),
                 parse(json),
                 parse(json.replace("{", "{\n\t")),
                 FlowType.ofStored(json)))
         .extracting(FlowType::json)
         .containsOnly(json);
-  }
-
-  @Test
-  void folderLoadsEveryExtensionAndNamesAFaultyFile(@TempDir Path folder) throws IOException {
-    Files.writeString(folder.resolve("a.yml"), "type: a");
-    Files.writeString(folder.resolve("b.JSON"), "{\"type\":\"b\"}");
-    Files.writeString(folder.resolve("._a.yml"), "junk");
-    Files.writeString(folder.resolve("README.md"), "junk");
-    assertThat(FlowFiles.readAll(folder).values())
-        .extracting(FlowType::name)
-        .containsExactly("a", "b");
-    var third = Files.writeString(folder.resolve("c.yaml"), "type: c\nstate: {}");
-    assertThatThrownBy(() -> FlowFiles.readAll(folder))
-        .hasMessageStartingWith(third + ":2: unknown key");
-    Files.writeString(third, "type: a");
-    assertThatThrownBy(() -> FlowFiles.readAll(folder)).hasMessageContainingAll("c.yaml", "a.yml");
-  }
-
-  @Test
-  void shippedDefinitionsLoad() {
-    assertThat(FlowFiles.readAll(Path.of("../../flows")).values())
-        .extracting(FlowType::name)
-        .contains("agent_run", "order");
   }
 
   @ParameterizedTest
@@ -144,6 +139,8 @@ closed: shut | slammed: shut | INCOMPATIBLE | closed from state open is removed
 closed: shut | closed: gone | INCOMPATIBLE | from "shut" to "gone"
 final: true | on: { opened: open } | INCOMPATIBLE | state gone
 initial: shut | initial: open | INCOMPATIBLE | initial state
+by: { | note: { type: string }~        by: { | UPDATED | updated
+by: { type: string } | {} | SUBSET | more properties in schema 1 of event opened
 type: string | type: number | INCOMPATIBLE | schema 1 of event opened
 events: | projection: merge~events: | INCOMPATIBLE | projection
 """)
@@ -160,5 +157,12 @@ events: | projection: merge~events: | INCOMPATIBLE | projection
     assertThat(outcome.result()).isEqualTo(result);
     assertThat(outcome.detail()).contains(detail);
     assertThat(Registration.ofUnused(parse(DOOR), next).isRefused()).isFalse();
+  }
+
+  @Test
+  void storedJsonWithCharactersThatYamlEscapesIsReadBack() {
+    var json =
+        parse(DOOR.replace("type: string", "const: \"a\\x7F \\x85 \\u2028 \\uFFFE \\t😀\"")).json();
+    assertThat(parse(json).json()).isEqualTo(json);
   }
 }

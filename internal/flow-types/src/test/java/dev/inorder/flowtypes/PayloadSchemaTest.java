@@ -33,6 +33,17 @@ class PayloadSchemaTest {
 { type: string, format: email, x-note: a } | "no address" | 1
 { if: { type: string }, then: { minLength: 2 } } | 1 | "a"
 { allOf: [{ properties: { a: true } }], unevaluatedProperties: false } | {"a":1} | {"b":1}
+{ type: string, nullable: true, example: a, xml: {} } | null | 1
+{ type: string, enum: [a], nullable: true } | null | "b"
+{ allOf: [{ type: string }], nullable: true } | null | 1
+{ type: string, nullable: false } | "a" | null
+{ oneOf: [{ type: string }], discriminator: { propertyName: a } } | "a" | 1
+{ minimum: 1, exclusiveMinimum: true, maximum: 2, exclusiveMaximum: false } | 2 | 1
+{ $id: parcel.json, items: { $ref: 'parcel.json#/$defs/a[b]' }, $defs: { 'a[b]': { const: 1 } } } | [1] | [2]
+{ $schema: 'http://json-schema.org/draft-07/schema#', items: [{ const: 1 }], additionalItems: false } | [1] | [1,1]
+{ $schema: 'http://json-schema.org/draft-07/schema', $ref: '#a', maxLength: 1, definitions: { a: { $id: '#a', type: string } } } | "ab" | 1
+{ $schema: 'https://json-schema.org/draft-07/schema#', dependencies: { a: [b] } } | {"a":1,"b":1} | {"a":1}
+{ $schema: 'https://json-schema.org/draft/2019-09/schema', $id: t, $recursiveAnchor: true, type: array, items: { $recursiveRef: '#' } } | [[]] | [[1]]
 { type: array, items: { $ref: '#/properties/v' } } | [[[]]] | [[1]]
 """)
   void keywordsDecideExactly(String schema, String valid, String invalid) {
@@ -75,7 +86,7 @@ class PayloadSchemaTest {
     assertThat(faults("{ items: { type: string } }", zeros)).hasSize(20);
   }
 
-  private static List<Fault> faults(String schema, String value) {
+  static List<Fault> faults(String schema, String value) {
     var type =
         DefinitionTest.parse(
             "type: t\nevents: { e: { 1: { properties: { v: %s } } } }".formatted(schema));

@@ -1,10 +1,12 @@
 package dev.inorder.launcher.flow;
 
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.types.FlowType;
-import dev.inorder.types.InvalidFlowType;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -12,23 +14,22 @@ import java.util.Map;
 record TypeFiles(Map<Path, FlowType> types, List<String> errors) {
   static TypeFiles read(List<Path> paths) {
     List<String> errors = new ArrayList<>();
-    var files = paths.stream().flatMap(path -> list(path, errors).stream()).map(Path::normalize);
-    var types =
-        FlowFiles.readAll(
-            files.distinct().toList(), fault -> errors.add(String.valueOf(fault.getMessage())));
-    return new TypeFiles(types, errors);
-  }
-
-  private static List<Path> list(Path path, List<String> errors) {
-    try {
-      var files = FlowFiles.list(path);
-      if (files.isEmpty()) {
-        errors.add(path + ": has no .yaml, .yml or .json file");
+    Map<Path, FlowFile> files = new LinkedHashMap<>();
+    for (var path : paths) {
+      var found = FlowFiles.read(path);
+      found.forEach(file -> files.putIfAbsent(file.path().normalize(), file));
+      if (found.isEmpty() && Files.isDirectory(path)) {
+        errors.add(path + ": has no .yaml, .yml or .json file with a flow type");
       }
-      return files;
-    } catch (InvalidFlowType e) {
-      errors.add(String.valueOf(e.getMessage()));
-      return List.of();
     }
+    if (files.isEmpty() && errors.isEmpty()) {
+      errors.add(paths.getFirst() + ": is a schema; name a flow type's file that refers to it");
+    }
+    Map<Path, FlowType> types = new LinkedHashMap<>();
+    for (var file : FlowFiles.withUniqueNames(List.copyOf(files.values()))) {
+      file.type().ifPresent(type -> types.put(file.path().normalize(), type));
+      file.fault().ifPresent(errors::add);
+    }
+    return new TypeFiles(types, errors.stream().distinct().toList());
   }
 }

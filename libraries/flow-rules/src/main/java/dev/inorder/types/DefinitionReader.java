@@ -2,7 +2,7 @@ package dev.inorder.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Data;
 import dev.inorder.event.FlowShape;
@@ -12,6 +12,7 @@ import dev.inorder.types.internal.Element;
 import dev.inorder.types.internal.JsonTrees;
 import dev.inorder.types.internal.YamlReader;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,13 +20,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Checks a definition and builds its flow type. */
 final class DefinitionReader {
   private static final Pattern TYPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
   private static final Pattern STATE = Pattern.compile("\\P{Cc}{1,64}");
+
+  private static final String VERSION = "[1-9][0-9]{0,4}";
 
   private final Element root;
   private final String type;
@@ -44,10 +47,46 @@ final class DefinitionReader {
     return TYPE.matcher(name).matches();
   }
 
-  static FlowType read(Element root) {
-    if (!root.isPresent()) {
-      throw root.invalid("the definition is empty; it needs at least a line like type: audit");
+  /** Reads a definition as its author wrote it, and bundles the schemas that need it. */
+  static FlowType read(Element written, Function<Element, SchemaIndex> indexes) {
+    if (!written.isPresent()) {
+      throw written.invalid("the definition is empty; it needs at least a line like type: audit");
     }
+    var tree = JsonNodeFactory.instance.objectNode();
+    written.members().stream()
+        .filter(member -> !member.key().startsWith("x-") && !member.key().equals("$schema"))
+        .forEach(member -> tree.set(member.key(), member.node().deepCopy()));
+    var root = written.with(tree);
+    List<Element> bundled = new ArrayList<>();
+    for (var event : root.get("events").members()) {
+      for (var schema : event.members()) {
+        if (schema.key().matches(VERSION) && SchemaBundler.isNeeded(schema)) {
+          ((ObjectNode) event.node())
+              .set(
+                  schema.key(),
+                  new SchemaBundler(schema, indexes.apply(schema)).bundle().deepCopy());
+          bundled.add(event.get(schema.key()));
+        }
+      }
+    }
+    if (!bundled.isEmpty()
+        && JsonTrees.write(tree).getBytes(UTF_8).length > FlowType.DEFINITION_BYTES) {
+      bundled.stream()
+          .flatMap(SchemaKeywords::all)
+          .toList()
+          .forEach(DefinitionReader::removeAnnotations);
+    }
+    return read(root);
+  }
+
+  private static void removeAnnotations(Element schema) {
+    ((ObjectNode) schema.node())
+        .properties()
+        .removeIf(member -> SchemaKeywords.isAnnotation(member.getKey()));
+  }
+
+  /** Reads a definition in the form that is stored. */
+  static FlowType read(Element root) {
     var reader = new DefinitionReader(root);
     var json = reader.canonical();
     var shape = reader.shape();
@@ -168,33 +207,19 @@ final class DefinitionReader {
         schemas
             .computeIfAbsent(kind(event), unused -> new TreeMap<>())
             .put(version(schema), SchemaCompiler.compile(schema, budget));
-        rules.put(
-            "schema %s of event %s".formatted(schema.key(), event.key()),
-            JsonTrees.write(withoutComments(schema.node().deepCopy())));
+        rules.put(schemaRule(kind(event), version(schema)), JsonTrees.write(schema.node()));
       }
     }
     return schemas;
   }
 
-  /** Rewording a description does not change a schema. */
-  private static JsonNode withoutComments(JsonNode schema) {
-    if (schema instanceof ObjectNode object) {
-      Stream.of("title", "description", "$comment")
-          .filter(key -> object.path(key).isTextual())
-          .forEach(object::remove);
-      object
-          .propertyStream()
-          .filter(member -> !List.of("const", "enum").contains(member.getKey()))
-          .forEach(member -> withoutComments(member.getValue()));
-    } else {
-      schema.forEach(DefinitionReader::withoutComments);
-    }
-    return schema;
+  /** The key of a schema among a type's rules. */
+  static String schemaRule(Kind kind, int version) {
+    return "schema %d of event %s".formatted(version, kind.name());
   }
 
   private static int version(Element schema) {
-    if (!schema.key().matches("[1-9][0-9]{0,4}")
-        || Integer.parseInt(schema.key()) > Limits.LARGEST_SCHEMA) {
+    if (!schema.key().matches(VERSION) || Integer.parseInt(schema.key()) > Limits.LARGEST_SCHEMA) {
       throw schema.invalid(
           "\"%s\" is not a schema version from 1 to 65535; write 1: { type: object, ... }"
               .formatted(schema.key()));

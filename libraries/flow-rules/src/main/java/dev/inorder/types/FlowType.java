@@ -94,12 +94,14 @@ public final class FlowType {
   }
 
   /**
-   * Reads a definition in YAML or JSON.
+   * Reads a definition in YAML or JSON. One that refers to files needs a {@link FlowFolder}.
    *
    * @throws InvalidFlowType with the line and the cause
    */
   public static FlowType parse(byte[] definition) {
-    return DefinitionReader.read(YamlReader.read(definition, YamlReader.Rules.DEFINITION));
+    return DefinitionReader.read(
+        YamlReader.read(definition, YamlReader.Rules.DEFINITION),
+        schema -> new SchemaIndex(schema, Optional.empty(), Optional.empty()));
   }
 
   /** Reads what {@link #json} returned. */
@@ -278,6 +280,36 @@ public final class FlowType {
     var tree = JsonTrees.read(json);
     tree.withObjectProperty("events").remove(kinds.stream().map(Kind::name).toList());
     return ofStored(JsonTrees.write(tree));
+  }
+
+  /** The kinds with a schema version whose rules differ from those in an earlier definition. */
+  public List<Kind> changedSchemasSince(FlowType earlier) {
+    return schemas.entrySet().stream()
+        .filter(kind ->
+            kind.getValue().keySet().stream()
+                .map(version -> DefinitionReader.schemaRule(kind.getKey(), version))
+                .anyMatch(rule -> earlier.rules.containsKey(rule) && !earlier.keeps(rule, this)))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** The same type with one schema version as another definition has it. */
+  public FlowType withSchemaOf(FlowType other, Kind kind, int version) {
+    var tree = JsonTrees.read(json);
+    var key = String.valueOf(version);
+    tree.withObjectProperty("events")
+        .withObjectProperty(kind.name())
+        .set(key, JsonTrees.read(other.json).path("events").path(kind.name()).path(key));
+    return ofStored(JsonTrees.write(tree));
+  }
+
+  /** Whether this definition has a rule of another, at most with optional properties added. */
+  boolean keeps(String rule, FlowType other) {
+    var own = rules.get(rule);
+    var others = other.rules.get(rule);
+    return own != null
+        && others != null
+        && (rule.startsWith("schema") ? SchemaChanges.keeps(others, own) : own.equals(others));
   }
 
   /** Each statement of the definition by its description, for comparing two definitions. */

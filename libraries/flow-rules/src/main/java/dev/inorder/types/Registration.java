@@ -61,14 +61,19 @@ public record Registration(Result result, String detail) {
   public static Registration ofUsed(FlowType stored, FlowType next, List<Kind> late) {
     var lost =
         stored.rules().entrySet().stream()
-            .filter(rule -> !next.rules().entrySet().contains(rule))
+            .filter(rule -> !next.keeps(rule.getKey(), stored))
             .toList();
-    if (!lost.isEmpty() && stored.rules().entrySet().containsAll(next.rules().entrySet())) {
+    if (!lost.isEmpty()
+        && next.rules().keySet().stream().allMatch(rule -> stored.keeps(rule, next))) {
       return of(
           Result.SUBSET,
           next,
           "is a subset of the stored definition, which is kept; the stored one also has: "
-              + list(lost.stream().map(Map.Entry::getKey)));
+              + list(
+                  lost.stream()
+                      .map(Map.Entry::getKey)
+                      .map(rule ->
+                          next.rules().containsKey(rule) ? "more properties in " + rule : rule)));
     }
     var narrowed =
         late.stream()
@@ -87,8 +92,12 @@ public record Registration(Result result, String detail) {
     if (now == null) {
       return rule.getKey() + " is removed";
     }
+    if (rule.getValue().contains("\"<<\":")) {
+      return rule.getKey()
+          + " was stored with << as a name instead of a merge key (put that << in quotes, and add a new version)";
+    }
     return rule.getKey().startsWith("schema")
-        ? rule.getKey() + " is changed (add a new version instead)"
+        ? rule.getKey() + " is changed by more than optional properties (add a new version instead)"
         : "%s changes from \"%s\" to \"%s\"".formatted(rule.getKey(), rule.getValue(), now);
   }
 

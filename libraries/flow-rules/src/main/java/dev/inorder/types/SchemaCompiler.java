@@ -17,19 +17,25 @@ import com.networknt.schema.keyword.NonValidationKeyword;
 import com.networknt.schema.path.PathType;
 import dev.inorder.types.internal.Element;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** Compiles one JSON Schema 2020-12 of a definition, and reports its faults by line. */
 final class SchemaCompiler {
   private static final Dialect DRAFT = Dialects.getDraft202012();
+  static final String DIALECT = DRAFT.getId();
   private static final Schema META_SCHEMA =
       SchemaRegistry.withDialect(DRAFT, registry -> registry.schemaRegistryConfig(config().build()))
           .getSchema(SchemaLocation.of(DRAFT.getId()));
 
   private final Element source;
   private final List<Schema> referring = new ArrayList<>();
+  private final Map<String, LinearPattern> patterns = new HashMap<>();
 
   private SchemaCompiler(Element source) {
     this.source = source;
@@ -38,13 +44,44 @@ final class SchemaCompiler {
   static PayloadSchema compile(Element source, Budget budget) {
     var errors = META_SCHEMA.validate(source.node());
     if (!errors.isEmpty()) {
-      var at = source.at(errors.get(0).getInstanceLocation().toString());
-      boolean hasNull = at.node().isNull() || at.node().valueStream().anyMatch(JsonNode::isNull);
-      throw at.invalid(
-          "invalid schema at %s: %s".formatted(at.pointer(), errors.get(0).getMessage())
-              + (hasNull ? "; the type \"null\" must be quoted" : ""));
+      // Where a keyword has two forms, the deeper error is about the one that was meant.
+      var error =
+          Collections.max(
+              errors, Comparator.comparingInt(each -> each.getInstanceLocation().getNameCount()));
+      var at = source.at(error.getInstanceLocation().toString());
+      throw SchemaKeywords.invalid(at, error.getMessage() + hint(at));
     }
     return budget.call(new SchemaCompiler(source)::build);
+  }
+
+  private static String hint(Element at) {
+    var value = at.node();
+    if (at.key().equals("required") && value.isBoolean()) {
+      return "; list the names under required, beside properties";
+    }
+    if (at.pointer().toString().matches(".*/type(/\\d+)?")
+        && (value.isNull() || value.valueStream().anyMatch(JsonNode::isNull))) {
+      return "; the type \"null\" must be quoted";
+    }
+    if (value.isNull()) {
+      return "; it has no value, so check the indentation, or write {} to allow anything";
+    }
+    return value.asText().matches("(?i)yes|no|on|off") ? "; write true or false" : "";
+  }
+
+  private LinearPattern pattern(String regex) {
+    return patterns.computeIfAbsent(regex, LinearPattern::new);
+  }
+
+  /** The library would log a refused pattern as an error of its own, without its place. */
+  private void compilePatterns(JsonNode schema) {
+    if (schema.has("pattern")) {
+      var unused = reportAt(schema, "pattern", () -> pattern(schema.get("pattern").asText()));
+    }
+    var named = schema.path("patternProperties");
+    for (var member : named.properties()) {
+      var unused = reportAt(named, member.getKey(), () -> pattern(member.getKey()));
+    }
   }
 
   private static SchemaRegistryConfig.Builder config() {
@@ -62,18 +99,8 @@ final class SchemaCompiler {
                 builder
                     .schemaLoader(loader -> loader.block(iri -> true))
                     .schemaRegistryConfig(
-                        config().regularExpressionFactory(LinearPattern::new).build()));
-    var schema =
-        reportAt(
-            source.node(),
-            "$schema",
-            () -> {
-              if (!source.node().path("$schema").asText(DRAFT.getId()).startsWith(DRAFT.getId())) {
-                throw new IllegalArgumentException(
-                    "$schema must be " + DRAFT.getId() + " or omitted");
-              }
-              return registry.getSchema(source.node());
-            });
+                        config().regularExpressionFactory(this::pattern).build()));
+    var schema = reportAt(source.node(), "$id", () -> registry.getSchema(source.node()));
     // References resolve lazily. Trying each finds dangling ones and cycles, and may add more.
     for (int i = 0; i < referring.size(); i++) {
       var probe = new PayloadSchema(referring.get(i));
@@ -111,12 +138,9 @@ final class SchemaCompiler {
       }
       throw cause instanceof InvalidFlowType located
           ? located
-          : source
-              .find(schema)
-              .orElse(source)
-              .get(keyword)
-              .invalid(
-                  "invalid schema: " + String.valueOf(cause.getMessage()).replaceFirst("^: ", ""));
+          : SchemaKeywords.invalid(
+              source.find(schema).orElse(source).get(keyword),
+              String.valueOf(cause.getMessage()).replaceFirst("^: ", ""));
     }
   }
 
@@ -155,12 +179,16 @@ final class SchemaCompiler {
       Budget.spend(1);
       if (!DRAFT.getKeywords().containsKey(name) && !name.startsWith("x-")) {
         throw new IllegalArgumentException(
-            "unknown keyword \"%s\"; start your own annotations with x-".formatted(name));
+            "unknown keyword \"%s\"; check its spelling and indentation, or start it with x- if it is only a note"
+                .formatted(name));
+      }
+      if (List.of("pattern", "patternProperties", "additionalProperties").contains(name)) {
+        compilePatterns(parent.getSchemaNode());
       }
       if (name.equals("$ref") || name.equals("$dynamicRef")) {
         if (!value.asText().startsWith("#")) {
           throw new IllegalArgumentException(
-              "remote %s %s is not supported; it must start with #".formatted(name, value));
+              "%s %s must start with #; to refer to a file, use $ref".formatted(name, value));
         }
         referring.add(parent);
       }

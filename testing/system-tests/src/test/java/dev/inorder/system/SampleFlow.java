@@ -21,8 +21,14 @@ public record SampleFlow(FlowId id, Script script) {
   /** The definitions that the scripts need. */
   public static final List<FlowType> TYPES =
       List.of(
-          FlowFiles.read(StackTest.HOME.resolve("flows/order.yaml")),
-          FlowFiles.read(StackTest.HOME.resolve("flows/agent_run.yaml")),
+          FlowFiles.read(StackTest.HOME.resolve("flows/order.yaml"))
+              .getFirst()
+              .type()
+              .orElseThrow(),
+          FlowFiles.read(StackTest.HOME.resolve("flows/agent_run.yaml"))
+              .getFirst()
+              .type()
+              .orElseThrow(),
           FlowType.parse("type: audit".getBytes(UTF_8)));
 
   /** An ID prefix, a kind and a payload per line, and the resulting state and data. */

@@ -80,11 +80,19 @@ public record Element(JsonNode node, JsonPointer pointer, Source source) {
   }
 
   private Stream<Element> descendants() {
-    var children =
-        node.isArray()
-            ? IntStream.range(0, node.size()).mapToObj(i -> at("/" + i))
-            : node.propertyStream().map(member -> get(member.getKey()));
-    return Stream.concat(Stream.of(this), children.flatMap(Element::descendants));
+    return Stream.concat(Stream.of(this), children().flatMap(Element::descendants));
+  }
+
+  /** The elements of a list, or the members of a mapping. */
+  public Stream<Element> children() {
+    return node.isArray()
+        ? IntStream.range(0, node.size()).mapToObj(i -> at("/" + i))
+        : node.propertyStream().map(member -> get(member.getKey()));
+  }
+
+  /** The name of the document's file; empty if its errors name none. */
+  public String fileName() {
+    return source.file.map(Path::getFileName).map(Path::toString).orElse("");
   }
 
   public String key() {

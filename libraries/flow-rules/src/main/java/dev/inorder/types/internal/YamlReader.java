@@ -31,7 +31,7 @@ public final class YamlReader {
   public static final String SIZE_RULE =
       "a definition may be at most "
           + FlowType.DEFINITION_BYTES
-          + " bytes, before and after its aliases are expanded";
+          + " bytes, also with its aliases expanded and its schema files bundled";
 
   private static final int PATH_CHARACTERS = 1024;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
