@@ -83,7 +83,7 @@ public final class FlowFiles {
                 : super.visitFileFailed(file, e);
           }
 
-          /** Kubernetes keeps a second copy of a mount in a hidden folder. */
+          // Kubernetes keeps a second copy of a mount in a hidden folder.
           private boolean isHidden(Path entry) {
             var name = String.valueOf(entry.getFileName());
             return !entry.equals(path) && (name.startsWith(".") || name.equals("lost+found"));

@@ -28,6 +28,7 @@ class PatternTest {
 ^(?!a)b|a$ ; aa ; ac
 ^\\p{Letter}\\p{Script=Greek}$ ; aα ; aa
 ^\\u{1F600}\\ud83d\\ude00$ ; 😀😀 ; 😀
+^[^\\ud800-\\udbff\\udc00-\\udfff]$ ; 😀 ; ab
 ^[^]\\cJ?$ ; a ; ab
 """)
   void patternsOfGeneratorsDecide(String pattern, String valid, String invalid) {

@@ -2,7 +2,6 @@ package dev.inorder.types;
 
 import dev.inorder.types.internal.Element;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,11 +22,11 @@ enum Draft {
           "https?://(json-schema\\.org/schema|spec\\.openapis\\.org/oas/3\\.[12]/dialect/.*)#?");
 
   private final String title;
-  private final Set<String> newKeywords;
+  private final String newKeywords;
 
   Draft(String title, String newKeywords) {
     this.title = title;
-    this.newKeywords = SchemaKeywords.words(newKeywords);
+    this.newKeywords = newKeywords;
   }
 
   /** The draft that a {@code $schema} names. */
@@ -55,8 +54,7 @@ enum Draft {
   void check(Element keyword) {
     for (var later : values()) {
       if (later.compareTo(this) > 0
-          && !keyword.key().isEmpty()
-          && later.newKeywords.contains(keyword.key())) {
+          && SchemaKeywords.words(later.newKeywords).contains(keyword.key())) {
         throw SchemaKeywords.invalid(
             keyword,
             "%s has no effect in %s; remove it, or change $schema to %s"

@@ -22,8 +22,6 @@ final class LookaheadParser {
   private static final int ASCII = 128;
   private static final int STEPS_FOR_OTHER_CHARACTER = 1;
   private static final int UNBOUNDED = -1;
-  private static final IntPredicate WORD =
-      c -> c < ASCII && (Character.isLetterOrDigit(c) || c == '_');
 
   private final Deque<String> tokens;
   private final Map<String, IntPredicate> classes = new HashMap<>();
@@ -121,7 +119,8 @@ final class LookaheadParser {
   }
 
   private static boolean isWord(Text text, int index) {
-    return index >= 0 && index < text.characters.length && WORD.test(text.characters[index]);
+    int c = index >= 0 && index < text.characters.length ? text.characters[index] : ' ';
+    return c < ASCII && (Character.isLetterOrDigit(c) || c == '_');
   }
 
   private static IntPredicate characterClass(String token) {

@@ -20,9 +20,10 @@ final class PatternSyntax {
               + "|\\[\\^?\\]?(?:\\[:\\^?[a-z]+:\\]|\\\\.|[^\\]])*\\]"
               + "|\\{\\d{1,9}(?:,\\d{0,9})?\\}|\\(\\?(?:P?<\\w+>|<?.)|.");
 
+  /** Two surrogates are one character, unless one ends a range and the other starts the next. */
   private static final java.util.regex.Pattern ESCAPE =
       java.util.regex.Pattern.compile(
-          "(?s)\\\\Q.*?(?:\\\\E|$)|\\\\(?:u(?i:d[89ab]\\p{XDigit}{2}\\\\ud[c-f]\\p{XDigit}{2})|u\\p{XDigit}{4}|[upP]\\{[^}]*}|c[a-zA-Z]|.)");
+          "(?s)\\\\Q.*?(?:\\\\E|$)|\\\\(?:u(?i:d[89ab]\\p{XDigit}{2}\\\\ud[c-f]\\p{XDigit}{2})(?!(?<=-.{12})-)|u\\p{XDigit}{4}|[upP]\\{[^}]*}|c[a-zA-Z]|.)");
 
   private static final Map<String, String> CATEGORIES =
       Map.of(

@@ -28,8 +28,9 @@ final class SchemaChanges {
   private final JsonNode after;
   private final boolean followsReferences;
   private final Deque<Pair> open = new ArrayDeque<>();
-  private final Map<JsonNode, Set<JsonNode>> compared = new IdentityHashMap<>();
-  private final Map<JsonNode, Set<JsonNode>> comparedAsConditions = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonNode, Set<JsonNode>> compared = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonNode, Set<JsonNode>> comparedAsConditions =
+      new IdentityHashMap<>();
 
   private record Pair(JsonNode before, JsonNode after, boolean isCondition) {}
 

@@ -249,4 +249,25 @@ class TypedOutboxTest {
   private static Event event(String id, FlowId flow, long seq, String payload) {
     return new Event(new EventId(id), flow, seq, new Kind("log.line"), 1, Data.of(payload));
   }
+
+  @Test
+  void addedPropertyIsCheckedAgainstLargeAndArchivedEvents() {
+    var types = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, _ -> {});
+    var open =
+        TYPE.json().replaceFirst("\\{", "{\"events\":{\"line\":{\"1\":{\"properties\":{%s}}}},");
+    types.register(FlowType.parse(open.formatted("").getBytes(UTF_8)));
+    deliver(events(new FlowId("A"), 12, LARGE), 12);
+    deliver(events(FLOW, 1, EXACT), 1);
+    deliver(events(new FlowId("B"), 2, "{}"), 0);
+    assertThat(archive(1)).isPositive();
+    var refused =
+        types.register(FlowType.parse(open.formatted("n: {type: string}").getBytes(UTF_8)));
+    assertThat(refused.isRefused()).isTrue();
+    assertThat(refused.detail()).contains(FLOW.value(), "/payload/n");
+    assertThat(
+            types
+                .register(FlowType.parse(open.formatted("n: {type: number}").getBytes(UTF_8)))
+                .isWritten())
+        .isTrue();
+  }
 }
