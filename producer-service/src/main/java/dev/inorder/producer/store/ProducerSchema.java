@@ -73,7 +73,7 @@ public final class ProducerSchema {
               "append_history",
               "append_refuse_step",
               "append_payload",
-              "append_integer",
+              "append_schema",
               "append_validated",
               "append",
               "erase"),

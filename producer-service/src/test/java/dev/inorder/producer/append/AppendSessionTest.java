@@ -71,13 +71,13 @@ class AppendSessionTest {
         CREATE CAST (pg_temp.pair AS text) WITH FUNCTION pg_temp.convert AS IMPLICIT\
         """);
 
-    for (var payload : List.of("ROW(1)::checked", "ROW(1)::pair", "'{}'::checked[]")) {
+    for (var payload :
+        List.of("NULL::checked", "ROW(1)::checked", "ROW(1)::pair", "'{}'::checked[]")) {
       assertThatThrownBy(() -> column(app, "SELECT append('L', 'log.line', %s)".formatted(payload)))
           .hasMessageContaining("pass text, json or jsonb");
     }
     assertThat(column(app, "SELECT append('L', 'log.line', '{}'::document)")).containsExactly("1");
     assertThat(column(app, "SELECT append('L', 'log.line', '{}'::char(9))")).containsExactly("2");
-    assertThat(column(app, "SELECT append('L', 'log.line', NULL::checked)")).containsExactly("3");
   }
 
   @Test
@@ -85,11 +85,11 @@ class AppendSessionTest {
     int seq = 0;
     for (var type : List.of("smallint", "integer", "bigint", "numeric", "real", "float8")) {
       var sql =
-          "SELECT append('L'::varchar, 'log.line', expected_seq => %d::%s, schema => 1::%<s)"
+          "SELECT append('L'::varchar, 'log.line', expected_seq => %d, schema => 1::%s)"
               .formatted(seq, type);
       assertThat(column(app, sql)).containsExactly("" + ++seq);
     }
-    for (var rest : List.of("event_id => 'e'", "NULL, 'e', NULL, NULL, NULL")) {
+    for (var rest : List.of("event_id => 'e'", "'{}', 'e', NULL, NULL, NULL")) {
       assertThat(column(app, "SELECT append('L', 'log.line', " + rest + ")")).containsExactly("7");
     }
     Map.of(
@@ -97,10 +97,8 @@ class AppendSessionTest {
             "schema is 1.5, but must be an integer",
             "schema => 3000000000",
             "schema is 3000000000, but must be from 1 to 65535",
-            "expected_seq => 9007199254740991",
-            "expected_seq is 9007199254740991, but must be from 0",
-            "expected_seq => 'NaN'",
-            "expected_seq is NaN")
+            "schema => 'NaN'",
+            "schema is NaN")
         .forEach((argument, message) ->
             assertThatThrownBy(
                     () -> column(app, "SELECT append('L', 'log.line', " + argument + ")"))

@@ -345,7 +345,8 @@ class AppendTransactionTest {
         .hasMessageContaining("pass text, json or jsonb");
     assertThatThrownBy(() -> column(app, "SELECT append(NULL, 'log.line')"))
         .hasMessageContaining("flow_id must be");
-
+    assertThatThrownBy(() -> column(app, "SELECT append('L', 'log.line', NULL)"))
+        .hasMessageContaining("is NULL");
     assertThatThrownBy(() -> column(app, "SELECT * FROM outbox")).hasMessageContaining("denied");
   }
 

@@ -1,5 +1,5 @@
--- Integer arguments become double precision, the one type to which PostgreSQL converts every number implicitly. It holds
--- every seq exactly. An overload would break each GRANT that names a function without its argument types.
+-- The argument max_events becomes double precision, the one type to which PostgreSQL converts every number implicitly.
+-- An overload would break each GRANT that names a function without its argument types.
 DO $$
 DECLARE
   old record;
@@ -10,14 +10,13 @@ BEGIN
   FOR old IN
     SELECT oid, proname, proowner, pronargs, coalesce(proacl, acldefault('f', proowner)) AS acl,
       pg_get_function_arguments(oid) AS arguments, pg_get_function_result(oid) AS result
-    FROM pg_proc WHERE oid = ANY (ARRAY['take(text, integer)', 'take_with_context(text, integer)',
-      'fail(text, text, bigint, text, text)']::regprocedure[])
+    FROM pg_proc WHERE oid = ANY (ARRAY['take(text, integer)', 'take_with_context(text, integer)']::regprocedure[])
   LOOP
     kept := old.oid;
     EXECUTE format('ALTER FUNCTION %s RENAME TO %I', kept, old.proname || '_with_integers');
     -- Its body is in functions/.
     EXECUTE format('CREATE FUNCTION %I(%s) RETURNS %s LANGUAGE plpgsql AS ''BEGIN END''', old.proname,
-      regexp_replace(old.arguments, '(max_events|seq) (integer|bigint)', E'\\1 double precision', 'g'), old.result);
+      replace(old.arguments, 'max_events integer', 'max_events double precision'), old.result);
     SELECT oid INTO fresh FROM pg_proc WHERE pronamespace = to_regnamespace(quote_ident(current_schema()))
     AND proname = old.proname AND 'float8'::regtype = ANY (proargtypes);
     EXECUTE format('ALTER FUNCTION %s OWNER TO %s', fresh, old.proowner::regrole);

@@ -31,11 +31,10 @@ class TakeAccessTest extends TakeFixture {
         assertThat(query(worker, sql)).containsExactly("1");
         worker.rollback();
       }
-      assertThat(query(worker, "SELECT $.fail('stock', 'A', 3::%s, 'no', NULL)".formatted(type)))
-          .containsExactly("f");
     }
     assertThat(query(worker, "SELECT seq FROM $.peek('stock', NULL::bigint)")).hasSize(2);
-    assertThat(query(worker, "SELECT $.fail('stock', 'A', 2.0, 'no')")).containsExactly("t");
+    assertThat(query(worker, "SELECT $.fail('stock', 'A', 2::smallint, 'no', NULL)"))
+        .containsExactly("t");
   }
 
   @Test

@@ -291,8 +291,6 @@ class TakeTest extends TakeFixture {
           SELECT $.take('stock', 1.5)         | 22023 | must be an integer
           SELECT $.peek('stock', 1001)        | 22023 | must be from 1 to 1000
           SELECT $.peek('mail')               | 42809 | delivered by webhook
-          SELECT $.fail('stock', 'A', 1.5, '')  | 22023 | must be an integer
-          SELECT $.fail('stock', 'A', 1e30, '') | 22023 | fits a bigint
           SELECT * FROM $.subscription        | 42501 | permission denied
           SELECT $.subscription_take(1, 1)    | 42501 | permission denied
           """)

@@ -1,5 +1,5 @@
--- Integer arguments become double precision, the one type to which PostgreSQL converts every number implicitly. It holds
--- every seq exactly. An overload would break each GRANT that names a function without its argument types.
+-- The argument schema becomes double precision, the one type to which PostgreSQL converts every number implicitly.
+-- An overload would break each GRANT that names a function without its argument types.
 DO $$
 DECLARE
   old record;
@@ -16,7 +16,7 @@ BEGIN
     EXECUTE format('ALTER FUNCTION %s RENAME TO %I', kept, old.proname || '_with_integers');
     -- Its body is in functions/.
     EXECUTE format('CREATE FUNCTION %I(%s) RETURNS %s LANGUAGE plpgsql AS ''BEGIN END''', old.proname,
-      regexp_replace(old.arguments, '(expected_seq|schema) (integer|bigint)', E'\\1 double precision', 'g'), old.result);
+      replace(old.arguments, 'schema integer', 'schema double precision'), old.result);
     SELECT oid INTO fresh FROM pg_proc WHERE pronamespace = to_regnamespace(quote_ident(current_schema()))
     AND proname = old.proname AND 'float8'::regtype = ANY (proargtypes);
     EXECUTE format('ALTER FUNCTION %s OWNER TO %s', fresh, old.proowner::regrole);
@@ -47,9 +47,8 @@ BEGIN
 END $$;
 
 -- Its body is in functions/. It belongs to the owner of the older tables, whichever role runs this migration.
-CREATE FUNCTION append_integer(argument text, given double precision, low bigint, high bigint) RETURNS bigint
-LANGUAGE plpgsql AS 'BEGIN END';
+CREATE FUNCTION append_schema(given double precision) RETURNS integer LANGUAGE plpgsql AS 'BEGIN END';
 DO $$ BEGIN
-  EXECUTE format('ALTER FUNCTION append_integer OWNER TO %s',
+  EXECUTE format('ALTER FUNCTION append_schema OWNER TO %s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'flow_state'::regclass));
 END $$;

@@ -1,5 +1,5 @@
 -- For applications: see docs/subscriptions.md.
-CREATE OR REPLACE FUNCTION fail(subscription text, flow_id text, seq double precision, error text, source text DEFAULT NULL)
+CREATE OR REPLACE FUNCTION fail(subscription text, flow_id text, seq bigint, error text, source text DEFAULT NULL)
 RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
 DECLARE
   own pg_catalog.record := subscription_for_workers(subscription);
@@ -7,20 +7,15 @@ DECLARE
   place pg_catalog.name;
   holder pg_catalog.name;
   has_it boolean;
-  -- No event has a larger seq.
-  number constant bigint := CASE WHEN abs(seq) < 2 ^ 53 THEN seq END;
 BEGIN
   PERFORM subscription_require_role(own.name, own.definition);
-  IF seq <> trunc(seq) OR abs(seq) > 2 ^ 63 THEN
-    RAISE 'seq is %, but must be an integer that fits a bigint', seq USING ERRCODE = 'invalid_parameter_value';
-  END IF;
   IF current_setting('inorder.taken_' || own.id, true) = 'on' THEN
     RAISE 'fail was called in the transaction that took the events; a commit would mark them as handled'
     USING ERRCODE = 'invalid_transaction_state', HINT = 'Roll back first, then call fail.';
   END IF;
   FOR place IN SELECT * FROM subscription_schemas() LOOP
     BEGIN
-      EXECUTE format(call, place) INTO has_it USING own.id, flow_id, number, error, source, false;
+      EXECUTE format(call, place) INTO has_it USING own.id, flow_id, seq, error, source, false;
     EXCEPTION WHEN syntax_error_or_access_rule_violation OR invalid_schema_name THEN
       -- As in take.
       IF place COLLATE "C" = current_schema() THEN
@@ -29,14 +24,14 @@ BEGIN
       CONTINUE;
     END;
     IF has_it AND holder IS NOT NULL THEN
-      RAISE 'several sources have seq % of flow %', number, quote_literal(flow_id)
+      RAISE 'several sources have seq % of flow %', seq, quote_literal(flow_id)
       USING ERRCODE = 'ambiguous_parameter', HINT = 'Pass the source that take returned as the fifth argument.';
     ELSIF has_it THEN
       holder := place;
     END IF;
   END LOOP;
   IF holder IS NOT NULL THEN
-    EXECUTE format(call, holder) INTO has_it USING own.id, flow_id, number, error, source, true;
+    EXECUTE format(call, holder) INTO has_it USING own.id, flow_id, seq, error, source, true;
   END IF;
   RETURN holder IS NOT NULL AND has_it;
 END $$;
