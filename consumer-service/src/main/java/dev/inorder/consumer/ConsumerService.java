@@ -3,7 +3,6 @@ package dev.inorder.consumer;
 import dev.inorder.consumer.inbox.SignedRoutes;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.SqlSubscriptionStore;
-import dev.inorder.consumer.subscription.SqlWorkerRoles;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.SubscriptionRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
@@ -147,15 +146,6 @@ public final class ConsumerService implements AutoCloseable {
             telemetry::on,
             runners::changed));
     return subscriptions;
-  }
-
-  /**
-   * Lets PostgreSQL roles take events in SQL.
-   *
-   * @throws dev.inorder.kit.database.DatabaseUnusable if that cannot be granted
-   */
-  public void allowWorkers(List<String> roles) {
-    new SqlWorkerRoles(pipelines.firstEngine().database()).allow(roles);
   }
 
   /** Why it is not ready, if it is not. */

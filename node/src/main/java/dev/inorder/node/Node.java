@@ -46,7 +46,7 @@ public final class Node implements AutoCloseable {
       var consumer =
           ConsumerService.start(settings.consumer(), clock, kit.sibling(), producer::fetch);
       stops.push(consumer::close);
-      consumer.allowWorkers(settings.workerRoles());
+
       int port = startConsole(settings.console(), producer, consumer, kit.sibling());
       producerUrl = url(settings.producer().entrance(), producer.port());
       consumerUrl = url(settings.consumer().entrance(), consumer.port());

@@ -26,7 +26,6 @@ public record NodeSettings(
     ProducerSettings producer,
     ConsumerSettings consumer,
     Entrance console,
-    List<String> workerRoles,
     NodeVariables variables) {
   /**
    * Reads every value. It connects to nothing and creates nothing.
@@ -52,8 +51,8 @@ public record NodeSettings(
       var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
       var console = EntranceSettings.read(settings, "RELAY", 8083);
       requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
-      var roles = settings.has(SubscriptionFile.VARIABLE) ? List.<String>of() : file.workerRoles();
-      return new NodeSettings(producer, consumer, console, roles, variables);
+
+      return new NodeSettings(producer, consumer, console, variables);
     } catch (SettingsInvalid e) {
       throw variables.explain(e);
     }

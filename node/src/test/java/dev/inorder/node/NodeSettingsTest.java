@@ -110,7 +110,6 @@ class NodeSettingsTest {
                 Definition.From.BEGINNING,
                 Optional.empty(),
                 List.of("payments_app")));
-    assertThat(settings.workerRoles()).containsExactly("payments_app");
   }
 
   @Test

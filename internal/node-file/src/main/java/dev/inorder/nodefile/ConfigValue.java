@@ -211,15 +211,6 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     return element.node().isTextual() ? nodes.textNode(expanded()) : element.node();
   }
 
-  /** This mapping without one of its keys. */
-  public ConfigValue without(String key) {
-    var rest =
-        element.node() instanceof ObjectNode all
-            ? all.deepCopy().<JsonNode>without(key)
-            : element.node();
-    return new ConfigValue(file, element.with(rest), settings);
-  }
-
   /** The keys that lead here, such as {@code upstreams.orders.url}. */
   public String name() {
     if (element.pointer().matches()) {

@@ -118,7 +118,11 @@ public final class NodeFile {
   public List<String> workerRoles() {
     return get("subscriptions").members().stream()
         .flatMap(subscription -> subscription.get("roles").optional().stream())
-        .flatMap(list -> list.words().stream().map(role -> role(list, role)))
+        .flatMap(list ->
+            (list.element().node().isArray()
+                    ? list.elements().stream().map(ConfigValue::text)
+                    : list.words().stream())
+                .map(role -> role(list, role)))
         .distinct()
         .toList();
   }
