@@ -46,7 +46,6 @@ public final class Node implements AutoCloseable {
       var consumer =
           ConsumerService.start(settings.consumer(), clock, kit.sibling(), producer::fetch);
       stops.push(consumer::close);
-
       int port = startConsole(settings.console(), producer, consumer, kit.sibling());
       producerUrl = url(settings.producer().entrance(), producer.port());
       consumerUrl = url(settings.consumer().entrance(), consumer.port());

@@ -51,7 +51,6 @@ public record NodeSettings(
       var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
       var console = EntranceSettings.read(settings, "RELAY", 8083);
       requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
-
       return new NodeSettings(producer, consumer, console, variables);
     } catch (SettingsInvalid e) {
       throw variables.explain(e);

@@ -9,7 +9,7 @@ import java.util.List;
  * Lets PostgreSQL roles take events. The functions check each subscription's {@code roles}
  * themselves.
  */
-public record SqlWorkerRoles(Database database) {
+public record SqlWorkerRoles(Database database) implements WorkerRoles {
   private static final String EXISTS = "SELECT 1 FROM pg_roles WHERE rolname = ?";
   private static final String MAY_TAKE =
       """
@@ -28,8 +28,8 @@ public record SqlWorkerRoles(Database database) {
   /** Runs a statement from a setting, so that a role's name is never part of a statement here. */
   private static final String RUN = "DO $$ BEGIN EXECUTE current_setting('inorder.grant'); END $$";
 
-  /** A misspelt role would leave the events to nobody. */
-  void requireExisting(Definition definition) {
+  @Override
+  public void requireExisting(Definition definition) {
     var roles = definition.roles();
     for (var role : roles) {
       if (database.read(view -> view.find(EXISTS, _ -> true, role)).isEmpty()) {
@@ -42,11 +42,7 @@ public record SqlWorkerRoles(Database database) {
     }
   }
 
-  /**
-   * Grants what a role lacks, and revokes nothing.
-   *
-   * @throws DatabaseUnusable if a role is missing, or the consumer's user may not grant it
-   */
+  @Override
   public void allow(List<String> roles) {
     for (var role : roles) {
       if (!database.writeReadCommitted(tx -> allow(tx, role))) {

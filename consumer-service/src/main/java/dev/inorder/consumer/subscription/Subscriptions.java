@@ -30,7 +30,7 @@ public record Subscriptions(
    *
    * @param sqlWorkers empty unless its database offers {@code take}
    */
-  public record Policy(WebhookHosts hosts, Optional<SqlWorkerRoles> sqlWorkers) {}
+  public record Policy(WebhookHosts hosts, Optional<WorkerRoles> sqlWorkers) {}
 
   public List<Subscription> list() {
     return store.list();
