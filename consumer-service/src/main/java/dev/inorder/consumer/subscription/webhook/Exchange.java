@@ -65,6 +65,16 @@ final class Exchange extends EventListener {
   /** The network interceptor. Its response is a blank, to which OkHttp applies no rule. */
   okhttp3.Response intercept(Chain chain) throws IOException {
     isConnected = true;
+    try {
+      return exchange(chain);
+    } catch (IOException | RuntimeException e) {
+      // OkHttp would pool a connection whose response it has read to the end.
+      Objects.requireNonNull(chain.connection()).socket().close();
+      throw e;
+    }
+  }
+
+  private okhttp3.Response exchange(Chain chain) throws IOException {
     var wire = endpoint.reuse.wire(chain);
     isReused = wire.isReused();
     awaitTurn(wire);

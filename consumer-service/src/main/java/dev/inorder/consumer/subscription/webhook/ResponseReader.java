@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import okhttp3.Protocol;
 import okio.Buffer;
@@ -44,9 +43,11 @@ final class ResponseReader {
             .flatMap(value ->
                 Stream.concat(
                     Stream.of(value),
-                    Pattern.compile("[ ;,\"]")
-                        .splitAsStream(value)
+                    Stream.of("[ ;,\"]", "[ ;,\"=:]")
+                        .flatMap(separator -> Stream.of(value.split(separator)))
                         .filter(word -> word.length() >= SECRET_WORD_LENGTH)))
+            .flatMap(secret -> Stream.of(secret, secret.replace("/", "\\/")))
+            .distinct()
             .toList();
   }
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client against raw sockets, with and without TLS. */
 @SuppressWarnings("NullAway.Init")
@@ -308,6 +309,28 @@ class WebhookClientTest {
         .contains(
             "Authorization: Bearer " + token, "Cache-Control: only-if-cached", "user-agent: mine")
         .doesNotContain("User-Agent: inorder");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HTTP/1.0 200 OK", "HTTP/1.1 200 OK\r\nConnection: Upgrade, close"})
+  void connectionThatTheReceiverEndsIsNotReused(String head) throws IOException {
+    var last = head + "\r\nContent-Length: 0\r\n\r\n";
+    start(
+        Scheme.HTTP,
+        (number, socket) -> write(socket, number == 1 ? last + last : RawReceiver.ERROR));
+
+    assertThat(send()).isEqualTo(Response.SUCCESS);
+    assertThat(send().error()).isEqualTo("status 500");
+    assertThat(receiver.connections).hasSize(2);
+  }
+
+  @Test
+  void partsOfAHeaderAndTheirJsonFormAreHidden() throws IOException {
+    headers.putAll(Map.of("Cookie", "sid=s3cr3tvalue", "X-Key", "ab/cdefgh"));
+    var response = "HTTP/1.1 401 No\r\nContent-Length: 23\r\n\r\ns3cr3tvalue, ab\\/cdefgh";
+    start(Scheme.HTTP, (_, socket) -> write(socket, response));
+
+    assertThat(send().error()).isEqualTo("status 401: ***, ***");
   }
 
   private void start(Scheme scheme, RawReceiver.Script script) throws IOException {
