@@ -141,7 +141,7 @@ final: true | on: { opened: open } | INCOMPATIBLE | state gone
 initial: shut | initial: open | INCOMPATIBLE | initial state
 by: { | note: { type: string }~        by: { | UPDATED | updated
 by: { type: string } | {} | SUBSET | more properties in schema 1 of event opened
-type: string | type: number | INCOMPATIBLE | schema 1 of event opened
+type: string | type: number | INCOMPATIBLE | schema 1 of event opened is changed at #/properties/by/type
 events: | projection: merge~events: | INCOMPATIBLE | projection
 """)
   void usedTypeAllowsOnlyAdditions(

@@ -97,7 +97,8 @@ public record Registration(Result result, String detail) {
           + " was stored with << as a name instead of a merge key (put that << in quotes, and add a new version)";
     }
     return rule.getKey().startsWith("schema")
-        ? rule.getKey() + " is changed by more than optional properties (add a new version instead)"
+        ? "%s is changed at #%s (only optional properties can be added; add a new version instead)"
+            .formatted(rule.getKey(), SchemaChanges.difference(rule.getValue(), now).orElse(""))
         : "%s changes from \"%s\" to \"%s\"".formatted(rule.getKey(), rule.getValue(), now);
   }
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ final class SchemaChanges {
   private final IdentityHashMap<JsonNode, Set<JsonNode>> comparedAsConditions =
       new IdentityHashMap<>();
 
-  private record Pair(JsonNode before, JsonNode after, boolean isCondition) {}
+  private record Pair(JsonNode before, JsonNode after, boolean isCondition, String place) {}
 
   private SchemaChanges(JsonNode before, JsonNode after) {
     this.before = before;
@@ -42,58 +43,81 @@ final class SchemaChanges {
 
   /** Whether the second schema is the first, at most with optional properties added. */
   static boolean keeps(String before, String after) {
-    return before.equals(after)
-        || new SchemaChanges(JsonTrees.readNormalised(before), JsonTrees.readNormalised(after))
-            .keeps();
+    return difference(before, after).isEmpty();
   }
 
-  private boolean keeps() {
-    open.add(new Pair(before, after, false));
+  /** The first other change, as the keywords and names that lead to it. */
+  static Optional<String> difference(String before, String after) {
+    return before.equals(after)
+        ? Optional.empty()
+        : new SchemaChanges(JsonTrees.readNormalised(before), JsonTrees.readNormalised(after))
+            .difference();
+  }
+
+  private Optional<String> difference() {
+    open.add(new Pair(before, after, false, ""));
     while (!open.isEmpty()) {
       var next = open.remove();
-      var pair = new Pair(follow(next.before, before), follow(next.after, after), next.isCondition);
+      var pair =
+          new Pair(
+              follow(next.before, before), follow(next.after, after), next.isCondition, next.place);
       boolean isNew =
           (pair.isCondition ? comparedAsConditions : compared)
               .computeIfAbsent(
                   pair.before, unused -> Collections.newSetFromMap(new IdentityHashMap<>()))
               .add(pair.after);
-      if (isNew && !keeps(pair)) {
-        return false;
+      var changed = isNew ? changedKeyword(pair) : Optional.<String>empty();
+      if (changed.isPresent()) {
+        return Optional.of(pair.place + changed.get());
       }
     }
-    return true;
+    return Optional.empty();
   }
 
-  private boolean keeps(Pair schemas) {
+  private Optional<String> changedKeyword(Pair schemas) {
     if (!schemas.before.isObject() || !schemas.after.isObject()) {
-      return schemas.before.equals(schemas.after)
-          || (allowsAll(schemas.before) && allowsAll(schemas.after));
+      boolean isSame =
+          schemas.before.equals(schemas.after)
+              || (allowsAll(schemas.before) && allowsAll(schemas.after));
+      return isSame ? Optional.empty() : Optional.of("");
     }
     return Stream.concat(rules(schemas.before), rules(schemas.after))
         .distinct()
-        .allMatch(keyword -> keeps(schemas, keyword));
+        .filter(keyword -> !keeps(schemas, keyword))
+        .findFirst()
+        .map(keyword -> "/" + keyword);
   }
 
   /** Compares one keyword, and leaves the schemas inside it for later. */
   private boolean keeps(Pair schemas, String keyword) {
     var old = schemas.before.path(keyword);
     var now = schemas.after.path(keyword);
+    var place = schemas.place + "/" + keyword;
     boolean isCondition = schemas.isCondition || CONDITIONS.contains(keyword);
     if (SchemaKeywords.NAMING.contains(keyword)) {
-      names(old).forEach(name -> open.add(new Pair(old.path(name), now.path(name), isCondition)));
+      names(old)
+          .forEach(name ->
+              open.add(new Pair(old.path(name), now.path(name), isCondition, place + "/" + name)));
       return names(now).allMatch(name -> old.has(name) || mayAdd(schemas, keyword, name));
     }
     if (old.isMissingNode() || now.isMissingNode()) {
       return false;
     }
     if (keyword.equals("$ref") && followsReferences) {
-      return open.add(new Pair(target(old, before), target(now, after), isCondition));
+      return open.add(
+          new Pair(target(old, before), target(now, after), isCondition, schemas.place));
     }
     if (SchemaKeywords.NESTING.contains(keyword)) {
       var olds = items(old);
       var nows = items(now);
       IntStream.range(0, Math.min(olds.size(), nows.size()))
-          .forEach(i -> open.add(new Pair(olds.get(i), nows.get(i), isCondition)));
+          .forEach(i ->
+              open.add(
+                  new Pair(
+                      olds.get(i),
+                      nows.get(i),
+                      isCondition,
+                      now.isArray() ? place + "/" + i : place)));
       return olds.size() == nows.size();
     }
     return UNORDERED.contains(keyword)
