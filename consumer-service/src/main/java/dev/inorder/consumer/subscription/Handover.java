@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.event.Signature;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +22,25 @@ final class Handover {
 
   private Handover() {}
 
+  static boolean isMoved(String pauseReason) {
+    return pauseReason.startsWith(MOVED) && pauseReason.contains(";");
+  }
+
+  /** A pause that only an operator may end, and that therefore passes to a successor. */
+  static Optional<Signature> inheritedPause(Subscription old) {
+    return old.pause()
+        .map(Subscription.Condition::reason)
+        .filter(Runner.REWOUND::equals)
+        .map(reason -> new Signature(ACTOR, reason));
+  }
+
   /** Why the old name is paused. */
   static Signature pauseFor(String successor) {
-    return new Signature(ACTOR, MOVED + successor + "; delete it, or resume it to run both");
+    return new Signature(
+        ACTOR,
+        MOVED
+            + successor
+            + "; delete it, or resume it to run both, which repeats the events that wait here");
   }
 
   /**
@@ -46,9 +63,13 @@ final class Handover {
                           "which does not exist; correct the name, or use now or beginning"));
           old.pause()
               .map(Subscription.Condition::reason)
-              .filter(reason -> reason.startsWith(MOVED))
+              .filter(Handover::isMoved)
               .ifPresent(reason -> {
-                throw refused(wanted, name, "but " + reason);
+                throw refused(
+                    wanted,
+                    name,
+                    "but only one subscription can take it over, and that is "
+                        + reason.substring(MOVED.length(), reason.indexOf(';')));
               });
           return old;
         });

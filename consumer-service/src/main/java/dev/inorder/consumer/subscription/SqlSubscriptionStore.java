@@ -46,6 +46,11 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
 
   private static final String PAUSE =
       "UPDATE subscription SET paused_at = ?, paused_reason = ? WHERE id = ? AND paused_at IS NULL";
+  private static final String LAST_PAUSE =
+      """
+      SELECT actor, reason FROM act WHERE act = 'pause' AND position =
+        (SELECT max(position) FROM act WHERE subscription = ? AND act IN ('pause', 'resume'))\
+      """;
   private static final String RESUME =
       """
       UPDATE subscription SET paused_at = NULL, paused_reason = NULL
@@ -120,19 +125,19 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
       return Result.CREATED;
     }
     write(tx, wanted, "create");
-    // A file may still have a predecessor that was deleted.
-    stored.stream()
-        .filter(each ->
-            wanted.isDeclared()
-                && each.definition().predecessor().equals(Optional.of(wanted.name())))
-        .findFirst()
-        .ifPresent(successor -> pause(tx, wanted, Handover.pauseFor(successor.name())));
+    // An older file may still have a name that was handed over and then deleted.
+    if (wanted.isDeclared()) {
+      tx.find(LAST_PAUSE, row -> new Signature(row.text(1), row.text(2)), wanted.name())
+          .filter(last -> Handover.isMoved(last.reason()))
+          .ifPresent(last -> pause(tx, wanted, last));
+    }
     return Result.CREATED;
   }
 
   private void takeOver(Transaction tx, Subscription wanted, Subscription old) {
     tx.changeOne(RENAME, wanted.name(), old.id());
     write(tx, wanted, "take_over");
+    Handover.inheritedPause(old).ifPresent(by -> pause(tx, list(tx, wanted.name()).getFirst(), by));
     var left =
         new Subscription(
             wanted.id(),

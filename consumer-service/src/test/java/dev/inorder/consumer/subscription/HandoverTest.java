@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +80,40 @@ class HandoverTest extends SubscriptionFixture {
         .containsExactly("/from");
     subscribe("new", "\"from\":\"beginning\"," + receiver.webhook(""));
     assertThat(status("new").path("lag").asInt(-1)).isZero();
+  }
+
+  @Test
+  void firstFileBringsItsNameBackPausedAfterTwoRenames() throws IOException {
+    var first = "a: {from: beginning, HOOK}";
+    declare(first);
+    apply(logged("A", 1));
+    awaitHandled("a");
+    declare("b: {from: {subscription: a}, HOOK}");
+    consumer.delete("/subscriptions/a");
+    declare("c: {from: {subscription: b}, HOOK}");
+    consumer.delete("/subscriptions/b");
+
+    declare(first);
+
+    assertThat(status("a").path("state").asText()).isEqualTo("paused");
+    consumer.delete("/subscriptions/a");
+    declare("a: {from: {subscription: c}, HOOK}");
+    declare(first);
+    apply(logged("A", 2));
+    awaitHandled("a");
+    assertThat(receiver.steps()).containsExactly("A1", "A2");
+  }
+
+  @Test
+  void pauseAfterARestorePassesToTheSuccessor() {
+    subscribe("old", receiver.webhook(""));
+    consumer.post(
+        "/subscriptions/old/pause",
+        "{\"actor\":\"a\",\"reason\":\"%s\"}".formatted(Runner.REWOUND));
+
+    subscribe("new", FROM_OLD + receiver.webhook(""));
+
+    assertThat(status("new").path("reason").asText()).contains("was restored");
   }
 
   @Test

@@ -32,7 +32,9 @@ public final class Runner implements AutoCloseable {
   private static final Duration IDLE_TICK = Duration.ofSeconds(15);
 
   private static final Duration TEMPORARY_OUTAGE = Duration.ofMinutes(1);
-  private static final String REWOUND =
+
+  /** Why a subscription pauses after a restore. */
+  public static final String REWOUND =
       "the consumer's database was restored or lost, so events that were already delivered may be applied again;"
           + " resume to deliver them again, or delete and recreate the subscription after the refill";
 
