@@ -60,7 +60,11 @@ public final class RelayService implements AutoCloseable {
             kit.registry(),
             () -> {
               var probed = probes.failure();
-              return pairing.refusal().or(telemetry::notReady).or(() -> probed);
+              return pairing
+                  .refusal()
+                  .or(telemetry::notReady)
+                  .or(() -> probed)
+                  .or(pairing::tokenFault);
             });
     this.console = new Console(settings.producer(), settings.consumer());
     var routes =

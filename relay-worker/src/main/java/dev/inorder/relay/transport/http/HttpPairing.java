@@ -10,6 +10,7 @@ import dev.inorder.relay.delivery.RelayEvent;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +25,7 @@ public final class HttpPairing implements Fence, AutoCloseable {
   private static final int OFFERS_UNTIL_DECIDED = 10;
 
   private static final String ID = "[A-Za-z0-9._-]{1,64}";
+  private static final Set<String> TOKEN_CODES = Set.of("unauthorized", "forbidden");
   private static final String UNDECIDED =
       "the producer has another consumer, and is checking whether that one is gone";
 
@@ -32,6 +34,7 @@ public final class HttpPairing implements Fence, AutoCloseable {
   private final String address;
   private volatile Optional<SourceId> source = Optional.empty();
   private volatile Optional<Standing> standing = Optional.empty();
+  private volatile Optional<String> tokenFault = Optional.empty();
   private volatile boolean hasOffered;
 
   public HttpPairing(Contact producer, Contact consumer) {
@@ -80,6 +83,14 @@ public final class HttpPairing implements Fence, AutoCloseable {
     return standing.flatMap(Standing::refusal);
   }
 
+  /**
+   * Why the consumer refuses the relay's token, if it does. No delivery may show that, because the
+   * producer holds typed events back until it has heard from the consumer.
+   */
+  public Optional<String> tokenFault() {
+    return tokenFault;
+  }
+
   /** Offers once, reports a refusal as a failure, and says how long to wait for the next offer. */
   public Duration step(Consumer<RelayEvent> events) {
     renew();
@@ -117,10 +128,13 @@ public final class HttpPairing implements Fence, AutoCloseable {
     source.ifPresent(own -> {
       Optional<String> id = Optional.empty();
       try {
-        id =
-            text(
-                consumer.get("progress/consumer?source=" + own, HttpOutbox.LONGEST_REQUEST),
-                "consumer");
+        var reply = consumer.get("progress/consumer?source=" + own, HttpOutbox.LONGEST_REQUEST);
+        tokenFault =
+            reply
+                .text("code")
+                .filter(TOKEN_CODES::contains)
+                .map(_ -> reply.failed("from the consumer").getMessage());
+        id = text(reply, "consumer");
       } finally {
         // Also if the consumer is down: a relay that waits for it keeps others from its place.
         tell(id.filter(text -> text.matches(ID)), previous);

@@ -51,6 +51,20 @@ class LimitedTokensTest extends InProcessStack {
     }
   }
 
+  @Test
+  void relayWithATokenOfAnotherSourceIsNotReady() throws IOException {
+    guard(Map.of("CONSUMER_SOURCES", OTHER + "," + ownSource()));
+    var tokens = new HashMap<>(settings);
+    tokens.putAll(Map.of("RELAY_PRODUCER_TOKEN", OURS, "RELAY_CONSUMER_TOKEN", THEIRS));
+    var relay = keep(Served.relay(producer.port(), consumer.port(), tokens));
+
+    await()
+        .untilAsserted(() ->
+            assertThat(as(METRICS, relay, "GET /health/ready"))
+                .startsWith("503")
+                .contains("bound to source " + OTHER));
+  }
+
   private void assertRefusesOthers(Served service, Route route) {
     var request = route.method() + " " + route.path().replaceAll("\\{\\w+}", "a");
     assertThat(as(THEIRS, service, request)).as(request).startsWith("403");
