@@ -38,6 +38,7 @@ public final class FlowFiles {
 
   /**
    * Reads a file, or all in a folder and below it, without hidden ones and those that hold schemas.
+   * Subfolders may also hold other data.
    */
   public static List<FlowFile> read(Path path) {
     if (!Files.exists(path)) {
@@ -46,7 +47,13 @@ public final class FlowFiles {
     var folder = FlowFolder.around(path);
     try {
       var files = list(path).stream().map(file -> FlowFile.read(file, folder)).toList();
-      return files.stream().filter(file -> !folder.isSchema(file.path())).toList();
+      return files.stream()
+          .filter(file -> !folder.isSchema(file.path()))
+          .filter(file ->
+              file.fault().isEmpty()
+                  || path.relativize(file.path()).getNameCount() == 1
+                  || folder.resemblesDefinition(file.path()))
+          .toList();
     } catch (IOException e) {
       return List.of(FlowFile.faulty(path, "cannot be read: " + e));
     }

@@ -25,6 +25,7 @@ class FlowFilesTest {
     write("._a.yml", "junk");
     write("..data/a.yml", "type: a");
     write("README.md", "junk");
+    write("samples/paid.json", "{\"total\":1}");
     write("schemas/unused.json", "{\"type\":\"object\",\"required\":[\"a\"]}");
     Files.createSymbolicLink(home.resolve("flows/billing/loop"), home.resolve("flows"));
     assertThat(read())

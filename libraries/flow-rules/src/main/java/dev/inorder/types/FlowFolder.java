@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -93,6 +94,19 @@ public final class FlowFolder {
                     : OF_SCHEMAS.contains(key)
                         || SchemaKeywords.NAMING.contains(key)
                         || SchemaKeywords.NESTING.contains(key));
+  }
+
+  /** False for other data, which has no key of a definition. A broken file may be a definition. */
+  public boolean resemblesDefinition(Path file) {
+    try {
+      return document(file, YamlReader.Rules.SCHEMA_FILE)
+          .node()
+          .propertyStream()
+          .map(member -> member.getKey().toLowerCase(Locale.ROOT))
+          .anyMatch(key -> key.startsWith("typ") || OF_DEFINITIONS.contains(key));
+    } catch (InvalidFlowType e) {
+      return true;
+    }
   }
 
   /** The file that a path in another file names. Symbolic links count as part of the folder. */
