@@ -283,6 +283,22 @@ class AppendTransactionTest {
   }
 
   @Test
+  void schemaVersionIsKnownOnlyToSnapshotsTakenAfterItsRegistration() throws SQLException {
+    var type = "{type: note, events: {added: {%s}}}";
+    var note = Call.of("N", "note.added");
+    assertThat(fixture.register("note", type.formatted("1: {type: object}"))).isEqualTo(201);
+    assertThat(fixture.bySql(note)).isEqualTo("1");
+    var app = fixture.begin(fixture.url, TRANSACTION_SERIALIZABLE);
+    column(app, "SELECT 1");
+    assertThat(fixture.register("note", type.formatted("1: {type: object}, 2: {type: object}")))
+        .isEqualTo(200);
+
+    assertThat(fixture.bySql(app, note.schema(2))).startsWith("IN400").contains("[1]");
+    app.rollback();
+    assertThat(fixture.bySql(app, note.schema(2))).isEqualTo("2");
+  }
+
+  @Test
   void lateCommitRaisesTheHighWaterMark() throws SQLException {
     var app = fixture.begin();
     fixture.bySql(app, LINE.id("late"));

@@ -113,7 +113,7 @@ final class Application implements AutoCloseable {
   Connection begin(Random random) throws SQLException {
     var connection = DriverManager.getConnection(database.url("app"));
     connection.setAutoCommit(false);
-    book(connection, "slow:" + entries.incrementAndGet(), random);
+    book(connection, "slow:" + entries.incrementAndGet(), catalog.newestVersion(), random);
     return connection;
   }
 
@@ -121,8 +121,8 @@ final class Application implements AutoCloseable {
   FlowId bookMarked(Random random) throws SQLException {
     var account = "client:" + entries.incrementAndGet();
     try (var connection = DriverManager.getConnection(database.url("app"))) {
-      book(connection, account, random);
-      book(connection, account, random);
+      book(connection, account, catalog.newestVersion(), random);
+      book(connection, account, catalog.newestVersion(), random);
     }
     return new FlowId(account);
   }
@@ -207,9 +207,10 @@ final class Application implements AutoCloseable {
         random.nextInt(PERSON_ONE_IN) == 0
             ? "person:" + entries.incrementAndGet()
             : anyOf(ACCOUNTS, random) + (entries.get() / 100 + random.nextInt(3));
+    int newestVersion = catalog.newestVersion();
     for (int left = 1 + random.nextInt(3); left > 0; left--) {
       var savepoint = connection.setSavepoint();
-      book(connection, account, random);
+      book(connection, account, newestVersion, random);
       if (random.nextInt(10) == 0) {
         connection.rollback(savepoint);
       }
@@ -227,7 +228,8 @@ final class Application implements AutoCloseable {
     }
   }
 
-  private void book(Connection connection, String account, Random random) throws SQLException {
+  private void book(Connection connection, String account, int newestVersion, Random random)
+      throws SQLException {
     int entry = entries.incrementAndGet();
     var kind = catalog.anyKind(random);
     var id = random.nextBoolean() ? "entry-" + entry : "";
@@ -237,7 +239,8 @@ final class Application implements AutoCloseable {
             : anyOf(PAYLOADS, random).formatted(entry);
     EntryTable.book(
         connection,
-        new EntryTable.Entry(account, id, kind, catalog.anyVersion(kind, random), payload),
+        new EntryTable.Entry(
+            account, id, kind, Catalog.anyVersion(kind, newestVersion, random), payload),
         new EntryTable.Call(anyOf(PAYLOAD_TYPES, random), random.nextInt(4) == 0));
   }
 

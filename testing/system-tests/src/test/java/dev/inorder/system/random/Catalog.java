@@ -46,15 +46,20 @@ final class Catalog {
   }
 
   String anyKind(Random random) {
-    return random.nextInt(3) == 0 ? NOTED : kind(recent(kinds, random));
+    return random.nextInt(3) == 0 ? NOTED : kind(recent(kinds.get(), random));
   }
 
-  int anyVersion(String kind, Random random) {
-    return kind.equals(NOTED) ? recent(versions, random) : 1;
+  /** Ask before a transaction begins, because its snapshot lacks the versions defined later. */
+  int newestVersion() {
+    return versions.get();
   }
 
-  private static int recent(AtomicInteger newest, Random random) {
-    return Math.max(1, newest.get() - random.nextInt(3) / 2);
+  static int anyVersion(String kind, int newest, Random random) {
+    return kind.equals(NOTED) ? recent(newest, random) : 1;
+  }
+
+  private static int recent(int newest, Random random) {
+    return Math.max(1, newest - random.nextInt(3) / 2);
   }
 
   private static String kind(int number) {
