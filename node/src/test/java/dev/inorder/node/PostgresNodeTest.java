@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +92,7 @@ class PostgresNodeTest {
     // The pools keep idle connections for minutes, so this is their peak.
     assertThat(connections()).isBetween(6, 24);
 
-    eventually().until(PostgresNodeTest::statementsPerSecond, rate -> rate <= 20);
+    await().until(PostgresNodeTest::statementsPerSecond, rate -> rate <= 20);
 
     assertThat(nodes.getLast().place("B")).isEqualTo(201);
     awaitTaken(1);
@@ -126,7 +125,7 @@ class PostgresNodeTest {
     var take = "--command=SELECT event_id FROM inbox.take('take', 1000)";
     var database = "--dbname=" + url("orders").substring("jdbc:".length());
     List<String> taken = new ArrayList<>();
-    eventually()
+    await()
         .until(() -> {
           taken.addAll(SERVER.client("psql", database, "-qAtX", take).lines().toList());
           return taken.size() >= events;
@@ -149,10 +148,6 @@ class PostgresNodeTest {
     return Integer.parseInt(
         SERVER.query(
             "SELECT count(*) FROM pg_stat_activity WHERE datname IN ('orders', 'payments', 'shipping') AND backend_type = 'client backend'"));
-  }
-
-  private static ConditionFactory eventually() {
-    return await().atMost(Duration.ofSeconds(90));
   }
 
   private static String url(String database) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.HangTimeout;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Settings;
@@ -19,7 +20,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,7 +42,6 @@ public final class RunningProducer implements AutoCloseable {
       SELECT tablename FROM pg_tables WHERE schemaname = current_schema()
       AND tablename NOT IN ('identity', 'epoch', 'consumer_position', 'feed', 'deletion', 'dispatch_state')\
       """;
-  private static final Duration LONGEST_ANSWER = Duration.ofSeconds(20);
 
   public final HandClock clock = new HandClock();
   private HttpClient client = HttpClient.newHttpClient();
@@ -160,7 +159,7 @@ public final class RunningProducer implements AutoCloseable {
 
   public HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-        .timeout(LONGEST_ANSWER);
+        .timeout(HangTimeout.VALUE);
   }
 
   /** Commits the first steps of a flow, each of amount 3. */

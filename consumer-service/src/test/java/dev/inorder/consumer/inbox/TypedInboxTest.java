@@ -25,7 +25,6 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archive;
 import dev.inorder.types.FlowType;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -123,7 +122,7 @@ class TypedInboxTest {
     var flows = Stream.of("A", "B", "C", "D", "E").map(FlowId::new).toList();
     flows.forEach(flow -> receive(events(flow, 6, LARGE)));
     try (var _ = ApplyLoop.start(applier, inbox, CLOCK, _ -> {})) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> rounds.size() == 3);
+      await().until(() -> rounds.size() == 3);
     }
     assertThat(rounds)
         .map(round -> round.runs().stream().map(ApplyRun::applied).toList())

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.consumer.RunningConsumer;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,7 +28,7 @@ class PostgresUnnamedSourceTest extends UnnamedSourceContract {
       assertThat(early.get("/progress?source=" + X).status()).isEqualTo(200);
       server.replace();
       server.client("psql", "--single-transaction", "--file=unnamed.sql");
-      await().atMost(Duration.ofSeconds(30)).until(() -> early.get("/inbox").status() == 200);
+      await().until(() -> early.get("/inbox").status() == 200);
       try (var late =
           RunningConsumer.with(Map.of("CONSUMER_DB", server.url()), InstantSource.system())) {
         deliver(late, Y, "B");

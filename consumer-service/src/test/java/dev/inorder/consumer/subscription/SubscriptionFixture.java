@@ -159,7 +159,6 @@ public abstract class SubscriptionFixture {
 
   public static void eventually(ThrowingRunnable assertion) {
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         // A poll opens a connection, so a long wait polls less often.
         .pollDelay(Duration.ofMillis(20))
         .pollInterval((polls, _) -> Duration.ofMillis(Math.min(20 + 4 * polls, 100)))

@@ -128,7 +128,6 @@ final class Stack {
 
   static void eventually(ThrowingRunnable assertion) {
     Awaitility.await()
-        .atMost(Duration.ofSeconds(90))
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(25))
         .pollInSameThread()

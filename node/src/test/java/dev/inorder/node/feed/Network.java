@@ -42,10 +42,7 @@ abstract class Network {
   }
 
   static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .pollInterval(Duration.ofMillis(50))
-        .untilAsserted(assertion);
+    await().pollInterval(Duration.ofMillis(50)).untilAsserted(assertion);
   }
 
   TestNode node(Engine engine, String name) throws IOException, SQLException {

@@ -8,6 +8,7 @@ import dev.inorder.producer.RunningProducer.Answer;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -151,8 +152,8 @@ class AdvanceManyTest {
 
   @Test
   void aBatchIsCountedAndEndsTheWaitsOfItsFlows() {
-    var waiting =
-        producer.sending(producer.request("/flows/A?wait=committed:2&timeout_ms=30000").GET());
+    var request = producer.request("/flows/A?wait=committed:2&timeout_ms=30000");
+    var waiting = producer.sending(request.timeout(Duration.ofSeconds(20)).GET());
     advance(wish("A", 1), wish("A", 2), wish("A", 2));
     assertThat(waiting.join().json().path("seq").asInt()).isEqualTo(2);
     assertThat(producer.get("/metrics").body())

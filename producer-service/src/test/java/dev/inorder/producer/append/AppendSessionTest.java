@@ -15,7 +15,6 @@ import dev.inorder.storage.postgres.PostgresDatabase;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -232,7 +231,7 @@ class AppendSessionTest {
         DROP TABLE epoch; ALTER TABLE copy RENAME TO epoch\
         """);
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> fixture.bySql(app, LINE).equals("1"));
+    await().until(() -> fixture.bySql(app, LINE).equals("1"));
   }
 
   @Test
@@ -263,7 +262,6 @@ class AppendSessionTest {
       server.client("pg_restore", "dump");
 
       await()
-          .atMost(Duration.ofMinutes(1))
           .until(() ->
               own.producer.post("/epoch", "{\"actor\":\"a\",\"reason\":\"moved\"}").status() < 300);
 

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -263,9 +262,7 @@ class AppendTransactionTest {
     fixture.awaitBlockedBy(app);
     var waitingSince = "SELECT xact_start FROM pg_stat_activity WHERE wait_event = 'transactionid'";
     var first = fixture.column(waitingSince);
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> !first.containsAll(fixture.column(waitingSince)));
+    await().until(() -> !first.containsAll(fixture.column(waitingSince)));
     app.commit();
 
     try (var started = starting.get()) {

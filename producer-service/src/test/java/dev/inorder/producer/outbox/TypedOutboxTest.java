@@ -131,7 +131,7 @@ class TypedOutboxTest {
     var later = InstantSource.offset(CLOCK, Duration.ofDays(2));
     try (var _ =
         new Archiving(database, SqlOutboxArchive.ARCHIVE, Duration.ofDays(1), later, moves::add)) {
-      await().atMost(Duration.ofMinutes(2)).until(() -> moves.size() == 2);
+      await().until(() -> moves.size() == 2);
     }
     assertThat(moves)
         .containsExactly(new DatabaseEvent.Archived(17), new DatabaseEvent.Archived(2));

@@ -263,7 +263,6 @@ class ThreeLedgersTest {
     assertThat(claimed()).containsExactly("A-2", "A-3");
     // On PostgreSQL, a recount of the backlog may cross with the requests and is then repeated.
     await()
-        .atMost(Duration.ofMinutes(1))
         .untilAsserted(() ->
             assertThat(producer.get("/metrics").body())
                 .contains("inorder_events_lost_total 2.0")

@@ -9,7 +9,6 @@ import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import org.junit.jupiter.api.Test;
@@ -72,9 +71,7 @@ class ReplicaWebhookTest extends SubscriptionFixture {
     try (var _ = consumer) {
       start(InstantSource.system());
       var expired = "SELECT name FROM subscription WHERE lease_until < now() - interval '1.5 s'";
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> consumer.tables().rows(expired).size() == 1);
+      await().until(() -> consumer.tables().rows(expired).size() == 1);
 
       apply(logged("A", 2));
 

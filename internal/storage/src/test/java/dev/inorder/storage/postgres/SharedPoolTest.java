@@ -10,7 +10,6 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.Schema;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +152,7 @@ class SharedPoolTest {
     SERVER.crash();
     SERVER.start();
 
-    await().atMost(Duration.ofSeconds(30)).until(() -> hooked.containsAll(all));
+    await().until(() -> hooked.containsAll(all));
     assertThat(all).allSatisfy(database -> assertThat(add(database)).isOne());
   }
 

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -237,7 +236,6 @@ class DeletionByRelayTest extends InProcessStack {
 
   private static void awaitWaiting(Statement statement, int transactions) {
     await()
-        .atMost(Duration.ofSeconds(30))
         .until(() ->
             statement
                 .executeQuery("SELECT FROM pg_locks WHERE NOT granted OFFSET " + (transactions - 1))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,8 +55,6 @@ class DeletionCommandsTest extends CommandStack {
   }
 
   private void awaitOutput(String line, String... parts) {
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(() -> assertThat(run(producer, line).ok()).contains(parts));
+    await().untilAsserted(() -> assertThat(run(producer, line).ok()).contains(parts));
   }
 }

@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -79,9 +78,7 @@ projection: merge
   }
 
   void awaitText(Served service, String path, String... parts) {
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(() -> assertThat(get(service, path)).contains(parts));
+    await().untilAsserted(() -> assertThat(get(service, path)).contains(parts));
   }
 
   List<String> flows(Served service, String path) throws IOException {

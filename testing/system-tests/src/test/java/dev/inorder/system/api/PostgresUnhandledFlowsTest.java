@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -23,11 +22,9 @@ class PostgresUnhandledFlowsTest extends UnhandledFlowsContract {
     send(consumer, "PUT /subscriptions/stock", "{}", "Content-Type", JSON);
     reserve(producer, "A", 3);
 
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> isAnyRow("SELECT 1 WHERE fail('stock', 'A', 1, 'out of stock')"));
+    await().until(() -> isAnyRow("SELECT 1 WHERE fail('stock', 'A', 1, 'out of stock')"));
     awaitJson(producer, "/overview?show=attention", "stock is failing (out of stock)");
-    await().atMost(Duration.ofSeconds(30)).until(() -> isAnyRow("SELECT * FROM take('stock', 1)"));
+    await().until(() -> isAnyRow("SELECT * FROM take('stock', 1)"));
     awaitAttention(producer);
 
     reserve(producer, "B", 3);

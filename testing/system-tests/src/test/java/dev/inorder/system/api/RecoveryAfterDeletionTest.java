@@ -14,7 +14,6 @@ import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -139,7 +138,7 @@ class RecoveryAfterDeletionTest extends CommandStack {
             postJson(
                 producer, "/flows/advance", advances.collect(joining(",", "{'advances':[", "]}"))))
         .startsWith("200");
-    await().atMost(Duration.ofSeconds(60)).until(() -> isApplied(check().text()));
+    await().until(() -> isApplied(check().text()));
   }
 
   private static boolean isApplied(String report) {

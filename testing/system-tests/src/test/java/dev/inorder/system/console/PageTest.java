@@ -35,11 +35,7 @@ abstract class PageTest {
 
   /** Until it holds; the page may be drawn anew while it is looked at. */
   static void eventually(ThrowingRunnable claim) {
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
-        .pollInterval(Duration.ofMillis(50))
-        .ignoreExceptions()
-        .untilAsserted(claim);
+    Awaitility.await().pollInterval(Duration.ofMillis(50)).ignoreExceptions().untilAsserted(claim);
   }
 
   void awaitText(String css, String... parts) {
