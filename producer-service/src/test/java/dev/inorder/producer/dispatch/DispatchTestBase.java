@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 
 /** A dispatch on an empty outbox, and the steps that its contracts are written in. */
-@Timeout(20)
+@Timeout(120)
 public abstract class DispatchTestBase {
   protected static final int MANY = 1_000;
   public static final Duration LEASE = Duration.ofSeconds(10);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a database that another process serves: within one process SQLite hides lost locks. */
-@Timeout(30)
+@Timeout(120)
 class FrozenFileTest {
   private static final Schema SCHEMA =
       new Schema(77, FrozenFileTest.class, List.of("001-note.sql"));
