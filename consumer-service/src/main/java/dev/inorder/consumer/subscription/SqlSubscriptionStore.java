@@ -31,10 +31,13 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
       FROM subscription WHERE ?1 IN ('', name) ORDER BY name\
       """;
   private static final String DEFINITION = "SELECT definition FROM subscription WHERE id = ?";
+
+  /** What {@code subscribe} has created stays open to it, unless a file takes it over. */
   private static final String PUT =
       """
       INSERT INTO subscription (name, id, definition, declared, starts) VALUES (?, ?, ?, ?, ?)
-      ON CONFLICT (name) DO UPDATE SET definition = excluded.definition, declared = excluded.declared\
+      ON CONFLICT (name) DO UPDATE SET definition = excluded.definition, declared =
+        CASE WHEN subscription.declared = 2 AND excluded.declared = 0 THEN 2 ELSE excluded.declared END\
       """;
 
   /** The row keeps its lease and outage, because its runner carries on. */
@@ -227,7 +230,7 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
       return new Subscription(
           row.integer(2),
           definition,
-          row.flag(4),
+          row.integer(4) == 1,
           JSON.readValue(row.text(5), new TypeReference<Map<String, Long>>() {}),
           row.time(6).map(since -> new Condition(since, row.text(7))),
           // A successor in SQL has no endpoint, whatever its predecessor recorded.

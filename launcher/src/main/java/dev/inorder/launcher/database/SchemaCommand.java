@@ -75,7 +75,8 @@ public final class SchemaCommand implements Callable<Integer> {
   @Option(
       names = "--app",
       paramLabel = "ROLE",
-      description = "For a node: let this role append and take events in SQL. Repeatable.")
+      description =
+          "For a node: let this role append, subscribe and take events in SQL. Repeatable.")
   private List<String> applications = new ArrayList<>();
 
   @Option(
@@ -132,7 +133,9 @@ public final class SchemaCommand implements Callable<Integer> {
             inbox,
             script ->
                 script.createOrUpgrade(
-                    upstreams, new Callers(workers.toList(), List.of("take", "fail"))));
+                    upstreams,
+                    new Callers(workers.toList(), List.of("take", "fail")),
+                    new Callers(applications, List.of("subscribe"))));
   }
 
   private String serviceScript(String given) {

@@ -20,14 +20,6 @@ final class Inbox {
         pg_catalog.txid_current() FROM %s.take(?, ?)\
       """;
 
-  /** Asks the catalog, because a failed call would end the transaction. */
-  private static final String HAS_CONTEXT =
-      """
-      SELECT 1 FROM pg_catalog.pg_proc AS p JOIN pg_catalog.pg_namespace AS n ON n.oid = pronamespace
-      WHERE nspname = ?::pg_catalog.name AND proname = 'take_with_context'
-      AND pg_catalog.has_function_privilege(p.oid, 'EXECUTE')\
-      """;
-
   private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
   private static final String TRY_LOCK =
       "SELECT pg_catalog.pg_try_advisory_xact_lock(pg_catalog.hashtextextended(?, 0))";
@@ -78,17 +70,9 @@ final class Inbox {
 
   /** A consumer of an earlier release offers only {@code take}. */
   private boolean hasContext(Connection connection) throws SQLException {
-    if (hasContext) {
-      return true;
-    }
-    try (var statement = connection.prepareStatement(HAS_CONTEXT)) {
-      statement.setString(1, schema.value());
-      try (var row = statement.executeQuery()) {
-        boolean isFound = row.next();
-        hasContext = isFound;
-        return isFound;
-      }
-    }
+    boolean isOffered = hasContext || schema.offers(connection, "take_with_context");
+    hasContext = isOffered;
+    return isOffered;
   }
 
   private static ReceivedEvent event(ResultSet row) throws SQLException {
@@ -163,8 +147,8 @@ final class Inbox {
   private SQLException explain(SQLException error) {
     if ("42704".equals(error.getSQLState())) {
       return new SQLException(
-          "%s. Create it at the consumer: PUT /subscriptions/%s {\"kinds\":[the kinds that you handle],\"from\":\"beginning\"}"
-              .formatted(SqlErrors.summary(error), subscription),
+          "%s. Create it at the consumer: PUT /subscriptions/%s {\"kinds\":[the kinds that you handle],\"from\":\"beginning\"}. Or let your handlers declare it: GRANT EXECUTE ON FUNCTION %s.subscribe TO your_role"
+              .formatted(SqlErrors.summary(error), subscription, schema.quoted()),
           error.getSQLState(),
           error);
     }

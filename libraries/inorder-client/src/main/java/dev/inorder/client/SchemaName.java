@@ -2,12 +2,20 @@ package dev.inorder.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 
 /** The PostgreSQL schema that holds a service's functions. */
 record SchemaName(String value) {
   /** PostgreSQL silently truncates longer names. */
   private static final int BYTES = 63;
+
+  private static final String OFFERS =
+      """
+      SELECT 1 FROM pg_catalog.pg_proc AS p JOIN pg_catalog.pg_namespace AS n ON n.oid = pronamespace
+      WHERE nspname = ?::pg_catalog.name AND proname = ?::pg_catalog.name
+      AND pg_catalog.has_function_privilege(p.oid, 'EXECUTE')\
+      """;
 
   SchemaName {
     if (value.isEmpty()
@@ -26,6 +34,17 @@ record SchemaName(String value) {
 
   String quoted() {
     return '"' + value.replace("\"", "\"\"") + '"';
+  }
+
+  /** Whether the role may call a function. A failed call would end the transaction. */
+  boolean offers(Connection connection, String function) throws SQLException {
+    try (var statement = connection.prepareStatement(OFFERS)) {
+      statement.setString(1, value);
+      statement.setString(2, function);
+      try (var row = statement.executeQuery()) {
+        return row.next();
+      }
+    }
   }
 
   /** Adds the remedy to an error that comes from a missing schema, function or grant. */

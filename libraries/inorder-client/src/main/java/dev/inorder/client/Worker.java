@@ -38,9 +38,10 @@ public final class Worker implements AutoCloseable {
         new WorkerLoop.Shared(
             builder.transactions,
             new Inbox(builder.schema, builder.subscription),
+            builder.declaration(),
             builder.handler,
             new BatchPolicy(builder.batchSize),
-            new WorkerLog(builder.subscription, builder.listener, builder.logger),
+            builder.log(),
             builder.pollInterval,
             new Shutdown(builder.shutdownTimeout));
     for (int i = 1; i <= builder.concurrency; i++) {
@@ -101,6 +102,14 @@ public final class Worker implements AutoCloseable {
     return !thread.isAlive();
   }
 
+  /** Where a subscription starts when it is created. */
+  public enum From {
+    /** With all events that the consumer has applied and not deleted. */
+    BEGINNING,
+    /** With the next event that the consumer applies. */
+    NOW
+  }
+
   /** Observes a worker, for metrics. It is called on the worker's threads, outside transactions. */
   public interface Listener {
     /** A batch has committed, after running for the given time. */
@@ -123,6 +132,8 @@ public final class Worker implements AutoCloseable {
     private final String subscription;
     private final Handler handler;
     private SchemaName schema = new SchemaName("inbox");
+    private List<String> kinds = List.of();
+    private From from = From.BEGINNING;
     private int concurrency = 1;
     private int batchSize = 100;
     private Duration pollInterval = Duration.ofMillis(100);
@@ -146,6 +157,39 @@ public final class Worker implements AutoCloseable {
     public Builder schema(String name) {
       schema = new SchemaName(name);
       return this;
+    }
+
+    /**
+     * Makes the worker create its subscription with these kinds, or add them to one that was
+     * created this way. It never removes a kind, and does nothing unless the role may execute the
+     * consumer's function {@code subscribe}. Default: the subscription is defined at the consumer.
+     */
+    public Builder subscribe(List<String> kinds, From from) {
+      this.kinds = List.copyOf(kinds);
+      this.from = requireNonNull(from, "from");
+      return this;
+    }
+
+    /**
+     * Declares the kinds of {@link #subscribe} now, without starting a worker. Call it before you
+     * append an event of a new kind, because a subscription gets no history of a kind that is
+     * added. A failure is logged; a started worker declares them too, and keeps trying.
+     */
+    public void declare() {
+      var log = log();
+      try {
+        declaration().runIfDue(transactions, log);
+      } catch (Exception e) {
+        log.warn("cannot declare its kinds yet: " + SqlErrors.describe(e), null);
+      }
+    }
+
+    private Declaration declaration() {
+      return new Declaration(schema, subscription, kinds, from);
+    }
+
+    private WorkerLog log() {
+      return new WorkerLog(subscription, listener, logger);
     }
 
     /** Threads, each with a connection while it runs a batch: 1 to 256. Default: 1. */

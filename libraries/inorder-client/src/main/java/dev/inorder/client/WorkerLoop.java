@@ -18,6 +18,7 @@ final class WorkerLoop implements Runnable {
   record Shared(
       Transactions transactions,
       Inbox inbox,
+      Declaration declaration,
       Handler handler,
       BatchPolicy policy,
       WorkerLog log,
@@ -52,7 +53,9 @@ final class WorkerLoop implements Runnable {
       current = batch;
       var outcome = step(batch);
       current = null;
-      if (outcome != Outcome.OUTAGE) {
+      if (outcome == Outcome.OUTAGE) {
+        shared.declaration().repeat();
+      } else {
         log.available();
       }
       wait =
@@ -85,6 +88,7 @@ final class WorkerLoop implements Runnable {
 
   private Outcome step(Batch batch) {
     try {
+      shared.declaration().runIfDue(shared.transactions(), log);
       shared
           .transactions()
           .run(connection -> {

@@ -1,13 +1,18 @@
 package dev.inorder.spring;
 
+import java.util.Map;
+import java.util.function.Supplier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Down while a subscription cannot take events, with the health classes of Spring Boot 4. */
-record Boot4Health(HandlerWorkers workers) implements HealthIndicator {
+/**
+ * Down while a subscription cannot take events or the embedded node is not ready, with the health
+ * classes of Spring Boot 4.
+ */
+record Boot4Health(Supplier<Map<String, String>> parts) implements HealthIndicator {
   @Override
   public Health health() {
-    var states = workers.states();
+    var states = parts.get();
     boolean isUp = states.values().stream().allMatch(HandlerWorkers.RUNNING::equals);
     return (isUp ? Health.up() : Health.down()).withDetails(states).build();
   }

@@ -177,10 +177,12 @@ final class HandlerScanner {
       var handler = new HandlerMethod(bean, type, method, mapper);
       transactions.requireJoining(handler, method, type);
       subscriptions
-          .computeIfAbsent(
-              Objects.requireNonNullElse(root.resolveEmbeddedValue(annotation.subscription()), ""),
-              Subscription::new)
-          .add(handler, annotation.kinds());
+          .computeIfAbsent(resolve(annotation.subscription()), Subscription::new)
+          .add(handler, annotation, this::resolve);
     }
+  }
+
+  private String resolve(String text) {
+    return Objects.requireNonNullElse(root.resolveEmbeddedValue(text), "");
   }
 }

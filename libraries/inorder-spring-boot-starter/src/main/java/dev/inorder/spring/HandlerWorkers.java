@@ -3,6 +3,7 @@ package dev.inorder.spring;
 import dev.inorder.client.Worker;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.beans.factory.ObjectProvider;
@@ -48,6 +49,8 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                         name,
                         new TracedHandler(name, transactions.isolate(subscription), registry))
                     .schema(properties.inbox().schema())
+                    .subscribe(
+                        settings.declare() ? subscription.kinds() : List.of(), subscription.from())
                     .concurrency(settings.concurrency())
                     .batchSize(settings.batchSize())
                     .pollInterval(settings.pollInterval())
@@ -55,6 +58,8 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                     .stuckAfter(settings.stuckAfter())
                     .logger(new CommonsLogger(Worker.class))
                     .listener(metrics.listener(name))));
+    // Before an embedded node applies an event of a new kind, and before a request appends one.
+    builders.values().forEach(Worker.Builder::declare);
   }
 
   @Override

@@ -1,7 +1,10 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.Outbox;
+import dev.inorder.spring.internal.NodeHealth;
 import io.micrometer.observation.ObservationRegistry;
+import java.util.Map;
+import java.util.TreeMap;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -77,13 +80,22 @@ public final class InorderAutoConfiguration {
         : Metrics.NONE;
   }
 
+  /** The node's key has a space, so that no subscription can have it. */
+  private static Map<String, String> states(
+      HandlerWorkers workers, ObjectProvider<NodeHealth> node) {
+    var states = new TreeMap<>(workers.states());
+    node.ifAvailable(
+        each -> states.put("embedded node", each.fault().orElse(HandlerWorkers.RUNNING)));
+    return states;
+  }
+
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
   @ConditionalOnProperty(name = HEALTH_ENABLED, matchIfMissing = true)
   static class OnBoot3 {
     @Bean
-    Boot3Health inorderHealthIndicator(HandlerWorkers workers) {
-      return new Boot3Health(workers);
+    Boot3Health inorderHealthIndicator(HandlerWorkers workers, ObjectProvider<NodeHealth> node) {
+      return new Boot3Health(() -> states(workers, node));
     }
   }
 
@@ -92,8 +104,8 @@ public final class InorderAutoConfiguration {
   @ConditionalOnProperty(name = HEALTH_ENABLED, matchIfMissing = true)
   static class OnBoot4 {
     @Bean
-    Boot4Health inorderHealthIndicator(HandlerWorkers workers) {
-      return new Boot4Health(workers);
+    Boot4Health inorderHealthIndicator(HandlerWorkers workers, ObjectProvider<NodeHealth> node) {
+      return new Boot4Health(() -> states(workers, node));
     }
   }
 }

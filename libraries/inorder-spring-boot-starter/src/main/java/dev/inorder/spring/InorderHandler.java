@@ -1,5 +1,6 @@
 package dev.inorder.spring;
 
+import dev.inorder.client.Worker;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -31,7 +32,9 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface InorderHandler {
   /**
-   * The name of a subscription that is defined at the consumer; may be a <code>${property}</code>.
+   * The subscription's name; may be a <code>${property}</code>. At the start, the subscription is
+   * created with the kinds of its methods, or gains the new ones. One that is defined at the
+   * consumer is left as it is.
    */
   String subscription();
 
@@ -41,4 +44,19 @@ public @interface InorderHandler {
    * and in the subscription.
    */
   String[] kinds() default "*";
+
+  /**
+   * Limits the method to events from these upstreams; each may be a <code>${property}</code>. Among
+   * the methods of the most specific kind, one that names the event's source wins, and then one
+   * that names its schema. An event that fits none of them fails.
+   */
+  String[] source() default {};
+
+  /** Limits the method to these versions of the payload's schema; see {@link #source}. */
+  int[] schema() default {};
+
+  /**
+   * Where the subscription starts if it is created. It starts now if any of its methods says so.
+   */
+  Worker.From from() default Worker.From.BEGINNING;
 }

@@ -1,13 +1,39 @@
 package dev.inorder.spring;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** The properties under {@code inorder}. */
 @ConfigurationProperties("inorder")
 record InorderProperties(
-    @DefaultValue Outbox outbox, @DefaultValue Inbox inbox, @DefaultValue Handlers handlers) {
+    @DefaultValue Outbox outbox,
+    @DefaultValue Inbox inbox,
+    @DefaultValue Schemas schemas,
+    @DefaultValue Handlers handlers) {
+  InorderProperties {
+    outbox = new Outbox(schema("outbox", outbox.schema(), schemas.outbox()));
+    inbox = new Inbox(schema("inbox", inbox.schema(), schemas.inbox()));
+  }
+
+  private static String schema(String box, String own, @Nullable String ofNode) {
+    if (ofNode != null && !own.equals(box) && !own.equals(ofNode)) {
+      throw new IllegalArgumentException(
+          "inorder.%s.schema is %s, but inorder.schemas.%1$s is %s; set only one of them"
+              .formatted(box, own, ofNode));
+    }
+    return ofNode == null ? own : ofNode;
+  }
+
+  /**
+   * The schemas, by their keys in a node's file.
+   *
+   * @param outbox Same as inorder.outbox.schema.
+   * @param inbox Same as inorder.inbox.schema.
+   */
+  record Schemas(@Nullable String outbox, @Nullable String inbox) {}
+
   /**
    * Appending.
    *
@@ -26,6 +52,7 @@ record InorderProperties(
    * The worker of each subscription.
    *
    * @param enabled Whether this instance runs its handler methods.
+   * @param declare Whether handler methods create their subscriptions and add their kinds to them.
    * @param concurrency Threads per subscription, 1 to 256. Each uses a pooled connection.
    * @param batchSize Limit of events in one transaction, 1 to 1000.
    * @param pollInterval Longest wait between two polls while idle.
@@ -34,6 +61,7 @@ record InorderProperties(
    */
   record Handlers(
       @DefaultValue("true") boolean enabled,
+      @DefaultValue("true") boolean declare,
       @DefaultValue("1") int concurrency,
       @DefaultValue("100") int batchSize,
       @DefaultValue("100ms") Duration pollInterval,

@@ -2,23 +2,45 @@ package dev.inorder.spring;
 
 import dev.inorder.client.Handler;
 import dev.inorder.client.ReceivedEvent;
+import dev.inorder.client.Worker;
 import dev.inorder.event.Kind;
 import java.sql.Connection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Routes the events of one subscription to its handler methods. */
 final class Subscription implements Handler {
+  private static final String ANY_SOURCE = "";
+  private static final int ANY_SCHEMA = 0;
+
   private final String name;
-  private final Map<String, HandlerMethod> methods = new TreeMap<>();
+  private final Map<String, Map<Selector, HandlerMethod>> methods = new TreeMap<>();
+  private Worker.From from = Worker.From.BEGINNING;
+
+  /** Which events of a kind a method gets. */
+  private record Selector(String source, int schema) {
+    @Override
+    public String toString() {
+      return (source.equals(ANY_SOURCE) ? "any source" : "source " + source)
+          + (schema == ANY_SCHEMA ? " with any schema" : " with schema " + schema);
+    }
+  }
 
   Subscription(String name) {
     this.name = name;
   }
 
-  void add(HandlerMethod method, String[] kinds) {
-    method.require(kinds.length > 0, "must name at least one kind");
-    for (var kind : kinds) {
+  /** Adds a method. The operator resolves the placeholders in its annotation. */
+  void add(HandlerMethod method, InorderHandler annotation, UnaryOperator<String> resolve) {
+    method.require(annotation.kinds().length > 0, "must name at least one kind");
+    var selectors = selectors(method, annotation, resolve);
+    for (var kind : annotation.kinds()) {
       method.require(
           kind.equals("*") || Kind.parse(kind.replaceFirst("\\.\\*$", ".any")).isPresent(),
           "has the invalid kind \"%s\"; use a kind like order.placed, a prefix like order.*, or *"
@@ -26,11 +48,45 @@ final class Subscription implements Handler {
       method.require(
           Kind.parse(kind).filter(Kind::isBase).isEmpty(),
           "has the kind \"%s\", which is never handed to a subscription".formatted(kind));
-      var other = methods.put(kind, method);
-      method.require(
-          other == null,
-          "handles %s of subscription %s, but so does %s".formatted(kind, name, other));
+      for (var selector : selectors) {
+        var other = methods.computeIfAbsent(kind, k -> new LinkedHashMap<>()).put(selector, method);
+        method.require(
+            other == null,
+            "handles %s of subscription %s, but so does %s, for %s"
+                .formatted(kind, name, other, selector));
+      }
     }
+    if (annotation.from() == Worker.From.NOW) {
+      from = Worker.From.NOW;
+    }
+  }
+
+  private static List<Selector> selectors(
+      HandlerMethod method, InorderHandler annotation, UnaryOperator<String> resolve) {
+    var sources = Stream.of(annotation.source()).map(resolve).toList();
+    var schemas = IntStream.of(annotation.schema()).boxed().toList();
+    for (var source : sources) {
+      method.require(
+          source.matches("[a-z0-9][a-z0-9_-]{0,39}"),
+          "has the invalid source \"%s\"; use an upstream's name or a producer's ID, in lower case"
+              .formatted(source));
+    }
+    method.require(
+        schemas.stream().allMatch(schema -> schema > 0), "must name schema versions from 1");
+    return (sources.isEmpty() ? List.of(ANY_SOURCE) : sources)
+        .stream()
+            .flatMap(source ->
+                (schemas.isEmpty() ? List.of(ANY_SCHEMA) : schemas)
+                    .stream().map(schema -> new Selector(source, schema)))
+            .toList();
+  }
+
+  List<String> kinds() {
+    return List.copyOf(methods.keySet());
+  }
+
+  Worker.From from() {
+    return from;
   }
 
   boolean hasWildcard() {
@@ -39,19 +95,36 @@ final class Subscription implements Handler {
 
   @Override
   public void handle(Connection connection, ReceivedEvent event) throws Exception {
-    var kind = event.kind();
-    var method = methods.get(kind);
+    var ofKind = methodsOf(event.kind());
+    var source = Objects.requireNonNullElse(event.source(), ANY_SOURCE);
+    // A version that nobody expects must not end at the empty method of a wider kind.
+    Stream.of(source, ANY_SOURCE)
+        .flatMap(
+            each -> Stream.of(new Selector(each, event.schema()), new Selector(each, ANY_SCHEMA)))
+        .map(ofKind::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "No @InorderHandler method of subscription %s handles %s from source %s with schema %d, only from %s. Add one, which may be empty"
+                    .formatted(
+                        name, event.kind(), event.source(), event.schema(), ofKind.keySet())))
+        .call(event);
+  }
+
+  private Map<Selector, HandlerMethod> methodsOf(String kind) {
+    var found = methods.get(kind);
     // An erasure must not count as handled by a method that was written for other events.
     boolean matchesWildcards = Kind.parse(kind).filter(Kind::isReserved).isEmpty();
-    for (int dot = kind.length(); matchesWildcards && method == null && dot >= 0; ) {
+    for (int dot = kind.length(); matchesWildcards && found == null && dot >= 0; ) {
       dot = kind.lastIndexOf('.', dot - 1);
-      method = methods.get(kind.substring(0, dot + 1) + "*");
+      found = methods.get(kind.substring(0, dot + 1) + "*");
     }
-    if (method == null) {
+    if (found == null) {
       throw new IllegalStateException(
-          "No @InorderHandler method of subscription %s handles %s, only %s. Add one, which may be empty, or skip the event and narrow the subscription's kinds"
+          "No @InorderHandler method of subscription %s handles %s, only %s. Unless a newer replica has one, add one, which may be empty, or skip the event and narrow the subscription's kinds"
               .formatted(name, kind, methods.keySet()));
     }
-    method.call(event);
+    return found;
   }
 }

@@ -49,6 +49,27 @@ class HandlerValidationIT {
     void handle() {}
   }
 
+  static class DuplicateSchema {
+    @InorderHandler(
+        subscription = "s",
+        kinds = "a.b",
+        schema = {1, 2})
+    void old() {}
+
+    @InorderHandler(subscription = "s", kinds = "a.b", schema = 2)
+    void current() {}
+  }
+
+  static class BadSource {
+    @InorderHandler(subscription = "s", source = "Orders")
+    void handle() {}
+  }
+
+  static class BadSchema {
+    @InorderHandler(subscription = "s", schema = 0)
+    void handle() {}
+  }
+
   static class Returning {
     @InorderHandler(subscription = "s")
     int handle() {
@@ -163,6 +184,9 @@ class HandlerValidationIT {
     return Stream.of(
         Arguments.of(
             Duplicate.class, "Duplicate.handle handles a.b of subscription s, but so does"),
+        Arguments.of(DuplicateSchema.class, "for any source with schema 2"),
+        Arguments.of(BadSource.class, "invalid source \"Orders\""),
+        Arguments.of(BadSchema.class, "schema versions from 1"),
         Arguments.of(Returning.class, "Returning.handle must return void"),
         Arguments.of(Swapped.class, "both in this order"),
         Arguments.of(Primitive.class, "cannot receive a JSON object as long"),

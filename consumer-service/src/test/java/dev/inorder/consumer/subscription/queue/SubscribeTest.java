@@ -1,0 +1,205 @@
+package dev.inorder.consumer.subscription.queue;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.inorder.consumer.subscription.DefinitionReader;
+import dev.inorder.fixtures.HostileSession;
+import dev.inorder.storage.service.AuditTable;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/** The function {@code subscribe}. */
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class SubscribeTest extends TakeFixture {
+  @SuppressWarnings("NullAway.Init")
+  private Connection app;
+
+  @BeforeEach
+  void grantSubscribe() throws SQLException {
+    consumer.tables().change("GRANT EXECUTE ON FUNCTION subscribe TO %s_worker".formatted(schema));
+    app = worker();
+  }
+
+  @Test
+  void newSubscriptionGetsTheHistoryOfItsKinds() throws SQLException {
+    apply(logged("A", 1), event("A", 2, "log.other", "{}"));
+    HostileSession.changeSettings(app);
+
+    assertThat(declare("'mail', '{log.noted}'")).isEqualTo("created");
+
+    assertQueued("mail", "A1");
+    assertThat(declare("'mail', '{log.noted}'")).isEqualTo("unchanged");
+  }
+
+  @Test
+  void startNowLeavesOutTheHistoryOfEverySource() throws SQLException {
+    var other = "?source=" + OTHER_SOURCE;
+    applyTo("?source=" + SOURCE, logged("A", 1));
+    consumer.put("/sources/" + OTHER_SOURCE, "{}");
+    applyTo(other, logged("B", 1), logged("B", 2));
+
+    declare("'mail', '{*}', 'now'");
+    applyTo("?source=" + SOURCE, logged("A", 2));
+    applyTo(other, logged("B", 3));
+
+    assertQueued("mail", "A2", "B3");
+  }
+
+  @Test
+  void olderReplicaDoesNotRemoveANewKind() throws SQLException {
+    declare("'mail', '{log.noted}'");
+
+    assertThat(declare("'mail', '{log.noted,log.other,log.@erased}'")).isEqualTo("updated");
+    assertThat(declare("'mail', '{log.noted}'")).isEqualTo("unchanged");
+    apply(event("A", 1, "log.other", "{}"));
+
+    assertQueued("mail", "A1");
+    assertThat(kinds("mail")).isEqualTo("[\"log.noted\",\"log.@erased\",\"log.other\"]");
+  }
+
+  @Test
+  void replicasThatStartAtOnceKeepAllKindsAndTheAuditChain() throws Exception {
+    try (var threads = Executors.newCachedThreadPool()) {
+      List<Future<String>> calls = new ArrayList<>();
+      for (int i = 0; i < 6; i++) {
+        var replica = worker();
+        var arguments = "'mail%d', '{log.k%d}'".formatted(i % 2, i);
+        calls.add(threads.submit(() -> declare(replica, arguments)));
+      }
+      for (var call : calls) {
+        assertThat(call.get()).isIn("created", "updated");
+      }
+    }
+
+    assertThat(kinds("mail0")).contains("log.k0", "log.k2", "log.k4");
+    assertThat(kinds("mail1")).contains("log.k1", "log.k3", "log.k5");
+    var entries = consumer.tables().rows("SELECT entry FROM audit ORDER BY position");
+    assertThat(consumer.tables().rows("SELECT digest FROM audit ORDER BY position"))
+        .last()
+        .isEqualTo(entries.stream().reduce("", AuditTable::chained));
+  }
+
+  @Test
+  void subscriptionFromHttpIsKeptWithAWarning() throws SQLException {
+    subscribe("stock", "\"kinds\":[\"log.noted\"]");
+
+    try (var statement = app.createStatement();
+        var row =
+            statement.executeQuery(
+                "SELECT %s.subscribe('stock', '{*,log.noted,log.other}')".formatted(schema))) {
+      assertThat(row.next() ? row.getString(1) : "").isEqualTo("kept");
+      assertThat((Throwable) statement.getWarnings())
+          .hasMessageContaining("does not get [\"log.other\"]");
+    }
+    app.commit();
+    assertThat(kinds("stock")).isEqualTo("[\"log.noted\"]");
+  }
+
+  @Test
+  void narrowedOrRenamedSubscriptionStillGainsKindsUntilAFileTakesItOver() throws Exception {
+    declare("'mail', '{log.noted,log.old}'");
+    subscribe("mail", "\"kinds\":[\"log.noted\"],\"from\":\"beginning\"");
+    subscribe("post", "\"kinds\":[\"log.noted\"],\"from\":{\"subscription\":\"mail\"}");
+
+    assertThat(declare("'post', '{log.other}'")).isEqualTo("updated");
+
+    var file =
+        Files.writeString(folder.resolve("s.yaml"), "post: {kinds: [log.noted], from: beginning}");
+    settings.put("CONSUMER_SUBSCRIPTIONS", file.toString());
+    restart();
+    assertThat(declare("'post', '{log.other}'")).isEqualTo("kept");
+  }
+
+  @Test
+  void deletedSubscriptionComesBackPaused() throws SQLException {
+    apply(logged("A", 1));
+    declare("'mail', '{*}'");
+    consumer.delete("/subscriptions/mail");
+
+    assertThat(declare("'mail', '{*}'")).isEqualTo("created");
+
+    assertQueued("mail", "A1");
+    assertThat(query(app, "SELECT flow_id FROM $.take('mail')")).isEmpty();
+    app.commit();
+    assertThat(status("mail").toString()).contains("it was deleted");
+    consumer.post("/subscriptions/mail/resume", BY);
+    assertThat(query(app, "SELECT flow_id FROM $.take('mail')")).containsExactly("A");
+  }
+
+  @Test
+  void grantOnTakeIsNotEnough() {
+    consumer.tables().change("REVOKE ALL ON FUNCTION subscribe FROM %s_worker".formatted(schema));
+
+    assertRaises(() -> declare("'mail', '{*}'"), "42501", "subscribe");
+  }
+
+  @Test
+  void acceptsExactlyTheKindsThatTheConsumerCanRead() throws SQLException {
+    var kinds =
+        new ArrayList<>(
+            List.of(
+                "* ** .* a.* a..* a.b.* a.b* a* a. a.. .a a.b a.b.c a:b.c _a.b A-1._ a.@erased a.b.@erased a.@base @base @erased *.@erased a.@x reserved released placed ä.b"
+                    .split(" ")));
+    for (var suffix : List.of(".b", ".*", ".@erased")) {
+      IntStream.range(119, 129).forEach(length -> kinds.add("a".repeat(length) + suffix));
+    }
+    for (var kind : kinds) {
+      var json = "{\"kinds\":[\"%s\"]}".formatted(kind);
+      var call = "SELECT $.subscribe('mail', ARRAY['%s'])".formatted(kind);
+      assertThat(catchThrowable(() -> query(app, call)) == null)
+          .as(kind)
+          .isEqualTo(catchThrowable(() -> DefinitionReader.read("mail", json)) == null);
+      app.rollback();
+    }
+  }
+
+  @Test
+  void invalidArgumentsAreRefused() throws SQLException {
+    var hundred = IntStream.range(0, 100).mapToObj("a.k%d"::formatted).collect(joining(","));
+    declare("'full', '{%s}'".formatted(hundred));
+    var refusals =
+        Map.of(
+            "'my mail', '{*}'", "name must be",
+            "NULL, '{*}'", "name must be",
+            "'mail', '{}'", "would have 0 kinds",
+            "'mail', NULL", "would have 0 kinds",
+            "'full', '{NULL}'", "must be a kind",
+            "'full', '{a.more}'", "would have 101 kinds",
+            "'mail', '{*}', 'later'", "beginning or now");
+    for (var refusal : refusals.entrySet()) {
+      assertRaises(() -> declare(refusal.getKey()), "22023", refusal.getValue());
+      app.rollback();
+    }
+  }
+
+  private String declare(String arguments) throws SQLException {
+    return declare(app, arguments);
+  }
+
+  private String declare(Connection connection, String arguments) throws SQLException {
+    var result = query(connection, "SELECT $.subscribe(%s)".formatted(arguments)).getFirst();
+    connection.commit();
+    return result;
+  }
+
+  private String kinds(String name) {
+    return status(name).path("kinds").toString();
+  }
+
+  private void assertQueued(String name, String... events) {
+    var peek = "SELECT flow_id || seq FROM peek('%s')".formatted(name);
+    eventually(() -> assertThat(consumer.tables().rows(peek)).containsExactlyInAnyOrder(events));
+  }
+}

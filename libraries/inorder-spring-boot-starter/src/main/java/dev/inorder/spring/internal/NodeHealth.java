@@ -1,0 +1,9 @@
+package dev.inorder.spring.internal;
+
+import java.util.Optional;
+
+/** The embedded node's part of the health indicator. */
+public interface NodeHealth {
+  /** Why the node is not ready, if it is not. */
+  Optional<String> fault();
+}
