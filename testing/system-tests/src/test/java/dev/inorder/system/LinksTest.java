@@ -23,7 +23,9 @@ class LinksTest {
     try (var top = Files.list(StackTest.HOME);
         var docs = Files.walk(StackTest.HOME.resolve("docs"))) {
       return Stream.concat(
-          Stream.concat(top, docs), Stream.of(StackTest.HOME.resolve("examples/README.md")))
+          Stream.concat(top, docs),
+          Stream.of("examples", "examples/kubernetes")
+              .map(folder -> StackTest.HOME.resolve(folder + "/README.md")))
           .filter(file -> file.toString().endsWith(".md"))
           .toList()
           .stream();

@@ -1,0 +1,6 @@
+type: payment
+initial: due
+states:
+  due:      { on: { received: received } }
+  received: { on: { refunded: refunded } }
+  refunded: { final: true }
