@@ -10,6 +10,7 @@ import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
+import dev.inorder.flowtypes.retention.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.Settings;
@@ -88,7 +89,7 @@ public record ConsumerSettings(
         subscriptions,
         WebhookHosts.fromSetting(settings),
         upstreams,
-        settings.retention("CONSUMER_RETENTION"));
+        RetentionSetting.read(settings, "CONSUMER_RETENTION"));
   }
 
   private static int limit(Settings settings, String name, int otherwise) {

@@ -10,6 +10,7 @@ import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.flowtypes.FlowFile;
+import dev.inorder.flowtypes.retention.RetentionSetting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.nodefile.NodeFile;
@@ -135,8 +136,10 @@ class NodeSettingsTest {
     var variables =
         read("name: a\nretention: " + typed, Map.of("CONSUMER_RETENTION", "1h")).variables();
 
-    assertThat(variables.all().retention("PRODUCER_RETENTION").orElse(null)).isEqualTo(meant);
-    assertThat(variables.all().retention("CONSUMER_RETENTION")).contains(Duration.ofHours(1));
+    assertThat(RetentionSetting.read(variables.all(), "PRODUCER_RETENTION").orElse(null))
+        .isEqualTo(meant);
+    assertThat(RetentionSetting.read(variables.all(), "CONSUMER_RETENTION"))
+        .contains(Duration.ofHours(1));
   }
 
   @Test

@@ -54,6 +54,7 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archiving;
 import dev.inorder.storage.service.DatabaseGauges;
 import dev.inorder.storage.service.OwnNameTable;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,7 @@ public final class ProducerService implements AutoCloseable {
   private final Readers readers;
   private final FeedRoutes feed;
   private final ProducerDeletion deletion;
+  private final ProducerTimeouts timeouts;
   private final HttpServer server;
   private final Optional<Archiving> archiving;
   private final Optional<OtherProcesses> others;
@@ -102,9 +104,16 @@ public final class ProducerService implements AutoCloseable {
       ProducerEngine engine, ProducerSettings settings, InstantSource clock, KitTelemetry kit) {
     this.clock = clock;
     database = engine.database();
+    timeouts = new ProducerTimeouts(engine, clock, kit);
     types =
         new SqlFlowTypes(
-            database, LateSchemas.REFUSE, clock, outcome -> kit.log().info(outcome.detail()));
+            database,
+            LateSchemas.REFUSE,
+            clock,
+            outcome -> {
+              kit.log().info(outcome.detail());
+              timeouts.wake();
+            });
     FlowFiles.register(settings.flowTypes(), types, kit.log()::warn);
 
     outbox = new SqlOutbox(database);
@@ -156,6 +165,7 @@ public final class ProducerService implements AutoCloseable {
       throw e;
     }
     deletion.loop().start();
+    timeouts.start(afterCommit, this::isComparedSince);
     archiving =
         settings
             .age()
@@ -166,6 +176,12 @@ public final class ProducerService implements AutoCloseable {
             .map(activity ->
                 new OtherProcesses(
                     activity, () -> refresh(fetching), recovery, watches, telemetry::failed));
+  }
+
+  /** Whether the relay's consumer and every reader have shown what they have of this database. */
+  private boolean isComparedSince(Instant start) {
+    return (!hasRelay || recovery.isCompared())
+        && readers.all().stream().allMatch(reader -> reader.progress().seenAt().isAfter(start));
   }
 
   /** Takes up what other processes, and applications in SQL, have written. */
@@ -277,6 +293,7 @@ public final class ProducerService implements AutoCloseable {
 
   @Override
   public void close() {
+    timeouts.close();
     afterCommit.close();
     timeline.close();
     server.close();

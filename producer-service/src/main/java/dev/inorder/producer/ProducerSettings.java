@@ -2,6 +2,7 @@ package dev.inorder.producer;
 
 import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
+import dev.inorder.flowtypes.retention.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.ServiceName;
@@ -64,6 +65,6 @@ public record ProducerSettings(
         FlowFiles.fromSetting(settings, "PRODUCER_FLOWS"),
         ServiceName.read(settings, "PRODUCER_NAME"),
         settings.choice("PRODUCER_RELAY", Relay.ON) == Relay.ON,
-        settings.retention("PRODUCER_RETENTION"));
+        RetentionSetting.read(settings, "PRODUCER_RETENTION"));
   }
 }

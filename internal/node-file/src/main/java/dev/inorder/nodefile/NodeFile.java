@@ -2,12 +2,12 @@ package dev.inorder.nodefile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.kit.service.Durations;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
+import dev.inorder.types.internal.Durations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

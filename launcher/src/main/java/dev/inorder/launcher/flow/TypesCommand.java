@@ -157,11 +157,24 @@ public @Command(
       var item = items.addObject().put("type", type.name());
       item.set("producer", register(type, "producer", servers.producer()));
       if (servers.feed().hasRelay()) {
-        item.set("consumer", register(type, "consumer", servers.consumer()));
+        item.set("consumer", registerAtConsumer(type));
       }
     }
     output.print(json, List::of);
     return ExitCode.DONE;
+  }
+
+  /** Only the producer acts on timeouts, and an older consumer refuses the key. */
+  private JsonNode registerAtConsumer(FlowType type) {
+    try {
+      return register(type, "consumer", servers.consumer());
+    } catch (CommandFailed e) {
+      if (type.timeouts().isEmpty()
+          || e.problem().filter(problem -> problem.path("status").asInt() == 400).isEmpty()) {
+        throw e;
+      }
+      return register(type.withoutTimeouts(), "consumer", servers.consumer());
+    }
   }
 
   private JsonNode register(FlowType type, String service, Server server) {

@@ -27,6 +27,7 @@ import java.util.Set;
 /** Commits one consumer's events at a restored producer in batches, and notes the refusals. */
 final class Recommit {
   private static final Query ADVANCE = new Query("/flows/advance");
+  private static final String COMMITTED_AT = "committed_at";
   private static final int BATCH_EVENTS = 500;
   private static final int BATCH_BYTES = Limits.BATCH_BYTES / 4;
   private static final int REFUSALS_SHOWN = 10;
@@ -154,12 +155,23 @@ final class Recommit {
         noteRefusal(item, "the producer has another event at seq %d of its flow".formatted(fork));
       }
     }
+    sent.forEach(this::addCommitTime);
     var results = send(sent, ADVANCE.with("recovered", true));
     for (int i = 0; i < results.size(); i++) {
       count(sent.get(i), results.get(i));
     }
     batch.clear();
     batchBytes = 0;
+  }
+
+  /** A timeout counts from the first commit. Older producers have none, and refuse the member. */
+  private void addCommitTime(JsonNode item) {
+    var advance = (ObjectNode) item.path("event");
+    if (item.has(COMMITTED_AT)
+        && !isBase(advance)
+        && type(advance).filter(types::hasTimeouts).isPresent()) {
+      advance.set(COMMITTED_AT, item.get(COMMITTED_AT));
+    }
   }
 
   /** The producer's last seq of a flow. */

@@ -1,6 +1,7 @@
 package dev.inorder.launcher.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.recovery.InboxReplay.Holder;
@@ -12,10 +13,13 @@ import java.util.Set;
 
 /** Registers one consumer's flow types at a restored producer. */
 final class TypeCopy {
+  private static final String AFTER = "after";
+
   private final Server producer;
   private final Holder holder;
   private final Output output;
   private final Set<String> typesSeen = new HashSet<>();
+  private final Set<String> timed = new HashSet<>();
 
   TypeCopy(Server producer, Holder holder, Output output) {
     this.producer = producer;
@@ -31,8 +35,47 @@ final class TypeCopy {
       holder
           .consumer()
           .find(query.with("source", holder.reader().map(_ -> holder.source())))
-          .ifPresent(definition -> register(type, query, definition));
+          .ifPresent(definition -> {
+            producer.find(query).ifPresent(own -> keepTimeouts(type, own, definition));
+            register(type, query, definition);
+          });
+      producer
+          .find(query)
+          .filter(own -> own.path("states").valueStream().anyMatch(state -> state.has(AFTER)))
+          .ifPresent(_ -> timed.add(type));
     }
+  }
+
+  /** Whether a type that was copied has timeouts at the producer. */
+  boolean hasTimeouts(String type) {
+    return timed.contains(type);
+  }
+
+  /**
+   * Timeouts change freely, so the consumer's may be outdated. One is taken only together with its
+   * transition, which shows that it is newer than the producer's state.
+   */
+  private void keepTimeouts(String type, JsonNode own, JsonNode copy) {
+    for (var entry : copy.path("states").properties()) {
+      var state = own.path("states").path(entry.getKey());
+      if (entry.getValue() instanceof ObjectNode other
+          && !state.path(AFTER).equals(other.path(AFTER))
+          && (!other.has(AFTER) || allows(state, other.get(AFTER)))) {
+        if (other.remove(AFTER) != null) {
+          output.warn(
+              "the timeout of state %s of %s differs at %s, and the producer's definition stays in force; if it is outdated, run types register"
+                  .formatted(entry.getKey(), type, holder.title()));
+        }
+        if (allows(other, state.path(AFTER))) {
+          other.set(AFTER, state.get(AFTER));
+        }
+      }
+    }
+  }
+
+  /** Whether a state has the transition of a timeout. */
+  private static boolean allows(JsonNode state, JsonNode after) {
+    return after.valueStream().anyMatch(event -> state.path("on").has(event.asText()));
   }
 
   private void register(String type, Query query, JsonNode definition) {

@@ -1,11 +1,11 @@
 package dev.inorder.launcher.retention;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.kit.service.Durations;
 import dev.inorder.launcher.client.Servers;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
+import dev.inorder.types.internal.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -33,6 +33,7 @@ final class DefinitionReader {
   private final Element root;
   private final String type;
   private final Map<String, String> rules = new TreeMap<>();
+  private final List<FlowShape.Step> steps = new ArrayList<>();
 
   private DefinitionReader(Element root) {
     root.allowKeys("type", "initial", "states", "events", "projection");
@@ -91,7 +92,15 @@ final class DefinitionReader {
     var json = reader.canonical();
     var shape = reader.shape();
     var schemas = reader.schemas(root.with(JsonTrees.readNormalised(json)), shape);
-    return new FlowType(reader.type, json, shape, schemas, reader.merges(), reader.rules);
+    var timeouts = new TimeoutReader(reader.steps, schemas).read(root.get("states"));
+    return new FlowType(
+        reader.type,
+        timeouts.isEmpty() ? json : reader.canonical(),
+        shape,
+        schemas,
+        reader.merges(),
+        reader.rules,
+        timeouts);
   }
 
   private String canonical() {
@@ -114,9 +123,9 @@ final class DefinitionReader {
     if (isStream) {
       return FlowShape.STREAM;
     }
-    var steps = states.members().stream().flatMap(state -> steps(state).stream()).toList();
+    states.members().forEach(state -> steps.addAll(steps(state)));
     rules.put("initial state", state(initial));
-    requireReachable(initial.text(), steps);
+    requireReachable(initial.text());
     if (steps.isEmpty()) {
       throw initial.invalid("the initial state \"%s\" has no transition".formatted(initial.text()));
     }
@@ -124,7 +133,7 @@ final class DefinitionReader {
   }
 
   private List<FlowShape.Step> steps(Element state) {
-    state.allowKeys("on", "final");
+    state.allowKeys("on", "final", TimeoutReader.KEY);
     if (!STATE.matcher(state.key()).matches()) {
       throw state.invalid("a state's name must be 1 to 64 characters without control characters");
     }
@@ -138,14 +147,14 @@ final class DefinitionReader {
           "the final state \"%s\" cannot have transitions".formatted(state.key()));
     }
     rules.put("state " + state.key(), isFinal.node().asBoolean() ? "final" : "not final");
-    var steps =
+    var own =
         transitions.stream()
             .map(on -> new FlowShape.Step(state.key(), kind(on), state(on)))
             .toList();
-    steps.forEach(step ->
+    own.forEach(step ->
         rules.put(
             "transition %s from state %s".formatted(step.kind().name(), step.from()), step.to()));
-    return steps;
+    return own;
   }
 
   private String state(Element reference) {
@@ -170,7 +179,7 @@ final class DefinitionReader {
                     .formatted(event.key())));
   }
 
-  private void requireReachable(String initial, List<FlowShape.Step> steps) {
+  private void requireReachable(String initial) {
     Set<String> reached = new HashSet<>(Set.of(initial));
     for (var open = new ArrayDeque<>(reached); !open.isEmpty(); ) {
       var from = open.remove();

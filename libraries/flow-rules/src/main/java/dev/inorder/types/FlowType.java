@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 public final class FlowType {
   /** The reservation flow, whose kinds have no dot. It has no name and no definition. */
   public static final FlowType BUILT_IN =
-      new FlowType("", "", FlowShape.RESERVATION, Map.of(), false, Map.of());
+      new FlowType("", "", FlowShape.RESERVATION, Map.of(), false, Map.of(), Map.of());
 
   /** Bytes of a definition, both as written and as JSON with its aliases expanded. */
   public static final int DEFINITION_BYTES = Limits.BODY_BYTES;
@@ -42,7 +42,13 @@ public final class FlowType {
   /** Stands in for the type of a voided event if that is not registered. No event moves it. */
   public static final FlowType UNREGISTERED =
       new FlowType(
-          "", "", FlowShape.of(UNKNOWN_STATE.state(), List.of()), Map.of(), false, Map.of());
+          "",
+          "",
+          FlowShape.of(UNKNOWN_STATE.state(), List.of()),
+          Map.of(),
+          false,
+          Map.of(),
+          Map.of());
 
   /** Where a flow stands before its first event has fixed its type. */
   public static final Standing START = BUILT_IN.shape.start();
@@ -54,6 +60,7 @@ public final class FlowType {
   private final Map<Kind, SortedMap<Integer, PayloadSchema>> schemas;
   private final boolean merges;
   private final Map<String, String> rules;
+  private final Map<String, Timeout> timeouts;
 
   FlowType(
       String name,
@@ -61,7 +68,8 @@ public final class FlowType {
       FlowShape shape,
       Map<Kind, SortedMap<Integer, PayloadSchema>> schemas,
       boolean merges,
-      Map<String, String> rules) {
+      Map<String, String> rules,
+      Map<String, Timeout> timeouts) {
     this.name = name;
     this.json = json;
     this.digest = Digest.of(json).value();
@@ -69,6 +77,7 @@ public final class FlowType {
     this.schemas = schemas;
     this.merges = merges;
     this.rules = rules;
+    this.timeouts = Map.copyOf(timeouts);
   }
 
   /** The result of validating a payload. */
@@ -165,6 +174,21 @@ public final class FlowType {
 
   public FlowShape shape() {
     return shape;
+  }
+
+  /** The timeouts by state. */
+  public Map<String, Timeout> timeouts() {
+    return timeouts;
+  }
+
+  /** The same type as a version that does not know timeouts can read it. */
+  public FlowType withoutTimeouts() {
+    var tree = JsonTrees.read(json);
+    timeouts
+        .keySet()
+        .forEach(state ->
+            tree.withObjectProperty("states").withObjectProperty(state).remove(TimeoutReader.KEY));
+    return ofStored(JsonTrees.write(tree));
   }
 
   /** Whether the projection's data is the merge of the applied payloads. */

@@ -54,7 +54,8 @@ public record Registration(Result result, String detail) {
   }
 
   /**
-   * Decides on a change to a type with events, all of which must stay valid.
+   * Decides on a change to a type with events, all of which must stay valid. Timeouts have no
+   * bearing on that, so they may change freely.
    *
    * @param late the kinds that have events and get their first schema
    */
@@ -73,7 +74,10 @@ public record Registration(Result result, String detail) {
                   lost.stream()
                       .map(Map.Entry::getKey)
                       .map(rule ->
-                          next.rules().containsKey(rule) ? "more properties in " + rule : rule)));
+                          next.rules().containsKey(rule) ? "more properties in " + rule : rule))
+              + (stored.timeouts().equals(next.timeouts())
+                  ? ""
+                  : "; its timeouts are kept too, so to change them leave the rest in the file"));
     }
     var narrowed =
         late.stream()

@@ -38,6 +38,7 @@ public final class ProducerJson {
   /** A flow with its ledgers. */
   public static ObjectNode report(FlowReport report) {
     var body = flow(report.flow());
+    report.flow().dueAt().ifPresent(at -> body.put("due_at", Timestamp.of(at)));
     body.set("ledgers", ledgers(report.ledgers()));
     body.set("delivery", delivery(report));
     body.set("processing", processing(report));

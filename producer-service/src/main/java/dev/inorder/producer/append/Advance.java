@@ -5,6 +5,7 @@ import dev.inorder.event.EventReader;
 import dev.inorder.event.Fault;
 import dev.inorder.event.TraceParent;
 import dev.inorder.types.FlowType;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,9 +16,21 @@ import java.util.Optional;
  * @param type the definition that the payload was validated against
  * @param amount what the validation found in the payload
  * @param trace where the caller stands in a trace, if it said so
+ * @param committedAt when a recovered event was first committed, if that is known
  */
 public record Advance(
-    Event event, Placement placement, FlowType type, long amount, Optional<TraceParent> trace) {
+    Event event,
+    Placement placement,
+    FlowType type,
+    long amount,
+    Optional<TraceParent> trace,
+    Optional<Instant> committedAt) {
+  /** A request for a new event. */
+  public Advance(
+      Event event, Placement placement, FlowType type, long amount, Optional<TraceParent> trace) {
+    this(event, placement, type, amount, trace, Optional.empty());
+  }
+
   /** Which seq the event gets. */
   public enum Placement {
     /** Its own, which is one more than the caller's expected_seq. */
@@ -28,11 +41,11 @@ public record Advance(
   }
 
   public Advance withTrace(Optional<TraceParent> other) {
-    return new Advance(event, placement, type, amount, other);
+    return new Advance(event, placement, type, amount, other, committedAt);
   }
 
   Advance withType(FlowType other) {
-    return new Advance(event, placement, other, amount, trace);
+    return new Advance(event, placement, other, amount, trace, committedAt);
   }
 
   boolean isRetryOf(Event recorded) {

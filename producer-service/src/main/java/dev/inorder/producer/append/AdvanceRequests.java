@@ -13,9 +13,11 @@ import dev.inorder.event.Limits;
 import dev.inorder.event.StrictJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.JsonRequests;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.append.HttpAdvanceFields.Said;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,9 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
       Set.of("event_id", "expected_seq", "kind", "schema", "payload");
   private static final Set<String> FIELDS_OF_ONE_OF_MANY =
       Set.of("flow_id", "event_id", "expected_seq", "kind", "schema", "payload");
+  private static final String COMMITTED_AT = "committed_at";
+  private static final Set<String> FIELDS_OF_RECOVERED =
+      Set.of("flow_id", "event_id", "expected_seq", "kind", "schema", "payload", COMMITTED_AT);
   private static final String EXPECTED_SEQ_RULE = "must be an integer from 0 to 9007199254740990";
   private static final int DEFAULT_SCHEMA = 1;
 
@@ -72,7 +77,8 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
 
   /** Reads one of many advances, each of which names its flow. */
   Reading read(Json value, HttpAdvanceFields beside) {
-    var fields = Fields.of(value, FIELDS_OF_ONE_OF_MANY);
+    var fields =
+        Fields.of(value, schemas == Schemas.IGNORE ? FIELDS_OF_RECOVERED : FIELDS_OF_ONE_OF_MANY);
     return advance(fields.flowId("flow_id"), beside, fields)
         .<Reading>map(Reading.Read::new)
         .orElseGet(() -> new Reading.NotAnAdvance(BuiltInFlow.faultsWithHint(fields)));
@@ -107,6 +113,10 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
             .flatMap(known ->
                 schema.flatMap(
                     version -> payload.flatMap(data -> validate(fields, known, version, data))));
+    var committedAt =
+        schemas == Schemas.IGNORE && fields.has(COMMITTED_AT)
+            ? fields.spelled(COMMITTED_AT, "must be a time in RFC 3339", Timestamp::parse)
+            : Optional.<Instant>empty();
     if (!fields.faults().isEmpty()) {
       return Optional.empty();
     }
@@ -121,7 +131,8 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
     return switch (reading) {
       case EventReader.Reading.Read(var event) ->
           valid.map(checked ->
-              new Advance(event, placement, checked.type, checked.amount, beside.trace()));
+              new Advance(
+                  event, placement, checked.type, checked.amount, beside.trace(), committedAt));
       case EventReader.Reading.NotAnEvent(var faults) -> {
         faults.forEach(fields::fault);
         yield Optional.empty();

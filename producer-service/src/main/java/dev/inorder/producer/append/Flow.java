@@ -14,6 +14,8 @@ import dev.inorder.producer.append.AdvanceOutcome.Existing;
 import dev.inorder.producer.append.AdvanceOutcome.InvalidTransition;
 import dev.inorder.producer.append.AdvanceOutcome.Stale;
 import dev.inorder.types.FlowType;
+import dev.inorder.types.Timeout;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,8 +25,24 @@ import java.util.Optional;
  * @param seq the number of its steps so far; 0 for a flow that does not exist yet
  * @param history what these steps were
  * @param type as {@link Kind#type}; empty before the first step
+ * @param dueAt when the timeout of its state is due, if one is running
  */
-public record Flow(FlowId id, long seq, Standing standing, History history, Optional<String> type) {
+public record Flow(
+    FlowId id,
+    long seq,
+    Standing standing,
+    History history,
+    Optional<String> type,
+    Optional<Instant> dueAt) {
+  /** A flow without a running timeout. */
+  public Flow(FlowId id, long seq, Standing standing, History history, Optional<String> type) {
+    this(id, seq, standing, history, type, Optional.empty());
+  }
+
+  public Flow withDueAt(Optional<Instant> other) {
+    return new Flow(id, seq, standing, history, type, other);
+  }
+
   /** A flow before its first step. */
   public static Flow unknown(FlowId id) {
     return new Flow(id, 0, FlowType.START, History.START, Optional.empty());
@@ -65,6 +83,11 @@ public record Flow(FlowId id, long seq, Standing standing, History history, Opti
     return faults.isEmpty()
         ? decide(request.withType(stored.orElseThrow()), recorded, room)
         : new AdvanceOutcome.Invalid(faults);
+  }
+
+  /** The timeout of its state. A definition may lose it while the flow still has a due time. */
+  public Optional<Timeout> timeoutIn(FlowType rules) {
+    return Optional.ofNullable(rules.timeouts().get(standing.state()));
   }
 
   private AdvanceOutcome step(Advance request, Event event) {

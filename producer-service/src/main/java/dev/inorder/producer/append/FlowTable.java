@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 /** The table {@code flow}. */
 public final class FlowTable {
   private static final String SELECT =
-      "SELECT flow_id, seq, state, amount, history, type FROM flow";
+      "SELECT flow_id, seq, state, amount, history, type, due_at FROM flow";
   private static final String FIND = SELECT + " WHERE flow_id = ?";
   private static final String LIST = SELECT + " WHERE flow_id > ? ORDER BY flow_id LIMIT ?";
   private static final String LIST_IN_STATE =
@@ -39,18 +39,18 @@ public final class FlowTable {
   private static final Sql MOVE =
       new Sql(
           """
-          INSERT INTO flow (flow_id, seq, state, amount, history, type) VALUES (?, ?, ?, ?, ?, ?)
+          INSERT INTO flow (flow_id, seq, state, amount, history, type, due_at) VALUES (?, ?, ?, ?, ?, ?, ?)
           ON CONFLICT (flow_id) DO UPDATE
-          SET seq = excluded.seq, state = excluded.state, history = excluded.history
+          SET seq = excluded.seq, state = excluded.state, history = excluded.history, due_at = excluded.due_at
           WHERE flow.seq <= ?\
           """,
           """
           WITH changed AS (
-            INSERT INTO flow_state (flow_id, seq, state, amount, history, type)
+            INSERT INTO flow_state (flow_id, seq, state, amount, history, type, due_at)
             SELECT * FROM unnest(
-              ?1::text[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::text[], ?6::text[])
+              ?1::text[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::text[], ?6::text[], ?7::text[]::bigint[])
             ON CONFLICT (flow_id) DO UPDATE
-            SET seq = excluded.seq, state = excluded.state, history = excluded.history
+            SET seq = excluded.seq, state = excluded.state, history = excluded.history, due_at = excluded.due_at
             RETURNING 1
           )\
           """);
@@ -188,15 +188,18 @@ public final class FlowTable {
         standing.amount(),
         flow.history().digest(),
         flow.type(),
+        flow.dueAt().map(Instant::toEpochMilli),
         fromSeq);
   }
 
-  static Flow flow(Row row) {
+  /** Reads the columns flow_id, seq, state, amount, history, type and due_at. */
+  public static Flow flow(Row row) {
     return new Flow(
         new FlowId(row.text(1)),
         row.integer(2),
         new Standing(row.text(3), row.integer(4)),
         History.of(row.optionalText(5)),
-        row.optionalText(6));
+        row.optionalText(6),
+        row.time(7));
   }
 }

@@ -7,23 +7,26 @@ import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.producer.append.AdvanceOutcome.Committed;
 import dev.inorder.producer.outbox.SqlOutboxArchive;
 import dev.inorder.producer.retention.FlowBaseTable;
+import dev.inorder.producer.store.SqlClock;
 import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decides the advances of one transaction in memory, and then writes them together. */
 final class SqlAdvanceBatch {
   /** The flows, and a row of nulls if any of the ids may be taken. Most are new. */
   private static final String PREFETCH =
       """
-      SELECT flow_id, seq, state, amount, history, type FROM flow_state
+      SELECT flow_id, seq, state, amount, history, type, due_at FROM flow_state
       WHERE flow_id = ANY (?1::text[])
-      UNION ALL SELECT NULL, NULL, NULL, NULL, NULL, NULL
+      UNION ALL SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL
       WHERE (SELECT count(*) FROM outbox_log WHERE event_id = ANY (?2::text[]))
         + (SELECT count(*) FROM typed_archive WHERE event_id = ANY (?2::text[]))
         + (SELECT count(*) FROM archive WHERE flow_id = ANY (?1::text[])) > 0\
@@ -36,8 +39,11 @@ final class SqlAdvanceBatch {
   private final List<Committed> added = new ArrayList<>();
   private List<SqlRecordedEvent> archived = List.of();
   private boolean isPrefetched;
+  private final InstantSource clock;
+  private @Nullable Instant databaseTime;
 
-  SqlAdvanceBatch(Transaction tx, FlowTypeTable.Lookup types) {
+  SqlAdvanceBatch(Transaction tx, FlowTypeTable.Lookup types, InstantSource clock) {
+    this.clock = clock;
     this.tx = tx;
     this.types = types;
   }
@@ -80,19 +86,30 @@ final class SqlAdvanceBatch {
       return new AdvanceOutcome.Stale(
           flow.seq(), FlowBaseTable.covering(tx, flow.id(), event.seq()).orElse(0L));
     }
-    if (outcome instanceof Committed committed) {
-      flows.put(flow.id(), committed.flow());
-      events.put(event.eventId(), SqlRecordedEvent.of(committed.event()));
-      added.add(committed);
+    if (!(outcome instanceof Committed step)) {
+      return outcome;
     }
-    return outcome;
+    var committed =
+        new TimeoutRule(types.of(event.kind()).orElseThrow())
+            .timed(flow, step, () -> request.committedAt().orElseGet(this::databaseTime));
+    flows.put(flow.id(), committed.flow());
+    events.put(event.eventId(), SqlRecordedEvent.of(committed.event()));
+    added.add(committed);
+    return committed;
+  }
+
+  private Instant databaseTime() {
+    if (databaseTime == null) {
+      databaseTime = SqlClock.now(tx, clock);
+    }
+    return databaseTime;
   }
 
   /** Moves the flows and appends to the outbox. */
-  void write(Instant now) {
+  void write() {
     if (!added.isEmpty()) {
       added.forEach(step -> types.markUsed(step.event().kind()));
-      SqlFlows.append(tx, added, now);
+      SqlFlows.append(tx, added, clock.instant());
     }
   }
 

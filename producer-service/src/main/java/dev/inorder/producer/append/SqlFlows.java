@@ -1,6 +1,5 @@
 package dev.inorder.producer.append;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.event.Progress;
@@ -25,7 +24,6 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
-import java.io.Writer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -41,9 +39,9 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
     Writer writer =
         (requests, room) ->
             database.write(tx -> {
-              var ledger = new SqlAdvanceBatch(tx, types.in(tx));
+              var ledger = new SqlAdvanceBatch(tx, types.in(tx), clock);
               var outcomes = ledger.decide(requests, room);
-              ledger.write(clock.instant());
+              ledger.write();
               return outcomes;
             });
     return new SqlFlows(database, writer, new FlowTypeTable());
@@ -61,7 +59,7 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
 
   @Override
   public Optional<FlowReport> find(FlowId flow) {
-    return database.read(view -> find(view, flow));
+    return database.read(view -> find(view, types, flow));
   }
 
   @Override
@@ -74,7 +72,7 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
     var behind = after.map(FlowId::value).orElse("");
     return database.read(view ->
         FlowTable.list(view, filter, behind, limit).stream()
-            .map(flow -> report(view, flow))
+            .map(flow -> report(view, types, flow))
             .toList());
   }
 
@@ -89,13 +87,13 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
   }
 
   /** A flow, unless neither side is known to have anything of it. */
-  public static Optional<FlowReport> find(Snapshot view, FlowId id) {
-    var report = report(view, FlowTable.find(view, id).orElseGet(() -> Flow.unknown(id)));
+  public static Optional<FlowReport> find(Snapshot view, FlowTypeTable types, FlowId id) {
+    var report = report(view, types, FlowTable.find(view, id).orElseGet(() -> Flow.unknown(id)));
     return report.isKnown() ? Optional.of(report) : Optional.empty();
   }
 
   public static Optional<Situation> situation(Snapshot view, FlowTypeTable types, FlowId id) {
-    return find(view, id).map(report -> situation(view, types, report));
+    return find(view, types, id).map(report -> situation(view, types, report));
   }
 
   private static Situation situation(Snapshot view, FlowTypeTable types, FlowReport report) {
@@ -107,6 +105,7 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
     return new Situation(
         report,
         type.map(FlowType::shape).orElse(FlowShape.STREAM),
+        type.flatMap(report.flow()::timeoutIn),
         next.map(Situation.NextStep::of),
         next.filter(_ -> report.progress() == Progress.BLOCKED)
             .flatMap(OutboxEntry::intact)
@@ -114,7 +113,14 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
         UnhandledTable.find(view, report.flow().id()));
   }
 
-  private static FlowReport report(Snapshot view, Flow flow) {
+  private static FlowReport report(Snapshot view, FlowTypeTable types, Flow stored) {
+    // A due time outlives a timeout that is removed from the definition.
+    var flow =
+        stored.withDueAt(
+            stored
+                .dueAt()
+                .filter(
+                    _ -> types.find(view, stored.type()).flatMap(stored::timeoutIn).isPresent()));
     long accepted =
         OutboxTable.firstToSend(view, flow.id()).map(first -> first - 1).orElse(flow.seq());
     long ahead = AheadTable.applied(view, flow.id());

@@ -69,13 +69,13 @@ final class SqlGroupedAdvances {
 
   private List<List<AdvanceOutcome>> advance(Transaction tx, List<Request> requests) {
     tx.reusePlans();
-    var ledger = new SqlAdvanceBatch(tx, types.in(tx));
+    var ledger = new SqlAdvanceBatch(tx, types.in(tx), clock);
     ledger.prefetch(events(requests));
     List<List<AdvanceOutcome>> outcomes = new ArrayList<>(requests.size());
     for (var request : requests) {
       outcomes.add(ledger.decide(request.advances, request.room));
     }
-    ledger.write(clock.instant());
+    ledger.write();
     return outcomes;
   }
 }

@@ -95,6 +95,7 @@ public record ReadersOnly(Flows flows, Overview overview, Supplier<List<Readers.
     return new Situation(
         atAll(situation.report()),
         situation.shape(),
+        situation.timeout(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

@@ -6,12 +6,14 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.producer.outbox.OutboxEntry;
 import dev.inorder.producer.progress.Unhandled;
+import dev.inorder.types.Timeout;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
  * A flow with the step that it waits for, which is the one behind the last applied.
  *
+ * @param timeout that of its state, whether or not it is running
  * @param next that step, where it is committed
  * @param violation how that step violates the producer's own definition, if it is blocked
  * @param unhandled an applied event that a subscription is not handling
@@ -19,6 +21,7 @@ import java.util.Optional;
 public record Situation(
     FlowReport report,
     FlowShape shape,
+    Optional<Timeout> timeout,
     Optional<NextStep> next,
     Optional<String> violation,
     Optional<Unhandled> unhandled) {

@@ -9,6 +9,7 @@ import dev.inorder.event.Intervention.NotApplicable;
 import dev.inorder.event.Intervention.NotFound;
 import dev.inorder.event.Intervention.Outcome;
 import dev.inorder.event.Signature;
+import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.producer.append.SqlFlows;
 import dev.inorder.producer.outbox.Outbox;
 import dev.inorder.producer.outbox.Outbox.Released;
@@ -93,7 +94,7 @@ public record SqlOutboxInterventions(
   }
 
   private static Outcome decide(Snapshot view, OutboxEntry entry) {
-    var flow = SqlFlows.find(view, entry.flowId()).orElseThrow();
+    var flow = SqlFlows.find(view, new FlowTypeTable(), entry.flowId()).orElseThrow();
     boolean isOpen = !entry.accepted() && !flow.isAcknowledged(entry.seq());
     if (!isOpen || (QuarantineTable.find(view, entry.eventId()).isEmpty() && !entry.isDamaged())) {
       return new NotApplicable(

@@ -30,7 +30,8 @@ public final class ProducerSchema {
               "sqlite/014-pairing.sql",
               "sqlite/015-unhandled.sql",
               "sqlite/016-feed.sql",
-              "sqlite/017-retention.sql"));
+              "sqlite/017-retention.sql",
+              "sqlite/018-timeouts.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -51,7 +52,8 @@ public final class ProducerSchema {
               "postgres/012-unhandled.sql",
               "postgres/013-feed.sql",
               "postgres/014-retention.sql",
-              "postgres/015-numbers.sql"),
+              "postgres/015-numbers.sql",
+              "postgres/016-timeouts.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -66,6 +68,7 @@ public final class ProducerSchema {
               "canonical_quotes",
               "canonical_payload",
               "append_rules",
+              "append_untimed",
               "append_check",
               "append_traceparent",
               "append_find",

@@ -11,7 +11,7 @@ import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Timestamp;
-import dev.inorder.kit.service.Durations;
+import dev.inorder.types.internal.Durations;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -137,11 +137,6 @@ public final class Settings {
     return optionalInteger(name, 1, MOST_DAYS).map(Duration::ofDays);
   }
 
-  /** How long events are kept; nothing if the variable is unset, empty or {@code off}. */
-  public Optional<Duration> retention(String name) {
-    return find(name).flatMap(Durations::retention);
-  }
-
   /** A file that SQLite can open under this name; its folder must exist or can be made. */
   public Path file(String name, String otherwise) {
     var setting = get(name, otherwise);

@@ -1,5 +1,6 @@
 package dev.inorder.producer.dispatch.postgres;
 
+import dev.inorder.producer.store.SqlClock;
 import dev.inorder.storage.Database;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,8 +12,6 @@ import java.time.InstantSource;
  * says.
  */
 public final class ServerClock implements InstantSource {
-  private static final String NOW =
-      "SELECT CAST(extract(epoch FROM clock_timestamp()) * 1000 AS bigint)";
   private static final Duration TRUSTED = Duration.ofMinutes(1);
 
   private final Database database;
@@ -35,7 +34,7 @@ public final class ServerClock implements InstantSource {
   }
 
   private Reading read() {
-    var now = database.read(view -> view.one(NOW, row -> row.time(1))).orElseThrow();
+    var now = database.read(view -> SqlClock.now(view, InstantSource.system()));
     return new Reading(now, System.nanoTime());
   }
 }

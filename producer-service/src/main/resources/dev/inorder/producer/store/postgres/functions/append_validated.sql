@@ -1,6 +1,7 @@
 -- Appends a payload in canonical form, and returns the seq as text. digest names the definition that the payload was
 -- validated against, or is empty if it was not. For any other digest nothing is written, and the stored definition is
--- returned. PL/pgSQL prepares each expression again in every transaction, so the common path has few and small ones.
+-- returned, without its timeouts.
+-- PL/pgSQL prepares each expression again in every transaction, so the common path has few and small ones.
 -- Arguments bring the caller's collation along, so each comparison of one names its own.
 CREATE OR REPLACE FUNCTION append_validated(flow_id text, kind text, payload text, event_id text, expected_seq bigint, schema integer,
   traceparent text, digest text) RETURNS text
@@ -26,7 +27,8 @@ DECLARE
   new_position bigint;
   flow pg_catalog.record;
 BEGIN
-  SELECT own.digest, own.rules, EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C"),
+  SELECT coalesce(own.untimed_digest, own.digest), own.rules,
+    EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C"),
     (SELECT restored_at IS NULL AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid))
       FROM epoch ORDER BY number DESC LIMIT 1)
   INTO stored_digest, rules, is_used, may_commit FROM flow_type AS own WHERE type = type_name;
@@ -37,7 +39,8 @@ BEGIN
     traceparent := append_traceparent(traceparent COLLATE "C");
     IF NOT is_used THEN
       -- The definition may still change in ways that would invalidate this event. Registration waits for this lock.
-      SELECT own.digest, own.rules INTO stored_digest, rules FROM flow_type AS own WHERE type = type_name FOR SHARE;
+      SELECT coalesce(own.untimed_digest, own.digest), own.rules INTO stored_digest, rules
+      FROM flow_type AS own WHERE type = type_name FOR SHARE;
     END IF;
     IF stored_digest IS NULL THEN
       RETURN append_refuse(400, format('kind names the unknown flow type %s; register it with PUT /flow-types/%1$s,'
@@ -47,7 +50,7 @@ BEGIN
     END IF;
   END IF;
   IF digest IS NULL OR digest COLLATE "C" NOT IN ('', stored_digest) THEN
-    RETURN (SELECT definition FROM flow_type WHERE type = type_name);
+    RETURN (SELECT coalesce(append_untimed(definition), definition) FROM flow_type WHERE type = type_name);
   ELSIF digest COLLATE "C" = '' THEN
     IF NOT rules -> 'versions' -> event_name @> to_jsonb(schema) THEN
       RETURN append_refuse(400, format('schema is %s, but must be a known schema version of %s: %s',
@@ -77,10 +80,15 @@ BEGIN
     END IF;
 
     -- An upsert reads no index range, so flows do not conflict with their neighbours at SERIALIZABLE.
-    INSERT INTO flow_state AS own (flow_id, seq, state, amount, history, type)
-    VALUES (flow_id, 1, coalesce(first_state, ''), 0, append_history('', head, 0), type_name)
+    INSERT INTO flow_state AS own (flow_id, seq, state, amount, history, type, due_at)
+    VALUES (flow_id, 1, coalesce(first_state, ''), 0, append_history('', head, 0), type_name,
+      now_ms + jsonb_extract_path(rules, 'after', first_state)::bigint)
     ON CONFLICT ON CONSTRAINT flow_pkey DO UPDATE SET seq = own.seq + 1,
-      state = append_next_state(rules, own.state, event_name), history = append_history(own.history, head, own.seq)
+      state = append_next_state(rules, own.state, event_name), history = append_history(own.history, head, own.seq),
+      -- A self-transition keeps the due time.
+      due_at = CASE jsonb_extract_path_text(rules, 'states', own.state, 'on', event_name) WHEN own.state THEN own.due_at
+        ELSE now_ms + jsonb_extract_path(rules, 'after',
+          jsonb_extract_path_text(rules, 'states', own.state, 'on', event_name))::bigint END
     WHERE own.type = type_name AND own.seq = coalesce(expected_seq, seen_seq, own.seq)
       AND append_next_state(rules, own.state, event_name) IS NOT NULL
     RETURNING own.seq, own.history INTO seq, history;

@@ -40,7 +40,8 @@ BEGIN
   body := concat('{"event_id":"', id, '","flow_id":', to_json(flow_id), ',"kind":"', flow.type,
     '.@erased","payload":{},"schema":1,"seq":', seq, '}');
   history := 'sha256:' || encode(sha256(convert_to(body, 'UTF8')), 'hex');
-  UPDATE flow_state AS own SET seq = seq, state = '@erased', history = history WHERE own.flow_id = flow_id COLLATE "C";
+  UPDATE flow_state AS own SET seq = seq, state = '@erased', history = history, due_at = NULL
+  WHERE own.flow_id = flow_id COLLATE "C";
   INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, committed_at, history)
   VALUES (id, flow_id, seq, body, now_ms, history) RETURNING own.position INTO new_position;
   INSERT INTO outbox_pending (position, seq, flow_id) VALUES (new_position, seq, flow_id);

@@ -1,4 +1,4 @@
-package dev.inorder.kit.service;
+package dev.inorder.types.internal;
 
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,6 @@ public final class Durations {
 
   private static final Pattern CALENDAR =
       Pattern.compile("(?i).*[0-9]\\h*(mo|mons?|months?|y|yrs?|years?)(?![a-z]).*|P[^T]*M.*");
-  private static final Pattern FEW_MINUTES = Pattern.compile("([1-9]|1[0-9]|2[0-4]|36)\\h*m");
 
   /** From the largest to the smallest. */
   private static final List<Unit> UNITS =
@@ -45,7 +44,7 @@ public final class Durations {
 
   /** Empty if the text breaks {@link #RULE}; {@link #ruleFor} then says how. */
   public static Optional<Duration> parse(String text) {
-    return sum(text.strip()).filter(sum -> sum.isPositive() && sum.compareTo(LONGEST) <= 0);
+    return sum(text.strip()).filter(sum -> !sum.isZero() && sum.compareTo(LONGEST) <= 0);
   }
 
   /** What a refused text must be instead; it continues a sentence that ends in "must be". */
@@ -82,22 +81,6 @@ public final class Durations {
       }
     }
     return text.isEmpty() ? "0s" : text.toString();
-  }
-
-  /** A retention period, or nothing for {@code off}. */
-  static Optional<Duration> retention(Setting setting) {
-    var text = setting.text();
-    if (text.equalsIgnoreCase("off")) {
-      return Optional.empty();
-    }
-    var period =
-        parse(text).orElseThrow(() -> setting.invalid(ruleFor(text) + "; off keeps every event"));
-    if (FEW_MINUTES.matcher(text).matches()) {
-      setting.warn(
-          "is %d minutes, not months; write %1$dmin to silence this, or days for a longer period"
-              .formatted(period.toMinutes()));
-    }
-    return Optional.of(period);
   }
 
   private static Optional<Duration> sum(String typed) {

@@ -1,8 +1,12 @@
-package dev.inorder.kit.service;
+package dev.inorder.flowtypes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.flowtypes.retention.RetentionSetting;
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.types.internal.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +95,7 @@ class DurationsTest {
   }
 
   private Optional<Duration> retention(String typed) {
-    return new Settings(Map.of("PRODUCER_RETENTION", typed), warnings::add)
-        .retention("PRODUCER_RETENTION");
+    return RetentionSetting.read(
+        new Settings(Map.of("PRODUCER_RETENTION", typed), warnings::add), "PRODUCER_RETENTION");
   }
 }

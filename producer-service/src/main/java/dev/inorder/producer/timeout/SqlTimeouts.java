@@ -1,0 +1,108 @@
+package dev.inorder.producer.timeout;
+
+import dev.inorder.flowtypes.FlowTypeTable;
+import dev.inorder.producer.append.AdvanceOutcome.Committed;
+import dev.inorder.producer.append.Flow;
+import dev.inorder.producer.append.FlowTable;
+import dev.inorder.producer.append.SqlFlows;
+import dev.inorder.producer.append.TimeoutRule;
+import dev.inorder.producer.store.SqlClock;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.Transaction;
+import dev.inorder.types.FlowType;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The column {@code due_at} of the table {@code flow}. */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
+public final class SqlTimeouts implements Timeouts {
+  private static final String EARLIEST =
+      "SELECT due_at FROM flow WHERE due_at IS NOT NULL ORDER BY due_at LIMIT 1";
+
+  /** A schema with a property of that name matches too, which costs only some polls. */
+  private static final String DEFINED =
+      "SELECT 1 FROM flow_type WHERE definition LIKE '%{\"after\":{%' LIMIT 1";
+
+  private static final String DUE_IN =
+      """
+      SELECT flow_id, seq, state, amount, history, type, due_at FROM %s
+      WHERE due_at BETWEEN ? AND ? AND (SELECT restored_at FROM epoch ORDER BY number DESC LIMIT 1) IS NULL
+      ORDER BY due_at LIMIT (SELECT ?) %s\
+      """;
+
+  /** The lock decides a race with an append, and between replicas. */
+  private static final Sql DUE =
+      new Sql(
+          DUE_IN.formatted("flow", ""),
+          DUE_IN.formatted("flow_state", "FOR NO KEY UPDATE SKIP LOCKED"));
+
+  private static final String CLEAR = "UPDATE flow SET due_at = NULL WHERE flow_id IN (?)";
+
+  private final FlowTypeTable types = new FlowTypeTable();
+  private final Database database;
+  private final InstantSource clock;
+
+  public SqlTimeouts(Database database, InstantSource clock) {
+    this.database = database;
+    this.clock = clock;
+  }
+
+  @Override
+  public Optional<Instant> earliest() {
+    return database.peek(EARLIEST, row -> row.time(1).orElseThrow());
+  }
+
+  @Override
+  public boolean areDefined() {
+    return database.peek(DEFINED, _ -> true).isPresent();
+  }
+
+  @Override
+  public Batch fire(Instant dueFrom, int limit) {
+    return database.writeReadCommitted(tx -> {
+      var now = SqlClock.now(tx, clock);
+      var due =
+          tx.list(DUE.in(tx), FlowTable::flow, dueFrom.toEpochMilli(), now.toEpochMilli(), limit);
+      return new Batch(due.size(), fire(tx, due, now));
+    });
+  }
+
+  private List<Committed> fire(Transaction tx, List<Flow> due, Instant now) {
+    Map<Optional<String>, Optional<FlowType>> rules = new HashMap<>();
+    List<Committed> fired = new ArrayList<>();
+    List<String> removed = new ArrayList<>();
+    for (var flow : due) {
+      rules
+          .computeIfAbsent(flow.type(), name -> types.find(tx, name))
+          .flatMap(type -> new TimeoutRule(type).fire(flow, now))
+          .ifPresentOrElse(fired::add, () -> removed.add(flow.id().value()));
+    }
+    if (!removed.isEmpty()) {
+      tx.change(CLEAR, removed);
+    }
+    if (!fired.isEmpty()) {
+      markUsed(tx, fired);
+      SqlFlows.append(tx, fired, clock.instant());
+    }
+    return fired;
+  }
+
+  /** A kind's first event locks its type, which may have changed since it was read. */
+  private void markUsed(Transaction tx, List<Committed> fired) {
+    var locked = types.in(tx);
+    for (var step : fired) {
+      var event = step.event();
+      var type = locked.of(event.kind()).orElseThrow();
+      if (!type.validate(event.kind(), event.schema(), event.data()).faults().isEmpty()) {
+        throw new IllegalStateException("flow type " + type.name() + " changed meanwhile");
+      }
+      locked.markUsed(event.kind());
+    }
+  }
+}

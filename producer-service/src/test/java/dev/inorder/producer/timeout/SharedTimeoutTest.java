@@ -1,0 +1,101 @@
+package dev.inorder.producer.timeout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.inorder.producer.RunningProducer;
+import dev.inorder.producer.timeout.TimedProducer.Way;
+import dev.inorder.types.FlowType;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Timeouts beside applications' transactions, other replicas and libraries. */
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class SharedTimeoutTest {
+  private final Path folder;
+  private final TimedProducer producer;
+
+  SharedTimeoutTest(@TempDir Path folder) {
+    this.folder = folder;
+    this.producer = new TimedProducer(Way.POSTGRES_SQL, folder, Map.of());
+  }
+
+  @AfterEach
+  void stop() {
+    producer.close();
+  }
+
+  @Test
+  void openPaymentHoldsOnlyItsOwnTimeoutAndWinsIfItCommits() throws SQLException {
+    producer.append("commits", "placed");
+    producer.append("aborts", "placed");
+    producer.append("other", "placed");
+    var url = producer.running.url();
+    try (var commits = DriverManager.getConnection(url);
+        var aborts = DriverManager.getConnection(url)) {
+      producer.running.restart(() -> {
+        producer.pass(Duration.ofHours(1));
+        pay(commits, "commits");
+        pay(aborts, "aborts");
+      });
+
+      producer.awaitEvents("other", "placed", "expired");
+      await().until(() -> producer.metric("inorder_timeouts_fired_total") == 1);
+      assertThat(producer.metric("inorder_timeouts_overdue_seconds")).isGreaterThan(2_000);
+      commits.commit();
+      aborts.rollback();
+    }
+
+    producer.awaitEvents("aborts", "placed", "expired");
+    assertThat(producer.events("commits")).containsExactly("placed", "paid");
+    await().until(() -> producer.metric("inorder_timeouts_overdue_seconds") == 0);
+  }
+
+  @Test
+  void twoReplicasFireEachTimeoutOnce() {
+    try (var _ = RunningProducer.in(folder, producer.variables)) {
+      producer.running.column(
+          "SELECT append('F' || i, kind) FROM generate_series(1, 700) AS i, unnest('{order.placed,order.paid}'::text[]) AS kind ORDER BY i, kind DESC");
+
+      producer.pass(Duration.ofDays(2));
+
+      producer.awaitNoneRunning();
+    }
+    assertThat(producer.running.column("SELECT seq || ' x ' || count(*) FROM flow GROUP BY seq"))
+        .containsExactly("3 x 700");
+  }
+
+  /** A library computes the digest from the definition that it is given. */
+  @Test
+  void librariesGetTheDefinitionWithoutItsTimeouts() {
+    var definition =
+        TimedProducer.ORDER.replace("done", "after").replace("cart", "\"é\\\\u0000\\\"{\"")
+            + "events: { noted: { 1: { const: { after: { 1s: x }, on: \"\\0\" } } } }";
+    producer.register(definition);
+    var untimed = FlowType.parse(definition.getBytes(UTF_8)).withoutTimeouts();
+    var call = "SELECT append_validated('A', 'order.placed', '{}', NULL, NULL, 1, NULL, %s)";
+
+    assertThat(producer.running.column(call.formatted("NULL"))).containsExactly(untimed.json());
+    assertThat(producer.running.column(call.formatted("'" + untimed.digest() + "'")))
+        .containsExactly("1");
+    assertThat(producer.dueAt("A")).isPresent();
+  }
+
+  private static void pay(Connection connection, String flow) {
+    try (var statement = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      statement.execute("SELECT append('%s', 'order.paid')".formatted(flow));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

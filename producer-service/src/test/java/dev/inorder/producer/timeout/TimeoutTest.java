@@ -1,0 +1,98 @@
+package dev.inorder.producer.timeout;
+
+import static dev.inorder.producer.timeout.TimedProducer.ORDER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.producer.timeout.TimedProducer.Way;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The rule is the same in Java, on both engines, and in the SQL function. */
+@ParameterizedClass
+@MethodSource("dev.inorder.producer.timeout.TimedProducer$Way#all")
+class TimeoutTest {
+  private final TimedProducer producer;
+
+  TimeoutTest(Way way, @TempDir Path folder) {
+    producer = new TimedProducer(way, folder, Map.of());
+  }
+
+  @AfterEach
+  void stop() {
+    producer.close();
+  }
+
+  @Test
+  void enteringStartsItASelfTransitionKeepsItAndLeavingEndsIt() {
+    assertStarts("A", "filled", Duration.ofDays(7));
+    assertStarts("A", "placed", Duration.ofMinutes(15));
+
+    producer.pass(Duration.ofMinutes(5));
+    var due = producer.dueAt("A");
+    producer.append("A", "noted");
+    assertThat(producer.dueAt("A")).isEqualTo(due);
+
+    assertStarts("A", "paid", Duration.parse("P1DT1H1M1S"));
+    assertStarts("A", "declined", Duration.ofMinutes(15));
+    producer.append("A", "expired");
+    producer.append("erased", "placed");
+    producer.erase("erased");
+    assertThat(producer.running.column("SELECT due_at FROM flow")).containsExactly(null, null);
+  }
+
+  @Test
+  void onlyADueTimeoutFiresAndOneThatKeepsTheStateFiresOnce() {
+    producer.append("late", "placed");
+    producer.append("paid", "placed", "paid", "reminded");
+    producer.append("cart", "filled");
+
+    producer.pass(Duration.ofDays(2));
+
+    producer.awaitEvents("late", "placed", "expired");
+    producer.awaitEvents("paid", "placed", "paid", "reminded", "reminded");
+    assertThat(producer.events("cart")).containsExactly("filled");
+    producer.post("late", "paid").isProblem(422, "invalid_transition");
+    assertThat(
+            producer.running.column("SELECT body FROM outbox WHERE flow_id = 'late' AND seq = 2"))
+        .singleElement()
+        .asString()
+        .matches("\\{\"event_id\":\"timeout-.{36}\",.*\"payload\":\\{},\"schema\":1,\"seq\":2}");
+
+    producer.append("paid", "reminded");
+    assertThat(producer.dueAt("paid")).isEmpty();
+  }
+
+  @Test
+  void changedDefinitionKeepsDueTimesAndARemovedTimeoutDoesNotFire() {
+    producer.append("removed", "filled");
+    producer.append("changed", "placed");
+    producer.register(ORDER.replace(", after: { 1d1h1m1s: reminded }", ""));
+    producer.append("added", "placed", "paid");
+    var due = producer.dueAt("changed");
+
+    producer.register(
+        ORDER.replace(", after: { 7d: dropped }", "").replace("15m: expired", "1h: noted"));
+
+    producer.append("added", "reminded");
+    assertThat(producer.dueAt("added")).isEmpty();
+    assertThat(producer.dueAt("removed")).isEmpty();
+    assertThat(producer.dueAt("changed")).isEqualTo(due);
+    assertStarts("later", "placed", Duration.ofHours(1));
+    producer.pass(Duration.ofDays(8));
+    producer.awaitNoneRunning();
+    assertThat(producer.events("changed")).containsExactly("placed", "noted");
+    assertThat(producer.events("removed")).containsExactly("filled");
+  }
+
+  private void assertStarts(String flow, String event, Duration timeout) {
+    var before = producer.now();
+    producer.append(flow, event);
+    assertThat(producer.dueAt(flow).orElseThrow().minus(timeout)).isBetween(before, producer.now());
+  }
+}
