@@ -95,6 +95,23 @@ tests:
         eval_time: 4m
         exp_samples: []
 
+  - name: a burst of timeouts drains in three minutes, and later one stays overdue at two replicas
+    interval: 1m
+    input_series:
+      - {series: 'inorder_timeouts_overdue_seconds{instance="a"}', values: '0+60x3 0x5 0+60x10 0x5'}
+      - {series: 'inorder_timeouts_overdue_seconds{instance="b"}', values: '0+60x3 0x5 0+60x10 0x5'}
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing"}[16m])
+        eval_time: 16m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="InorderTimeoutsOverdue"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 22m
+        exp_samples: []
+
   - name: the relay cannot reach the consumer, and events wait
     interval: 15s
     input_series:

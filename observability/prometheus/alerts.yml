@@ -42,6 +42,13 @@ groups:
         annotations:
           summary: "The producer was restored to an older state and rejects new events. Run ./inorder resume."
           runbook: docs/operations.md#inorderrestored
+      - alert: InorderTimeoutsOverdue
+        expr: max by (service) (inorder_timeouts_overdue_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A flow's timeout was due {{ $value | humanizeDuration }} ago and has not fired."
+          runbook: docs/operations.md#inordertimeoutsoverdue
       - alert: InorderEventsNotSent
         # What a refused event holds back has an alert of its own, unless more and more waits.
         # Without a relay these gauges are the slowest reader's, which has its own alerts too.

@@ -54,7 +54,6 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archiving;
 import dev.inorder.storage.service.DatabaseGauges;
 import dev.inorder.storage.service.OwnNameTable;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -153,7 +152,7 @@ public final class ProducerService implements AutoCloseable {
       fetching.confirmUpgrade();
       var routes =
           Route.join(
-              flowRoutes(flows, kit),
+              flowRoutes(flows, engine.sharedClock(), kit),
               deliveryRoutes(engine.sharedClock()),
               feedRoutes(fetching, kit),
               deletion.routes(flows, afterCommit),
@@ -165,7 +164,7 @@ public final class ProducerService implements AutoCloseable {
       throw e;
     }
     deletion.loop().start();
-    timeouts.start(afterCommit, this::isComparedSince);
+    timeouts.start(afterCommit, () -> !hasRelay || recovery.isCompared(), readers);
     archiving =
         settings
             .age()
@@ -176,12 +175,6 @@ public final class ProducerService implements AutoCloseable {
             .map(activity ->
                 new OtherProcesses(
                     activity, () -> refresh(fetching), recovery, watches, telemetry::failed));
-  }
-
-  /** Whether the relay's consumer and every reader have shown what they have of this database. */
-  private boolean isComparedSince(Instant start) {
-    return (!hasRelay || recovery.isCompared())
-        && readers.all().stream().allMatch(reader -> reader.progress().seenAt().isAfter(start));
   }
 
   /** Takes up what other processes, and applications in SQL, have written. */
@@ -195,14 +188,14 @@ public final class ProducerService implements AutoCloseable {
   }
 
   /** For applications: appending events and reading flows. */
-  private List<Route> flowRoutes(Flows flows, KitTelemetry kit) {
+  private List<Route> flowRoutes(Flows flows, InstantSource sharedClock, KitTelemetry kit) {
     var traced = kit.tracing().<Flows.Writer>map(tracing -> new TracedFlows(flows, tracing));
     var advancing =
         new Advancing(traced.orElse(flows::advance), backlog, recovery, afterCommit::advanced);
     return Route.join(
         new AdvanceRoutes(advancing, types, watches, readers, clock).routes(),
         new FlowTypeRoutes(types).routes(),
-        new FlowRoutes(flows, types, dispatch, recovery, watches, readers).routes());
+        new FlowRoutes(flows, types, dispatch, recovery, watches, readers, sharedClock).routes());
   }
 
   /** For relays, and for operators who intervene in delivery. */

@@ -3,11 +3,12 @@ package dev.inorder.producer;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Loop;
+import dev.inorder.producer.reader.Readers;
 import dev.inorder.producer.timeout.Firing;
 import dev.inorder.producer.timeout.SqlTimeouts;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The wiring of timeouts. */
@@ -25,7 +26,7 @@ final class ProducerTimeouts implements AutoCloseable {
     this.startedAt = sharedClock.instant();
   }
 
-  void start(AfterCommit afterCommit, Predicate<Instant> isComparedSince) {
+  void start(AfterCommit afterCommit, BooleanSupplier isRelayCompared, Readers readers) {
     new Gauges<>(kit.registry(), timeouts::earliest)
         .show(
             "inorder.timeouts.overdue.seconds",
@@ -37,7 +38,8 @@ final class ProducerTimeouts implements AutoCloseable {
             timeouts,
             sharedClock,
             afterCommit.backlog(),
-            new Firing.Start(startedAt, () -> isComparedSince.test(startedAt)),
+            new Firing.Start(
+                startedAt, () -> isRelayCompared.getAsBoolean() && haveFetched(readers)),
             fired -> {
               count.increment(fired.size());
               afterCommit.advanced(fired);
@@ -47,6 +49,10 @@ final class ProducerTimeouts implements AutoCloseable {
             "timeouts",
             firing::step,
             cause -> kit.log().error("failed to fire timeouts; will retry", cause));
+  }
+
+  private boolean haveFetched(Readers readers) {
+    return readers.all().stream().allMatch(reader -> reader.progress().seenAt().isAfter(startedAt));
   }
 
   /** A flow type has changed. */

@@ -9,6 +9,7 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.HttpSeqTag;
@@ -19,6 +20,7 @@ import dev.inorder.producer.reader.Readers;
 import dev.inorder.producer.recovery.Recovery;
 import dev.inorder.types.FlowTypes;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
@@ -29,7 +31,8 @@ public record FlowRoutes(
     Dispatch dispatch,
     Recovery recovery,
     Watches watches,
-    Readers readers) {
+    Readers readers,
+    InstantSource sharedClock) {
   private static final Set<String> LIST_PARAMETERS =
       Set.of("state", "type", Paging.LIMIT, Paging.CURSOR);
 
@@ -68,8 +71,14 @@ public record FlowRoutes(
     var flow = HttpQueries.flowInPath(request);
     var situation = flows.situation(flow).orElseThrow(() -> notFound(flow));
     var delivery = dispatch.delivery(flow);
-    var explanation = Explanation.of(situation, delivery, recovery.epoch().restored());
+    var epoch = recovery.epoch();
+    var plain = Explanation.of(situation, delivery, epoch.restored());
+    var explanation =
+        TimeoutExplanation.of(situation, sharedClock.instant(), epoch)
+            .map(plain::adding)
+            .orElse(plain);
     var body = ProducerJson.object().put("flow_id", flow.value());
+    situation.report().flow().dueAt().ifPresent(at -> body.put("due_at", Timestamp.of(at)));
     return Response.json(200, body.setAll(ProducerJson.explanation(explanation, delivery)));
   }
 

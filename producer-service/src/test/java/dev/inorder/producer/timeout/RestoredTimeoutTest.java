@@ -59,6 +59,8 @@ class RestoredTimeoutTest {
     recover(advance.put("expected_seq", advance.remove("seq").asLong() - 1));
 
     assertThat(producer.events("waiting")).containsExactly("placed");
+    assertThat(producer.why("waiting"))
+        .contains("overdue since 2030-01-01T00:15:00Z. A restored producer");
     producer.running.post("/epoch", "{\"actor\":\"a\",\"reason\":\"r\"}");
     producer.awaitEvents("waiting", "placed", "expired");
     assertThat(producer.events("reminded")).containsExactly("placed", "paid", "reminded");

@@ -116,6 +116,10 @@ final class TimedProducer implements AutoCloseable {
     return Optional.ofNullable(flow(flow).get("due_at")).map(at -> Instant.parse(at.asText()));
   }
 
+  String why(String flow) {
+    return running.get("/flows/" + flow + "/explain").json().path("why").asText();
+  }
+
   List<String> events(String flow) {
     return running.get("/outbox?flow_id=" + flow).json().findValuesAsText("kind").stream()
         .map(kind -> kind.substring("order.".length()))

@@ -66,6 +66,10 @@ class TimeoutTest {
 
     producer.append("paid", "reminded");
     assertThat(producer.dueAt("paid")).isEmpty();
+    assertThat(producer.why("paid")).contains("(order.reminded after 1d1h1m1s) is not running");
+    assertThat(producer.why("cart"))
+        .containsPattern("state cart \\(order.dropped after 7d\\) is due in (5d|4d23h)");
+    assertThat(producer.why("late")).doesNotContain("timeout");
   }
 
   @Test
