@@ -88,8 +88,8 @@ dist: ## write the package, target/inorder-<version>.tar.gz
 	mvn -q package -Dquick -Pdist -am -pl build/dist
 	@ls target/inorder-*.tar.gz
 
-libraries: ## install the Java client and the Spring Boot starter into ~/.m2
-	mvn -q install -Dquick -pl libraries/inorder-spring-boot-starter -am
+libraries: ## install the Java client and the Spring Boot libraries into ~/.m2
+	mvn -q install -Dquick -pl libraries/inorder-spring-boot-embedded -am
 
 examples: libraries ## build the example applications, and test them if Docker is running
 	if docker info >/dev/null 2>&1; then docker compose build --quiet producer-service consumer-service; \

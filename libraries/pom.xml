@@ -15,6 +15,8 @@
   <modules>
     <module>inorder-client</module>
     <module>inorder-spring-boot-starter</module>
+    <module>inorder-node-bundle</module>
+    <module>inorder-spring-boot-embedded</module>
   </modules>
 
   <properties>

@@ -35,8 +35,8 @@ jobs:
           CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}
           MAVEN_GPG_KEY: ${{ secrets.MAVEN_GPG_KEY }}
           MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
-        # The starter, its dependencies and their parents are the public artifacts.
-        run: mvn -B -T1 deploy -Prelease -Dquick -pl :inorder-spring-boot-starter -am
+        # The libraries, their dependencies and their parents are the public artifacts.
+        run: mvn -B -T1 deploy -Prelease -Dquick -pl :inorder-spring-boot-embedded -am
 
   images:
     needs: maven

@@ -39,6 +39,12 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>inorder-spring-boot-embedded</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>scratch</artifactId>
       <exclusions>
         <exclusion>
@@ -63,6 +69,12 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-json</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-loader-tools</artifactId>
       <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
@@ -142,6 +154,8 @@
                 <systemPropertyVariables>
                   <inorder.home>${maven.multiModuleProjectDirectory}</inorder.home>
                   <expected.boot>${spring-boot.version}</expected.boot>
+                  <!-- Its own tests switch it on. -->
+                  <inorder.embedded.enabled>false</inorder.embedded.enabled>
                 </systemPropertyVariables>
               </configuration>
             </execution>

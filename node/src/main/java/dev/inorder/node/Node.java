@@ -13,12 +13,15 @@ import dev.inorder.producer.ProducerService;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The wiring of a node. It leaves signals, the exit and the log's setup to its process. */
 public final class Node implements AutoCloseable {
   /** The latest first. */
   private final Deque<Runnable> stops = new ArrayDeque<>();
 
+  private final Supplier<Optional<String>> fault;
   private final String producerUrl;
   private final String consumerUrl;
   private final String consoleUrl;
@@ -46,6 +49,7 @@ public final class Node implements AutoCloseable {
       var consumer =
           ConsumerService.start(settings.consumer(), clock, kit.sibling(), producer::fetch);
       stops.push(consumer::close);
+      fault = () -> producer.fault().or(consumer::fault);
       int port = startConsole(settings.console(), producer, consumer, kit.sibling());
       producerUrl = url(settings.producer().entrance(), producer.port());
       consumerUrl = url(settings.consumer().entrance(), consumer.port());
@@ -63,8 +67,7 @@ public final class Node implements AutoCloseable {
   private int startConsole(
       Entrance entrance, ProducerService producer, ConsumerService consumer, KitTelemetry kit) {
     var console = Console.inProcess(producer.routes(), consumer.routes());
-    var operations =
-        new OperationsRoutes(kit.registry(), () -> producer.fault().or(consumer::fault));
+    var operations = new OperationsRoutes(kit.registry(), this::fault);
     var server =
         HttpServer.start(entrance, Route.join(operations.routes(), console.routes()), kit::on);
     stops.push(server::close);
@@ -74,6 +77,11 @@ public final class Node implements AutoCloseable {
 
   private static String url(Entrance entrance, int port) {
     return NodeVariables.url(entrance.scheme(), entrance.host(), port);
+  }
+
+  /** Why it is not ready, if it is not. */
+  public Optional<String> fault() {
+    return fault.get();
   }
 
   public String producerUrl() {

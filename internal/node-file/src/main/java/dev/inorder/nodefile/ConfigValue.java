@@ -39,17 +39,22 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   /** Reads a whole file, in any form that a flow type's file may have. */
   public static ConfigValue read(Path file, Settings settings) {
     try (var in = Files.newInputStream(file)) {
-      var bytes = in.readNBytes(FlowType.DEFINITION_BYTES + 1);
+      return of(file, in.readNBytes(FlowType.DEFINITION_BYTES + 1), settings);
+    } catch (NoSuchFileException _) {
+      throw new SettingsInvalid(file + ": no such file");
+    } catch (IOException e) {
+      throw new SettingsInvalid(file + ": cannot be read: " + e);
+    }
+  }
+
+  static ConfigValue of(Path file, byte[] bytes, Settings settings) {
+    try {
       var root = YamlReader.read(bytes, YamlReader.Rules.DEFINITION, Placeholders::hide);
       Stream.of(root, root.get("subscriptions"), root.get("upstreams"))
           .forEach(ConfigValue::removeAnchorHolders);
       return new ConfigValue(file, root, settings);
     } catch (InvalidFlowType e) {
       throw located(e, file);
-    } catch (NoSuchFileException _) {
-      throw new SettingsInvalid(file + ": no such file");
-    } catch (IOException e) {
-      throw new SettingsInvalid(file + ": cannot be read: " + e);
     }
   }
 

@@ -61,6 +61,11 @@ public final class NodeFile {
     return new NodeFile(ConfigValue.read(file, environment));
   }
 
+  /** Reads these bytes as if they were in a file at the path. */
+  public static NodeFile of(Path path, byte[] content, Settings environment) {
+    return new NodeFile(ConfigValue.of(path, content, environment));
+  }
+
   /** The file that {@link #VARIABLE} names, or else the one in the current folder, if any. */
   public static Optional<NodeFile> find(Settings environment) {
     return environment

@@ -45,6 +45,23 @@ class Java17IT {
   @Test
   void librariesWorkOnJava17WithoutOptionalDependencies(@TempDir Path folder) throws Exception {
     Stack.subscribe("minimal", "log.minimal");
+
+    assertThat(run(folder, "false", 0))
+        .contains(
+            "Java 17\n",
+            "Due[total=12.50, date=2030-01-02]",
+            "[/payload/total violates the schema",
+            "Applied[eventId=minimal-3, seq=1]",
+            "payload={\"amount\":3}");
+  }
+
+  @Test
+  void embeddedNodeStopsTheStartAndPointsToTheSeparateOne(@TempDir Path folder) throws Exception {
+    assertThat(run(folder, "true", 1))
+        .contains("needs Java 25, but this is Java 17", "`inorder node`");
+  }
+
+  private static String run(Path folder, String isEmbedded, int exitCode) throws Exception {
     var classPath =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> !entry.endsWith(".jar") || !OPTIONAL.matcher(entry).find())
@@ -54,6 +71,7 @@ class Java17IT {
         new ProcessBuilder(
                 findJava17().orElseThrow().toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-Dinorder.embedded.enabled=" + isEmbedded,
                 "-cp",
                 classPath,
                 MinimalApplication.class.getName(),
@@ -68,13 +86,7 @@ class Java17IT {
     } finally {
       process.destroyForcibly();
     }
-    assertThat(Files.readString(output))
-        .contains(
-            "Java 17\n",
-            "Due[total=12.50, date=2030-01-02]",
-            "[/payload/total violates the schema",
-            "Applied[eventId=minimal-3, seq=1]",
-            "payload={\"amount\":3}");
-    assertThat(process.exitValue()).isZero();
+    assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(exitCode);
+    return Files.readString(output);
   }
 }

@@ -25,9 +25,13 @@ final class LogEncoders {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-      List<String> lines = new ArrayList<>(List.of(getLayout().doLayout(event)));
+      return (withCauses(getLayout().doLayout(event), event) + "\n").getBytes(UTF_8);
+    }
+
+    static String withCauses(String line, ILoggingEvent event) {
+      List<String> lines = new ArrayList<>(List.of(line));
       describe("", event.getThrowableProxy(), lines);
-      return lines.stream().map(Printable::escape).collect(joining("\n", "", "\n")).getBytes(UTF_8);
+      return lines.stream().map(Printable::escape).collect(joining("\n"));
     }
 
     private static void describe(

@@ -4,12 +4,14 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -35,7 +37,7 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
     OFF
   }
 
-  private record Told(Format format, Threshold level) {}
+  private record Told(Function<LoggerContext, Appender<ILoggingEvent>> appender, Threshold level) {}
 
   /**
    * Keeps what the variables say for the first line that is logged.
@@ -45,11 +47,17 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
   static void apply(Settings settings) {
     TOLD.set(
         new Told(
-            settings.choice("LOG_FORMAT", Format.TEXT),
+            console(settings.choice("LOG_FORMAT", Format.TEXT)),
             settings.choice("LOG_LEVEL", Threshold.INFO)));
     // The PostgreSQL driver logs through java.util.logging, which would bypass the encoders.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
+  }
+
+  /** For a node in an application's process, whose log it joins. Call it before the first line. */
+  public static void forwardTo(System.Logger logger) {
+    var level = logger.isLoggable(System.Logger.Level.DEBUG) ? Threshold.DEBUG : Threshold.INFO;
+    TOLD.set(new Told(_ -> new ForwardingAppender(logger), level));
   }
 
   /** Leaves the log of tests to their file; Logback's own way without one is to tell everything. */
@@ -59,19 +67,18 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
     if (told == null && LogSettings.class.getResource("/logback-test.xml") != null) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    set(context, told == null ? new Told(Format.TEXT, Threshold.WARN) : told);
+    set(context, told == null ? new Told(console(Format.TEXT), Threshold.WARN) : told);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
   private static void set(LoggerContext context, Told told) {
-    var console = new ConsoleAppender<ILoggingEvent>();
-    console.setContext(context);
-    console.setEncoder(encoder(told.format(), context));
-    console.addFilter(new FailedStart());
-    console.start();
+    var appender = told.appender().apply(context);
+    appender.setContext(context);
+    appender.addFilter(new FailedStart());
+    appender.start();
     var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
-    root.addAppender(console);
+    root.addAppender(appender);
     // What is wrong with a request is said to who sent it, and not once more here for each.
     context.getLogger("org.eclipse.jetty.http").setLevel(Level.ERROR);
     // What a lost connection means for a write is said by who wrote.
@@ -93,6 +100,14 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
           ? FilterReply.DENY
           : FilterReply.NEUTRAL;
     }
+  }
+
+  private static Function<LoggerContext, Appender<ILoggingEvent>> console(Format format) {
+    return context -> {
+      var console = new ConsoleAppender<ILoggingEvent>();
+      console.setEncoder(encoder(format, context));
+      return console;
+    };
   }
 
   private static Encoder<ILoggingEvent> encoder(Format format, LoggerContext context) {

@@ -1,0 +1,298 @@
+package dev.inorder.libraries.embedded;
+
+import static dev.inorder.libraries.embedded.Database.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.inorder.client.NewEvent;
+import dev.inorder.client.ReceivedEvent;
+import dev.inorder.fixtures.FreePort;
+import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.spring.InorderHandler;
+import dev.inorder.spring.InorderOutbox;
+import dev.inorder.spring.embedded.EmbeddedNode;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class EmbeddedNodeIT {
+  private static final String TOKEN = "the-token-of-the-tracking-service";
+
+  private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+  private final Database database = Database.create();
+  @TempDir private Path folder;
+
+  record Selective(JdbcTemplate jdbc) {
+    @InorderHandler(subscription = "billing", kinds = "parcel.weighed", source = "depot")
+    void anyVersion(ReceivedEvent event) {
+      Parcels.note(jdbc, event, "depot");
+    }
+
+    @InorderHandler(
+        subscription = "billing",
+        kinds = "parcel.weighed",
+        source = "depot",
+        schema = 2)
+    void secondVersion(ReceivedEvent event) {
+      Parcels.note(jdbc, event, "depot 2");
+    }
+
+    @InorderHandler(subscription = "billing", kinds = "parcel.weighed", schema = 1)
+    void anySource(ReceivedEvent event) {
+      Parcels.note(jdbc, event, "any 1");
+    }
+
+    @InorderHandler(subscription = "billing")
+    void ignore() {}
+  }
+
+  @BeforeEach
+  void writeFlowType() throws IOException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("flows")).resolve("parcel.yaml"), Database.FLOW_TYPE);
+  }
+
+  @AfterEach
+  void closeContexts() {
+    contexts.forEach(ConfigurableApplicationContext::close);
+  }
+
+  @Test
+  void applicationHandlesItsOwnEventsAndLeavesNothingOpen() throws IOException {
+    var context =
+        start(
+            database,
+            "--spring.application.name=Parcel Service",
+            "--spring.main.lazy-initialization=true");
+    Parcels.append(context, "A", "sent");
+    eventually(() -> assertThat(database.handled()).containsExactly("A parcel.sent"));
+    var node = context.getBean(EmbeddedNode.class);
+    assertThat(get(node.consoleUrl())).contains("<html");
+    assertThat(get(node.producerUrl().resolve("/readers"))).contains("\"parcel-service\"");
+    assertThat(get(node.consumerUrl().resolve("/metrics"))).contains("inorder_subscription");
+
+    context.stop();
+    assertThat(node.fault()).contains("not running");
+    context.start();
+    Parcels.append(context, "A", "delivered");
+    eventually(() ->
+        assertThat(database.handled()).containsExactly("A parcel.sent", "A parcel.delivered"));
+
+    context.close();
+    var others =
+        "SELECT application_name FROM pg_stat_activity WHERE usename = user AND pid <> pg_backend_pid()";
+    eventually(() -> assertThat(database.rows(others)).isEmpty());
+    eventually(() ->
+        assertThat(Thread.getAllStackTraces().keySet())
+            .filteredOn(thread -> !thread.isDaemon() && thread.getContextClassLoader() != null)
+            .noneMatch(thread -> "inorder".equals(thread.getContextClassLoader().getName())));
+  }
+
+  @Test
+  void handlersSelectSourceAndSchemaAndNoOtherEventIsDropped() throws IOException {
+    var depot =
+        start(
+            Database.create(),
+            "--inorder.name=depot",
+            "--inorder.tokens.feed.application=" + TOKEN);
+    var context =
+        start(
+            new SpringApplicationBuilder(Parcels.class, Selective.class),
+            database,
+            "--inorder.upstreams.depot.url=" + depot.getBean(EmbeddedNode.class).producerUrl(),
+            "--inorder.upstreams.depot.from=beginning",
+            "--inorder.upstreams.depot.token=" + TOKEN);
+
+    for (int schema : List.of(1, 2)) {
+      weigh(depot, "A", schema);
+      weigh(context, "B", schema);
+    }
+
+    eventually(
+        () -> assertThat(database.handled()).containsExactly("A depot", "A depot 2", "B any 1"));
+    var status =
+        context.getBean(EmbeddedNode.class).consumerUrl().resolve("/subscriptions/billing");
+    eventually(() ->
+        assertThat(get(status)).contains("from source application with schema 2", "\"lag\":1"));
+  }
+
+  @Test
+  void eventOfANewKindThatWaitsAtTheStartIsNotPassedOver() {
+    start(database).close();
+    database.jdbc().execute("SELECT outbox.append('A', 'parcel.scanned', '{}')");
+
+    start(database, "--release=2");
+
+    eventually(() -> assertThat(database.handled()).containsExactly("A parcel.scanned"));
+  }
+
+  @Test
+  void oldReplicaHoldsAnEventOfANewKindUntilANewOneTakesIt() {
+    start(database, "--release=2").close();
+    var old = start(database);
+
+    Parcels.append(old, "A", "sent", "scanned", "delivered");
+
+    var status = old.getBean(EmbeddedNode.class).consumerUrl().resolve("/subscriptions/tracking");
+    eventually(() -> assertThat(get(status)).contains("No @InorderHandler method"));
+    start(database, "--release=2");
+    old.close();
+    eventually(() ->
+        assertThat(database.handled())
+            .containsExactly("A parcel.sent", "A parcel.scanned", "A parcel.delivered"));
+  }
+
+  @Test
+  void kindsThatARestoreHasUndoneAreDeclaredAgain() {
+    start(database, "--release=2");
+    var kinds = "SELECT definition FROM inbox.subscription";
+    database
+        .jdbc()
+        .execute(
+            "UPDATE inbox.subscription SET definition = '{\"kinds\":[\"parcel.sent\"],\"from\":\"beginning\"}'");
+
+    PostgresServer.shared()
+        .query(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '%s'"
+                .formatted(database.name()));
+
+    eventually(() -> assertThat(database.rows(kinds).toString()).contains("parcel.scanned"));
+  }
+
+  @Test
+  void applicationSwitchesToASeparateNodeAndBack() throws Exception {
+    var schemas = "--inorder.schemas.outbox=sent";
+    Parcels.append(start(database, schemas), "A", "sent");
+    closeContexts();
+    var file =
+        Files.writeString(
+            folder.resolve("inorder.yaml"),
+            """
+            name: application
+            database: %s?user=%s
+            schemas: { outbox: sent }
+            ports: 0
+            upstreams: { application: { from: beginning } }
+            """
+                .formatted(database.url(), database.name()));
+    var jar = Path.of(System.getProperty("inorder.home"), "node/target/node.jar");
+    try (var node = Jvm.start(folder.resolve("node.log"), jar, List.of(file.toString()))) {
+      var beside = start(database, schemas, "--release=2", "--inorder.embedded.enabled=false");
+      Parcels.append(beside, "A", "scanned");
+      eventually(() -> assertThat(database.handled()).as(node.log()).hasSize(2));
+      beside.close();
+    }
+
+    Parcels.append(start(database, "--inorder.outbox.schema=sent"), "A", "delivered");
+
+    eventually(() ->
+        assertThat(database.handled())
+            .containsExactly("A parcel.sent", "A parcel.scanned", "A parcel.delivered"));
+  }
+
+  @Test
+  void variablesOverrideKeysWithDashesAndReplaceLists() throws IOException {
+    var token = Files.writeString(folder.resolve("token"), TOKEN).toString();
+    var environment = new StandardEnvironment();
+    environment
+        .getPropertySources()
+        .replace(
+            "systemEnvironment",
+            new SystemEnvironmentPropertySource(
+                "systemEnvironment",
+                Map.of(
+                    "INORDER_UPSTREAMS_BIGDEPOT_TOKEN_FILE", token,
+                    "INORDER_SUBSCRIPTIONS_AUDIT_KINDS_0", "parcel.lost",
+                    "INORDER_TOKEN", "for the command line",
+                    "INORDER_TLS_AUTHORITIES", "for the command line")));
+    var application =
+        new SpringApplicationBuilder(Parcels.class)
+            .environment(environment)
+            .properties(
+                "inorder.retention=false",
+                "inorder.upstreams.big-depot.url=http://127.0.0.1:" + FreePort.find(),
+                "inorder.upstreams.big-depot.from=now",
+                "inorder.subscriptions.audit.kinds[0]=parcel.sent",
+                "inorder.subscriptions.audit.kinds[1]=parcel.scanned");
+
+    var node = start(application, database).getBean(EmbeddedNode.class);
+
+    assertThat(get(node.consumerUrl().resolve("/subscriptions/audit")))
+        .contains("\"kinds\":[\"parcel.lost\"]");
+    assertThat(get(node.consumerUrl().resolve("/upstreams"))).contains("big-depot");
+    assertThat(node.fault()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          inorder.upstream.depot.url=x | inorder.upstream is not a key; did you mean upstreams?
+          inorder.upstreams.depot.url=8081 | inorder.upstreams.depot.from
+          inorder.host=0.0.0.0 | no tokens are configured
+          inorder.database=data | inorder.database must be a PostgreSQL URL
+          inorder.retention=${MISSING} | MISSING
+          inorder.flows=classpath:missing | inorder.flows is classpath:missing, which does not exist
+          """)
+  void faultyPropertyStopsTheStart(String property, String message) {
+    assertThatThrownBy(() -> start(database, "--" + property))
+        .rootCause()
+        .hasMessageContaining(message);
+  }
+
+  private ConfigurableApplicationContext start(Database on, String... arguments) {
+    return start(new SpringApplicationBuilder(Parcels.class), on, arguments);
+  }
+
+  private ConfigurableApplicationContext start(
+      SpringApplicationBuilder application, Database on, String... arguments) {
+    // The other tests of this JVM have it switched off.
+    var isSet = String.join("", arguments).contains("embedded.enabled");
+    var all =
+        Stream.of(
+                on.properties(),
+                List.of(arguments),
+                isSet ? List.<String>of() : List.of("--inorder.embedded.enabled=true"))
+            .flatMap(List::stream);
+    var context =
+        application
+            .properties("inorder.flows=file:" + folder.resolve("flows"))
+            .run(all.toArray(String[]::new));
+    contexts.add(context);
+    return context;
+  }
+
+  private static void weigh(ConfigurableApplicationContext context, String flow, int schema) {
+    var event = NewEvent.of(flow, "parcel.weighed", "{}").withSchema(schema);
+    context
+        .getBean(TransactionTemplate.class)
+        .executeWithoutResult(status -> context.getBean(InorderOutbox.class).append(event));
+  }
+
+  private static String get(URI url) throws IOException {
+    try (var in = url.toURL().openStream()) {
+      return new String(in.readAllBytes(), UTF_8);
+    }
+  }
+}

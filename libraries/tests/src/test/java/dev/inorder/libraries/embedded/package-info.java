@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inorder.libraries.embedded;
+
+import org.jspecify.annotations.NullMarked;

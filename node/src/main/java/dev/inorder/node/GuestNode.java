@@ -1,0 +1,90 @@
+package dev.inorder.node;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.http.server.HttpServer;
+import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.service.LogSettings;
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.text.Printable;
+import dev.inorder.nodefile.NodeFile;
+import dev.inorder.storage.service.Storage;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A node in an application's process. {@code inorder-spring-boot-embedded} calls it by reflection
+ * from another class loader, so its signatures have only the JDK's types.
+ */
+public final class GuestNode implements AutoCloseable {
+  /** Stands for the file, so that paths are relative to the working directory. */
+  private static final Path PROPERTIES = Path.of("inorder.properties");
+
+  private static final System.Logger LOG = System.getLogger("dev.inorder.node");
+
+  private final Node node;
+
+  private GuestNode(Node node) {
+    this.node = node;
+  }
+
+  /**
+   * Starts to serve. It reads no variables, because those of the process are the application's.
+   *
+   * @param file what a node's file would have
+   * @throws IllegalStateException if the node cannot start
+   */
+  public static GuestNode start(Map<String, Object> file)
+      throws JsonProcessingException, ClassNotFoundException {
+    LogSettings.forwardTo(LOG);
+    // The JDK has only looked for the application's drivers.
+    Class.forName("org.postgresql.Driver");
+    // Only a SQLite database can break so that the process must exit.
+    var kit = new KitTelemetry(() -> {}, Optional.empty());
+    try {
+      var document = new ObjectMapper().writeValueAsBytes(file);
+      var read = NodeFile.of(PROPERTIES, document, new Settings(Map.of(), kit.log()::warn));
+      var settings = NodeSettings.from(read);
+      if (!(settings.producer().database() instanceof Storage.Server)) {
+        throw read.get("database").invalid("must be a PostgreSQL URL");
+      }
+      return new GuestNode(Node.start(settings, InstantSource.system(), kit));
+    } catch (SettingsInvalid e) {
+      throw cannotStart(
+          String.valueOf(e.getMessage())
+              .replaceFirst("^inorder[.]properties[:0-9]*: ", "inorder.")
+              .replace("relative to this file", "relative to the working directory"));
+    } catch (DatabaseUnusable | HttpServer.CannotListen e) {
+      throw cannotStart(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static IllegalStateException cannotStart(String reason) {
+    return new IllegalStateException(Printable.message("The Inorder node cannot start: " + reason));
+  }
+
+  public String producerUrl() {
+    return node.producerUrl();
+  }
+
+  public String consumerUrl() {
+    return node.consumerUrl();
+  }
+
+  public String consoleUrl() {
+    return node.consoleUrl();
+  }
+
+  public Optional<String> fault() {
+    return node.fault();
+  }
+
+  @Override
+  public void close() {
+    node.close();
+  }
+}
