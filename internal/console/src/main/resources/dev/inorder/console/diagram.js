@@ -1,6 +1,7 @@
 // A flow type's state diagram, with the states that a flow has reached at both services.
 import { el, svg } from './dom.js';
 import { layout } from './layout.js';
+import { dayAndTime, now } from './words.js';
 
 /**
  * `projection` is missing while the consumer has nothing of the flow, or does not respond. An
@@ -29,8 +30,14 @@ export function diagram(definition, flow, projection) {
       'figcaption',
       committed && el('span', { class: 'committed' }, `committed: ${committed}`),
       applied && el('span', { class: 'applied' }, `applied: ${applied}`),
+      flow.due_at && timeout(flow.due_at),
     ),
   );
+}
+
+function timeout(due) {
+  const word = Date.parse(due) < Date.parse(now()) ? 'overdue since' : 'due at';
+  return el('span', { class: 'timeout' }, `timeout ${word} ${dayAndTime(due)} UTC`);
 }
 
 const described = ({ from, to, events }) => `${from.name} to ${to.name} on ${events.join(', ')}`;

@@ -36,12 +36,20 @@ function ordered({ initial, states }) {
 /** One edge for all events that lead from a state to the same target. */
 function edgesFrom(from, nodes) {
   const byTarget = Map.groupBy(Object.keys(from.on), event => from.on[event]);
-  return [...byTarget].map(([target, events]) => {
+  return [...byTarget].map(([target, names]) => {
     const to = nodes.find(({ name }) => name === target);
     const span = to.index - from.index;
     const side = Math.sign(span - 1);
+    const events = named(names, from.after);
     return { from, to, events, label: shortened(events.join(', ')), side, span: Math.abs(span) };
   });
+}
+
+/** A timeout comes first, so that a long label does not hide it. */
+function named(events, after) {
+  const [duration, timed] = Object.entries(after ?? {})[0] ?? [];
+  const others = events.filter(event => event !== timed);
+  return events.includes(timed) ? [`${timed} after ${duration}`, ...others] : others;
 }
 
 /** Gives each edge of one side the innermost free lane, short edges first. */
@@ -95,8 +103,8 @@ function routed(edge, border, labelWidth) {
 /** The states are centred on x = 0; `box` is the SVG view box around everything. */
 export function layout(definition) {
   const nodes = ordered(definition).map((name, index) => {
-    const { on, final } = definition.states[name] ?? {};
-    return { name, label: shortened(name), index, on: on ?? {}, final };
+    const { on, after, final } = definition.states[name] ?? {};
+    return { name, label: shortened(name), index, on: on ?? {}, after, final };
   });
   const all = nodes.flatMap(node => edgesFrom(node, nodes));
   const [back, down, forward] = [-1, 0, 1].map(side => all.filter(edge => edge.side === side));

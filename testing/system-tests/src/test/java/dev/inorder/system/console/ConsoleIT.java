@@ -29,7 +29,7 @@ class ConsoleIT extends BrowserTest {
       initial: new
       states:
         new: { on: { opened: open } }
-        open: { on: { noted: open, asked: data, closed: closed, merged: closed } }
+        open: { on: { noted: open, asked: data, closed: closed, merged: closed }, after: { 2 hours: merged } }
         data: { on: { payload: open, closed: closed } }
         closed: { final: true }
       projection: merge
@@ -293,6 +293,7 @@ class ConsoleIT extends BrowserTest {
     assertThat(browser.count(".node")).isEqualTo(4);
     assertThat(browser.count(".transition")).isEqualTo(6);
     assertThat(browser.count(".transition.legal")).isEqualTo(3);
+    assertThat(browser.text(".diagram")).contains("merged after 2h, closed", "timeout due at");
     append(id, "ticket.asked", "{}");
     eventually(() -> assertThat(browser.text(".node.committed.applied text")).isEqualTo("data"));
     assertThatAllCanUseIt();
