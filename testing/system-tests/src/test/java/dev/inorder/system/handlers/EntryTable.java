@@ -91,6 +91,18 @@ public final class EntryTable {
         call.expectsSeq);
   }
 
+  /** Books an entry whose event is already committed. */
+  public static void note(Connection connection, Entry entry) throws SQLException {
+    Jdbc.run(
+        connection,
+        INSERT + " SELECT number FROM entry",
+        entry.account.getBytes(UTF_8),
+        entry.eventId,
+        entry.kind,
+        entry.version,
+        entry.payload.getBytes(UTF_8));
+  }
+
   public static void erase(Connection connection, String type, String account) throws SQLException {
     Jdbc.run(connection, ERASE, account.getBytes(UTF_8), type);
   }
@@ -129,14 +141,7 @@ public final class EntryTable {
         throw e;
       }
       Jdbc.run(connection, "ROLLBACK TO reply");
-      Jdbc.run(
-          connection,
-          INSERT + " SELECT number FROM entry",
-          account.getBytes(UTF_8),
-          entry.eventId,
-          entry.kind,
-          entry.version,
-          entry.payload.getBytes(UTF_8));
+      note(connection, entry);
     }
   }
 }

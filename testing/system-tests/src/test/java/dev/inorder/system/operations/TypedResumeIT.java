@@ -9,6 +9,8 @@ import dev.inorder.system.CommandRun;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +45,30 @@ class TypedResumeIT extends StackTest {
     assertThat(digests()).hasSize(LARGE_EVENTS + 2).isEqualTo(digests);
     assertThat(run("advance", "eu/订单 7", "job.slept", "--wait=applied", "--timeout=30"))
         .contains("seq 3");
+    assertThat(faults(List.of())).isEmpty();
+  }
+
+  @Test
+  void resumeRecoversDueTimesAndKeepsTheProducersTimeouts() throws IOException {
+    var timed =
+        "type: job\ninitial: new\nstates: {new: {on: {ran: busy}}, busy: {on: {slept: new}, after: {%s: slept}}}";
+    stack.startAll();
+    register(timed.formatted("1h"));
+    producer().put("/flow-types/job", timed.formatted("2h"));
+    var backup = new Backup(folder.resolve("backup"));
+    backup.make(stack.database(Service.PRODUCER), stack.database(Service.CONSUMER));
+    run("advance", "J", "job.ran", "--wait=applied");
+    var committedAt = producer().get("/outbox").body().at("/items/0/committed_at").asText();
+    var due = Instant.parse(committedAt).plus(Duration.ofHours(2));
+
+    stack.kill(Service.PRODUCER);
+    backup.restoreProducer(stack.database(Service.PRODUCER));
+    stack.start(Service.PRODUCER);
+    run("resume");
+
+    assertThat(Instant.parse(producer().get("/flows/J").body().path("due_at").asText()))
+        .isEqualTo(due);
+    assertThat(run("explain", "J")).contains("job.slept", "timeout");
     assertThat(faults(List.of())).isEmpty();
   }
 

@@ -28,6 +28,7 @@ enum Action {
   PAUSE_SUBSCRIPTION(Action::pauseSubscription),
   RENAME_SUBSCRIPTIONS(Action::renameSubscriptions),
   CHANGE_TYPE(Action::changeType),
+  RACE_PAYMENT_AND_EXPIRY(world -> new Checkout(world, world.anyOf(world.added)).finish()),
   RESTORE_PRODUCER(world -> restoreProducer(world, _ -> {})),
   RESTORE_PRODUCER_WITHOUT_SEQUENCES(world -> restoreProducer(world, Database::resetSequences)),
   RESTORE_CONSUMER(world -> restoreConsumer(world, _ -> {})),
@@ -139,12 +140,15 @@ enum Action {
    * The outbox goes back to an older dump, and {@code resume} recovers the rest from the consumer.
    * The application's rows are dumped later, which stands for recreating them as the manual says.
    * The consumer may have deleted some of those events, and has erased a flow that is in the dump.
+   * The dump also has running timeouts of orders that were paid or have expired since.
    */
   private static void restoreProducer(World world, Step<Database> damage) throws Exception {
     var source = world.anyOf(world.added);
     var copy = source.database().emptyCopy();
     var marked = source.application().bookMarked(world.random);
+    var checkout = new Checkout(world, source);
     source.database().dumpInto(copy, "--schema=outbox");
+    checkout.finish();
     source.application().erase(marked);
     damage.run(copy);
     source.application().stop();

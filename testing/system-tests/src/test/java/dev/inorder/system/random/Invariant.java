@@ -123,7 +123,8 @@ enum Invariant {
               .filter(event ->
                   name.equals(World.ALL)
                       ? !event.kind().isErasure()
-                      : !event.kind().value().equals(Catalog.NOTED))
+                      : event.kind().value().startsWith(Catalog.TYPE)
+                          && !event.kind().value().equals(Catalog.NOTED))
               .toList();
       new Judge(wanted)
           .ofTable(world.consumerDb.run(HandledTable.SELECT, name, source.id()))

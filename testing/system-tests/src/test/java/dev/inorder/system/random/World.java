@@ -85,12 +85,14 @@ final class World extends Stage {
     for (var site : sites) {
       var producer = site.client(Service.PRODUCER);
       put(producer, "/flow-types/" + Catalog.TYPE, catalog.nextType());
+      put(producer, "/flow-types/" + Checkout.TYPE, Checkout.DEFINITION);
       var application = own(new Application(site.database(), catalog, random));
       sources.add(
           new Source(producer.get("/epoch").body().path("source").asText(), site, application));
     }
     consumerDb.run("CREATE SCHEMA app AUTHORIZATION app; " + WORKER_SETUP);
     put(anyConsumer(), "/flow-types/" + Catalog.TYPE, catalog.nextType());
+    put(anyConsumer(), "/flow-types/" + Checkout.TYPE, Checkout.DEFINITION);
     put(anyConsumer(), "/subscriptions/" + ALL, "{}");
     put(anyConsumer(), "/subscriptions/" + FILTERED, catalog.nextFilter());
     catalog.useNextVersion();

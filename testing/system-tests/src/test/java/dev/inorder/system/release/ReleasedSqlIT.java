@@ -76,6 +76,7 @@ class ReleasedSqlIT extends StackTest {
         .as("the same objects and rights as in a new database")
         .containsExactlyInAnyOrderElementsOf(describe(prepare(Origin.NEW)));
     callFunctions(as("app", database));
+    addTimeout();
     runReleasedClient(as("app", database));
   }
 
@@ -103,6 +104,15 @@ class ReleasedSqlIT extends StackTest {
     var grants =
         "SELECT has_function_privilege('inbox.take'::regproc, 'EXECUTE WITH GRANT OPTION'), has_function_privilege('public', 'inbox.take'::regproc, 'EXECUTE')";
     assertThat(SecondRelease.rows(app, grants)).containsExactly("t f");
+  }
+
+  /** The released library would refuse the key, if it were shown it. */
+  private void addTimeout() throws IOException {
+    var timed =
+        Files.readString(SecondRelease.FIXTURES.resolve("flows/order.yaml"))
+            .replace("{ on: { item_added", "{ after: { 1h: cancelled }, on: { item_added");
+    assertThat(producer().put("/flow-types/order", timed).body().path("result").asText())
+        .isEqualTo("updated");
   }
 
   private void callFunctions(String app) throws SQLException {
