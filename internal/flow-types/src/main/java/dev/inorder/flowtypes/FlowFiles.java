@@ -9,28 +9,17 @@ import dev.inorder.types.FlowFolder;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
 import dev.inorder.types.Registration;
+import dev.inorder.types.internal.FolderScan;
 import java.io.IOException;
-import java.nio.file.FileSystemLoopException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** Definitions in files and folders. */
 public final class FlowFiles {
-  private static final Pattern NAME = Pattern.compile("(?i)[^.].*\\.(ya?ml|json)");
-  private static final int FILES = 5_000;
-
   /** Each waits 5 seconds for an application's transaction. */
   private static final int ATTEMPTS_WHILE_LOCKED = 24;
 
@@ -46,57 +35,15 @@ public final class FlowFiles {
     }
     var folder = FlowFolder.around(path);
     try {
-      var files = list(path).stream().map(file -> FlowFile.read(file, folder)).toList();
+      var files = FolderScan.list(path).stream().map(file -> FlowFile.read(file, folder)).toList();
       return files.stream()
           .filter(file -> !folder.isSchema(file.path()))
-          .filter(file ->
-              file.fault().isEmpty()
-                  || path.relativize(file.path()).getNameCount() == 1
-                  || folder.resemblesDefinition(file.path()))
+          .filter(
+              file -> file.fault().isEmpty() || !FolderScan.isOtherData(folder, path, file.path()))
           .toList();
     } catch (IOException e) {
       return List.of(FlowFile.faulty(path, "cannot be read: " + e));
     }
-  }
-
-  private static SortedSet<Path> list(Path path) throws IOException {
-    SortedSet<Path> files = new TreeSet<>();
-    Files.walkFileTree(
-        path,
-        Set.of(FileVisitOption.FOLLOW_LINKS),
-        Integer.MAX_VALUE,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return isHidden(folder) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            if (file.equals(path) || NAME.matcher(String.valueOf(file.getFileName())).matches()) {
-              files.add(file);
-            }
-            if (files.size() > FILES) {
-              throw new IOException("it has more than " + FILES + " YAML and JSON files");
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-            return isHidden(file) || e instanceof FileSystemLoopException
-                ? FileVisitResult.CONTINUE
-                : super.visitFileFailed(file, e);
-          }
-
-          // Kubernetes keeps a second copy of a mount in a hidden folder.
-          private boolean isHidden(Path entry) {
-            var name = String.valueOf(entry.getFileName());
-            return !entry.equals(path) && (name.startsWith(".") || name.equals("lost+found"));
-          }
-        });
-    return files;
   }
 
   /** Makes each second definition of a type a fault. */
