@@ -89,7 +89,7 @@ dist: ## write the package, target/inorder-<version>.tar.gz
 	@ls target/inorder-*.tar.gz
 
 libraries: ## install the Java client and the Spring Boot libraries into ~/.m2
-	mvn -q install -Dquick -pl libraries/inorder-spring-boot-embedded -am
+	mvn -q install -Dquick -pl libraries/inorder-spring-boot-embedded,libraries/inorder-test -am
 
 examples: libraries ## build the example applications, and test them if Docker is running
 	if docker info >/dev/null 2>&1; then docker compose build --quiet producer-service consumer-service; \

@@ -17,6 +17,7 @@
     <module>inorder-spring-boot-starter</module>
     <module>inorder-node-bundle</module>
     <module>inorder-spring-boot-embedded</module>
+    <module>inorder-test</module>
   </modules>
 
   <properties>

@@ -36,7 +36,7 @@ jobs:
           MAVEN_GPG_KEY: ${{ secrets.MAVEN_GPG_KEY }}
           MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
         # The libraries, their dependencies and their parents are the public artifacts.
-        run: mvn -B -T1 deploy -Prelease -Dquick -pl :inorder-spring-boot-embedded -am
+        run: mvn -B -T1 deploy -Prelease -Dquick -pl :inorder-spring-boot-embedded,:inorder-test -am
 
   images:
     needs: maven

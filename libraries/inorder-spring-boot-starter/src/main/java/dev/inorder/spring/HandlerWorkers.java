@@ -1,12 +1,10 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.Worker;
-import io.micrometer.observation.ObservationRegistry;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 
@@ -18,7 +16,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   private final SpringTransactions transactions;
   private final InorderProperties properties;
   private final Metrics metrics;
-  private final ObjectProvider<ObservationRegistry> observations;
+  private final Traces traces;
   private final Map<String, Worker.Builder> builders = new TreeMap<>();
   private volatile Map<String, Worker> workers = Map.of();
 
@@ -27,19 +25,19 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
       SpringTransactions transactions,
       InorderProperties properties,
       Metrics metrics,
-      ObjectProvider<ObservationRegistry> observations) {
+      Traces traces) {
     this.scanner = scanner;
     this.transactions = transactions;
     this.properties = properties;
     this.metrics = metrics;
-    this.observations = observations;
+    this.traces = traces;
   }
 
   /** Validates all handlers and settings before any worker starts, also if they are disabled. */
   @Override
   public void afterSingletonsInstantiated() {
     var settings = properties.handlers();
-    var registry = observations.getIfUnique(() -> ObservationRegistry.NOOP);
+    traces.findBeans();
     (settings.enabled() ? scanner.scanAll() : scanner.scanDeclared())
         .forEach((name, subscription) ->
             builders.put(
@@ -47,7 +45,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                 Worker.builder(
                         transactions,
                         name,
-                        new TracedHandler(name, transactions.isolate(subscription), registry))
+                        new TracedHandler(name, transactions.isolate(subscription), traces))
                     .schema(properties.inbox().schema())
                     .subscribe(
                         settings.declare() ? subscription.kinds() : List.of(), subscription.from())

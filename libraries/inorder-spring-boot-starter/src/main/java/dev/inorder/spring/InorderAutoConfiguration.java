@@ -1,8 +1,9 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.Outbox;
+import dev.inorder.spring.internal.Handlers;
 import dev.inorder.spring.internal.NodeHealth;
-import io.micrometer.observation.ObservationRegistry;
+import dev.inorder.spring.internal.OutboxDouble;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.beans.factory.BeanFactory;
@@ -35,10 +36,14 @@ public final class InorderAutoConfiguration {
 
   private final SpringTransactions transactions;
   private final InorderProperties properties;
+  private final Traces traces;
 
-  InorderAutoConfiguration(PlatformTransactionManager manager, InorderProperties properties) {
-    this.transactions = new SpringTransactions(manager);
+  InorderAutoConfiguration(
+      PlatformTransactionManager manager, InorderProperties properties, BeanFactory beans) {
+    this.transactions =
+        new SpringTransactions(manager, beans.getBeanProvider(OutboxDouble.class).getIfAvailable());
     this.properties = properties;
+    this.traces = new Traces(beans);
   }
 
   @Bean
@@ -48,7 +53,8 @@ public final class InorderAutoConfiguration {
         new Outbox(properties.outbox().schema()),
         transactions,
         PayloadMapper.of(beans),
-        metrics(beans));
+        metrics(beans),
+        traces);
   }
 
   @Bean
@@ -66,11 +72,12 @@ public final class InorderAutoConfiguration {
   @Bean
   HandlerWorkers inorderWorkers(ConfigurableListableBeanFactory beans) {
     return new HandlerWorkers(
-        new HandlerScanner(beans, transactions),
-        transactions,
-        properties,
-        metrics(beans),
-        beans.getBeanProvider(ObservationRegistry.class));
+        new HandlerScanner(beans, transactions), transactions, properties, metrics(beans), traces);
+  }
+
+  @Bean
+  Handlers inorderDirectHandlers(ConfigurableListableBeanFactory beans) {
+    return new DirectHandlers(beans, transactions, traces);
   }
 
   private static Metrics metrics(BeanFactory beans) {

@@ -29,6 +29,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
  * }
  * </pre>
  *
+ * <p>An event records the current trace, unless it has a {@code traceparent} of its own.
+ *
  * <p>If an append fails, the transaction cannot commit, even if the exception is caught. To append
  * for an application event, use {@code @EventListener}: Spring may delay or drop the call of a
  * {@code @TransactionalEventListener}.
@@ -40,13 +42,19 @@ public class InorderOutbox {
   private final SpringTransactions transactions;
   private final PayloadMapper mapper;
   private final Metrics metrics;
+  private final Traces traces;
 
   InorderOutbox(
-      Outbox outbox, SpringTransactions transactions, PayloadMapper mapper, Metrics metrics) {
+      Outbox outbox,
+      SpringTransactions transactions,
+      PayloadMapper mapper,
+      Metrics metrics,
+      Traces traces) {
     this.outbox = outbox;
     this.transactions = transactions;
     this.mapper = mapper;
     this.metrics = metrics;
+    this.traces = traces;
   }
 
   /**
@@ -106,7 +114,8 @@ public class InorderOutbox {
     var result = "error";
     try {
       long seq =
-          transactions.append("append", connection -> outbox.append(connection, event.get()));
+          transactions.append(
+              "append", connection -> outbox.append(connection, traced(event.get())));
       result = "appended";
       return seq;
     } catch (AppendRefusedException e) {
@@ -117,6 +126,10 @@ public class InorderOutbox {
     } finally {
       metrics.appended(result);
     }
+  }
+
+  private NewEvent traced(NewEvent event) {
+    return event.traceparent() == null ? event.withTraceparent(traces.current()) : event;
   }
 
   private long eraseInTransaction(Supplier<Erasure> erasure) {

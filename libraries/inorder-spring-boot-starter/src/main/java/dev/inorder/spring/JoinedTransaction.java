@@ -1,10 +1,12 @@
 package dev.inorder.spring;
 
+import dev.inorder.spring.internal.OutboxDouble;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -78,11 +80,15 @@ final class JoinedTransaction implements TransactionSynchronization {
    * Makes the database refuse the commit. A rollback-only mark is not enough, because the JDBC
    * manager and Hibernate read it before they run the commit's callbacks and its flush.
    */
-  void preventCommit() throws SQLException {
+  void preventCommit(@Nullable OutboxDouble outboxDouble) throws SQLException {
     failedAppends++;
     if (isCompleting) {
       // The driver would report the commit of an already failed transaction as a success.
       connection().rollback();
+    }
+    if (outboxDouble != null) {
+      outboxDouble.preventCommit();
+      return;
     }
     try (var statement = connection().createStatement()) {
       statement.execute(FAIL_AT_COMMIT.replace("%d", Integer.toString(failedAppends)));

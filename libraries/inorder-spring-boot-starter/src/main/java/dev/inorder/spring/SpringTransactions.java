@@ -4,6 +4,7 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 
 import dev.inorder.client.Handler;
 import dev.inorder.client.Transactions;
+import dev.inorder.spring.internal.OutboxDouble;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -45,8 +46,9 @@ final class SpringTransactions implements Transactions {
 
   private final PlatformTransactionManager manager;
   private final DataSource dataSource;
+  private final @Nullable OutboxDouble outboxDouble;
 
-  SpringTransactions(PlatformTransactionManager manager) {
+  SpringTransactions(PlatformTransactionManager manager, @Nullable OutboxDouble outboxDouble) {
     if (HAS_JPA && Jpa.hidesConnection(manager)) {
       throw new IllegalStateException(HIDDEN_CONNECTION);
     }
@@ -58,6 +60,7 @@ final class SpringTransactions implements Transactions {
     }
     this.manager = manager;
     this.dataSource = found;
+    this.outboxDouble = outboxDouble;
     guard((ConfigurableTransactionManager) manager);
   }
 
@@ -125,7 +128,7 @@ final class SpringTransactions implements Transactions {
     return complete(joined, status -> append(method, current(), append));
   }
 
-  private static long append(String method, JoinedTransaction transaction, Append append)
+  private long append(String method, JoinedTransaction transaction, Append append)
       throws SQLException {
     if (transaction.isSuspended()) {
       throw veto(new IllegalTransactionStateException(OTHER_MANAGER.formatted(method)));
@@ -134,10 +137,11 @@ final class SpringTransactions implements Transactions {
       throw new IllegalTransactionStateException(NO_TRANSACTION.formatted(method));
     }
     try {
-      return append.run(transaction.connection());
+      return append.run(
+          outboxDouble == null ? transaction.connection() : outboxDouble.connection());
     } catch (SQLException | RuntimeException | Error e) {
       try {
-        transaction.preventCommit();
+        transaction.preventCommit(outboxDouble);
       } catch (SQLException | RuntimeException broken) {
         e.addSuppressed(broken);
       }
@@ -167,17 +171,37 @@ final class SpringTransactions implements Transactions {
         complete(
             manager.getTransaction(MANDATORY),
             status -> {
-              handler.handle(connection, event);
-              if (status.isRollbackOnly()) {
-                throw new UnexpectedRollbackException(
-                    "The handler returned normally, but its transaction is marked rollback-only; did it catch an exception?");
-              }
-              status.flush();
-              if (HAS_JPA) {
-                Jpa.clear(manager);
+              // Only a test's transaction can be marked before the event.
+              boolean wasMarked = status.isRollbackOnly();
+              try {
+                handler.handle(connection, event);
+                if (status.isRollbackOnly() && !wasMarked) {
+                  throw new UnexpectedRollbackException(
+                      "The handler returned normally, but its transaction is marked rollback-only; did it catch an exception?");
+                }
+                status.flush();
+              } finally {
+                clear();
               }
               return true;
             });
+  }
+
+  /** Writes and forgets the entities of the current transaction. */
+  void flush() {
+    complete(
+        manager.getTransaction(MANDATORY),
+        status -> {
+          status.flush();
+          clear();
+          return true;
+        });
+  }
+
+  private void clear() {
+    if (HAS_JPA) {
+      Jpa.clear(manager);
+    }
   }
 
   private <T, E extends Exception> T complete(TransactionStatus status, Step<T, E> step) throws E {
@@ -215,7 +239,8 @@ final class SpringTransactions implements Transactions {
     static void clear(PlatformTransactionManager manager) {
       if (manager instanceof JpaTransactionManager jpa
           && TransactionSynchronizationManager.getResource(jpa.getResourceFactory())
-              instanceof EntityManagerHolder holder) {
+              instanceof EntityManagerHolder holder
+          && holder.getEntityManager().isOpen()) {
         holder.getEntityManager().clear();
       }
     }

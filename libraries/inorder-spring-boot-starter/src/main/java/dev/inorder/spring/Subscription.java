@@ -89,6 +89,16 @@ final class Subscription implements Handler {
     return from;
   }
 
+  boolean covers(String kind) {
+    return !methodsOf(kind).isEmpty();
+  }
+
+  /** The sources that a kind must come from; none if it may come from any. */
+  List<String> requiredSources(String kind) {
+    var sources = methodsOf(kind).keySet().stream().map(Selector::source).toList();
+    return sources.contains(ANY_SOURCE) ? List.of() : sources;
+  }
+
   boolean hasWildcard() {
     return methods.keySet().stream().anyMatch(kind -> kind.endsWith("*"));
   }
@@ -96,6 +106,11 @@ final class Subscription implements Handler {
   @Override
   public void handle(Connection connection, ReceivedEvent event) throws Exception {
     var ofKind = methodsOf(event.kind());
+    if (ofKind.isEmpty()) {
+      throw new IllegalStateException(
+          "No @InorderHandler method of subscription %s handles %s, only %s. Unless a newer replica has one, add one, which may be empty, or skip the event and narrow the subscription's kinds"
+              .formatted(name, event.kind(), methods.keySet()));
+    }
     var source = Objects.requireNonNullElse(event.source(), ANY_SOURCE);
     // A version that nobody expects must not end at the empty method of a wider kind.
     Stream.of(source, ANY_SOURCE)
@@ -120,11 +135,6 @@ final class Subscription implements Handler {
       dot = kind.lastIndexOf('.', dot - 1);
       found = methods.get(kind.substring(0, dot + 1) + "*");
     }
-    if (found == null) {
-      throw new IllegalStateException(
-          "No @InorderHandler method of subscription %s handles %s, only %s. Unless a newer replica has one, add one, which may be empty, or skip the event and narrow the subscription's kinds"
-              .formatted(name, kind, methods.keySet()));
-    }
-    return found;
+    return found == null ? Map.of() : found;
   }
 }

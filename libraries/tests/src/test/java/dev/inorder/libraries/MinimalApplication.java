@@ -18,9 +18,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.test.context.TestContextManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Uses every part of both libraries once, and prints the results. {@link Java17IT} runs it. */
+/** Uses every part of the libraries once, and prints the results. {@link Java17IT} runs it. */
 @EnableAutoConfiguration
 class MinimalApplication {
   private final CompletableFuture<Due> handled = new CompletableFuture<>();
@@ -66,5 +67,11 @@ class MinimalApplication {
         Seal.ofMessage(
             "id", body, Instant.now(), List.of(SealingSecret.parse(secret).orElseThrow()));
     System.out.println(new WebhookVerifier(secret).verify(signed.headers()::get, body));
+
+    var test = new KitJdbcSliceIT();
+    new TestContextManager(KitJdbcSliceIT.class).prepareTestInstance(test);
+    test.append("1", "diary.a");
+    test.inorder.deliverAppended();
+    System.out.println(test.warehouse.seen.get(0));
   }
 }

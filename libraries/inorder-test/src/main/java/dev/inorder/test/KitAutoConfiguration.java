@@ -1,0 +1,34 @@
+package dev.inorder.test;
+
+import dev.inorder.spring.internal.Handlers;
+import java.util.Locale;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+
+/** Only {@link AutoConfigureInorder} imports this. */
+@AutoConfiguration
+final class KitAutoConfiguration {
+  @Bean
+  KnownTypes inorderTestTypes(ApplicationContext context, KitCustomizerFactory.Settings settings) {
+    return KnownTypes.read(context, settings.upstreamFlows());
+  }
+
+  @Bean
+  MemoryOutbox inorderTestOutbox(KnownTypes types, Environment environment) {
+    // The name that the embedded node would have.
+    var name =
+        environment
+            .getProperty("spring.application.name", "application")
+            .strip()
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9_-]+", "-");
+    return new MemoryOutbox(types, environment.getProperty("inorder.name", name));
+  }
+
+  @Bean
+  InorderTester inorderTester(KnownTypes types, MemoryOutbox outbox, Handlers handlers) {
+    return new InorderTester(types, outbox, handlers);
+  }
+}

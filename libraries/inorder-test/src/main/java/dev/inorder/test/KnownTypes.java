@@ -1,0 +1,86 @@
+package dev.inorder.test;
+
+import dev.inorder.spring.internal.FlowResources;
+import dev.inorder.types.FlowFolder;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.InvalidFlowType;
+import dev.inorder.types.internal.FolderScan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * The flow types by name.
+ *
+ * @param location where the application's own are from
+ */
+record KnownTypes(String location, Map<String, FlowType> own, Map<String, FlowType> upstream) {
+  static KnownTypes read(ApplicationContext context, List<String> upstreamFlows) {
+    var environment = context.getEnvironment();
+    var location = environment.getProperty("inorder.flows", FlowResources.DEFAULT_LOCATION);
+    Map<String, FlowType> own = new TreeMap<>();
+    // An application that only handles events has no flow files.
+    if (!read(context, location, own) && !location.equals(FlowResources.DEFAULT_LOCATION)) {
+      throw new IllegalStateException("inorder.flows is " + location + ", which does not exist");
+    }
+    Map<String, FlowType> upstream = new TreeMap<>();
+    for (var each : upstreamFlows) {
+      int before = upstream.size();
+      read(context, environment.resolveRequiredPlaceholders(each), upstream);
+      if (upstream.size() == before) {
+        throw new IllegalStateException(
+            "upstreamFlows names %s, which does not exist or has no flow type; the working directory is %s"
+                .formatted(each, Path.of("").toAbsolutePath()));
+      }
+    }
+    return new KnownTypes(location, own, upstream);
+  }
+
+  /** Returns whether the location exists. */
+  private static boolean read(
+      ApplicationContext context, String location, Map<String, FlowType> types) {
+    try (var found = FlowResources.find(context, location).orElse(null)) {
+      if (found != null) {
+        read(found.path(), types);
+      }
+      return found != null;
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read the flow files of " + location, e);
+    }
+  }
+
+  private static void read(Path path, Map<String, FlowType> types) throws IOException {
+    var folder = FlowFolder.around(path);
+    var files = FolderScan.list(path);
+    Map<Path, FlowType> valid = new HashMap<>();
+    Map<Path, InvalidFlowType> faults = new HashMap<>();
+    for (var file : files) {
+      try {
+        valid.put(file, folder.read(file));
+      } catch (InvalidFlowType e) {
+        faults.put(file, e);
+      }
+    }
+    for (var file : files) {
+      var fault = faults.get(file);
+      var type = valid.get(file);
+      if (fault != null && !folder.isSchema(file) && !FolderScan.isOtherData(folder, path, file)) {
+        throw fault;
+      }
+      if (type != null && !folder.isSchema(file) && types.put(type.name(), type) != null) {
+        throw new InvalidFlowType(file, "type " + type.name() + " is defined twice");
+      }
+    }
+  }
+
+  /** The type that another service's event has. Two services may each have a type of one name. */
+  Optional<FlowType> ofDelivery(String name) {
+    return Optional.ofNullable(upstream.getOrDefault(name, own.get(name)));
+  }
+}

@@ -1,0 +1,10 @@
+package dev.inorder.libraries;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
+
+/** The slice, which is in another package in each version of Spring Boot. */
+@Retention(RetentionPolicy.RUNTIME)
+@DataJpaTest(showSql = false)
+@interface JpaSlice {}
