@@ -166,7 +166,7 @@ class LedgerCheckTest {
           UPDATE flow SET amount = 4 WHERE flow_id = 'C'                                | FLOW_UNLIKE_OUTBOX C
           UPDATE flow SET state = 'released' WHERE flow_id = 'C'                        | FLOW_UNLIKE_OUTBOX C
           DELETE FROM flow WHERE flow_id = 'A'                                          | FLOW_UNLIKE_OUTBOX A
-          INSERT INTO flow VALUES ('D', 1, 'reserved', 3, 0, NULL, NULL, NULL)                | FLOW_UNLIKE_OUTBOX D
+          INSERT INTO flow (flow_id, seq, state, amount) VALUES ('D', 1, 'reserved', 3) | FLOW_UNLIKE_OUTBOX D
           UPDATE flow SET history = 'sha256:0' WHERE flow_id = 'C'                      | FLOW_UNLIKE_OUTBOX C
           UPDATE flow SET applied = 2 WHERE flow_id = 'B'                               | TOLD_AND_NOT_DONE B
           UPDATE flow SET applied = 1 WHERE flow_id = 'C'                               | TOLD_AND_NOT_DONE C

@@ -55,9 +55,13 @@ class TypedResumeIT extends StackTest {
     stack.startAll();
     register(timed.formatted("1h"));
     producer().put("/flow-types/job", timed.formatted("2h"));
+    var grown = "type: grown\ninitial: busy\nstates: {busy: {on: {ran: busy%s}}";
+    register(grown.formatted("}"));
     var backup = new Backup(folder.resolve("backup"));
     backup.make(stack.database(Service.PRODUCER), stack.database(Service.CONSUMER));
     run("advance", "J", "job.ran", "--wait=applied");
+    register(grown.formatted(", slept: busy}, after: {1h: slept}"));
+    run("advance", "G", "grown.ran", "--wait=applied");
     var committedAt = producer().get("/outbox").body().at("/items/0/committed_at").asText();
     var due = Instant.parse(committedAt).plus(Duration.ofHours(2));
 
@@ -69,6 +73,9 @@ class TypedResumeIT extends StackTest {
     assertThat(Instant.parse(producer().get("/flows/J").body().path("due_at").asText()))
         .isEqualTo(due);
     assertThat(run("explain", "J")).contains("job.slept", "timeout");
+    assertThat(producer().get("/flows/G").body().has("due_at"))
+        .as("a timeout that came with its transition")
+        .isTrue();
     assertThat(faults(List.of())).isEmpty();
   }
 
