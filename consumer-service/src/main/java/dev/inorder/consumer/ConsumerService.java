@@ -11,6 +11,7 @@ import dev.inorder.consumer.subscription.queue.Runners;
 import dev.inorder.consumer.subscription.webhook.WebhookTargets;
 import dev.inorder.consumer.subscription.webhook.Webhooks;
 import dev.inorder.consumer.upstream.HttpOwnFeed;
+import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowTypeRoutes;
@@ -151,6 +152,11 @@ public final class ConsumerService implements AutoCloseable {
   /** Why it is not ready, if it is not. */
   public Optional<String> fault() {
     return pipelines.fault();
+  }
+
+  /** Why fetching fails, for each upstream where it does. */
+  public Map<Upstream, String> failingUpstreams() {
+    return upstreams.failures();
   }
 
   public int port() {

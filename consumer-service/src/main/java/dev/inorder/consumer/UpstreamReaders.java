@@ -4,6 +4,7 @@ import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.upstream.HttpFeed;
 import dev.inorder.consumer.upstream.HttpOwnFeed;
 import dev.inorder.consumer.upstream.Puller;
+import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.consumer.upstream.UpstreamEvent;
 import dev.inorder.consumer.upstream.UpstreamInbox;
 import dev.inorder.consumer.upstream.UpstreamRoutes;
@@ -14,6 +15,7 @@ import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.types.FlowTypes;
 import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,6 +75,19 @@ final class UpstreamReaders implements AutoCloseable {
         (int) statuses.stream().filter(status -> status.contact().failure().isPresent()).count(),
         "parked_flows",
         (int) statuses.stream().mapToLong(UpstreamInbox.Status::parkedFlows).sum());
+  }
+
+  /** Why fetching fails, for each upstream where it does. */
+  Map<Upstream, String> failures() {
+    Map<Upstream, String> failures = new HashMap<>();
+    for (var puller : pullers) {
+      puller
+          .status()
+          .contact()
+          .failure()
+          .ifPresent(failure -> failures.put(puller.upstream(), failure.message()));
+    }
+    return failures;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.inorder.node;
 
+import static java.util.stream.Collectors.toMap;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.kit.database.DatabaseUnusable;
@@ -79,8 +81,19 @@ public final class GuestNode implements AutoCloseable {
     return node.consoleUrl();
   }
 
+  /** Its own feed counts too, because an application may have no alerts on the node's metrics. */
   public Optional<String> fault() {
-    return node.fault();
+    return node.fault()
+        .or(() ->
+            node.failingUpstreams().entrySet().stream()
+                .filter(failure -> failure.getKey().remote().isEmpty())
+                .map(failure -> "cannot read its own feed: " + failure.getValue())
+                .findFirst());
+  }
+
+  public Map<String, String> failingUpstreams() {
+    return node.failingUpstreams().entrySet().stream()
+        .collect(toMap(failure -> failure.getKey().name(), Map.Entry::getValue));
   }
 
   @Override

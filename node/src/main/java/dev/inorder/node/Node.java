@@ -2,6 +2,7 @@ package dev.inorder.node;
 
 import dev.inorder.console.Console;
 import dev.inorder.consumer.ConsumerService;
+import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
@@ -13,15 +14,16 @@ import dev.inorder.producer.ProducerService;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The wiring of a node. It leaves signals, the exit and the log's setup to its process. */
 public final class Node implements AutoCloseable {
   /** The latest first. */
   private final Deque<Runnable> stops = new ArrayDeque<>();
 
-  private final Supplier<Optional<String>> fault;
+  private final ProducerService producer;
+  private final ConsumerService consumer;
   private final String producerUrl;
   private final String consumerUrl;
   private final String consoleUrl;
@@ -44,13 +46,11 @@ public final class Node implements AutoCloseable {
 
   private Node(NodeSettings settings, InstantSource clock, KitTelemetry kit) {
     try {
-      var producer = ProducerService.start(settings.producer(), clock, kit);
+      producer = ProducerService.start(settings.producer(), clock, kit);
       stops.push(producer::close);
-      var consumer =
-          ConsumerService.start(settings.consumer(), clock, kit.sibling(), producer::fetch);
+      consumer = ConsumerService.start(settings.consumer(), clock, kit.sibling(), producer::fetch);
       stops.push(consumer::close);
-      fault = () -> producer.fault().or(consumer::fault);
-      int port = startConsole(settings.console(), producer, consumer, kit.sibling());
+      int port = startConsole(settings.console(), kit.sibling());
       producerUrl = url(settings.producer().entrance(), producer.port());
       consumerUrl = url(settings.consumer().entrance(), consumer.port());
       consoleUrl = url(settings.console(), port);
@@ -64,8 +64,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** The console's port is ready when both services are. */
-  private int startConsole(
-      Entrance entrance, ProducerService producer, ConsumerService consumer, KitTelemetry kit) {
+  private int startConsole(Entrance entrance, KitTelemetry kit) {
     var console = Console.inProcess(producer.routes(), consumer.routes());
     var operations = new OperationsRoutes(kit.registry(), this::fault);
     var server =
@@ -81,7 +80,12 @@ public final class Node implements AutoCloseable {
 
   /** Why it is not ready, if it is not. */
   public Optional<String> fault() {
-    return fault.get();
+    return producer.fault().or(consumer::fault);
+  }
+
+  /** Why fetching fails, for each upstream where it does. The node is ready all the same. */
+  Map<Upstream, String> failingUpstreams() {
+    return consumer.failingUpstreams();
   }
 
   public String producerUrl() {

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -80,7 +81,9 @@ public final class UpstreamFile {
       return Optional.of(
           new Upstream.Remote(url, token(entry), authorities(entry.get("authorities"), url)));
     }
-    if (!own.equals(Optional.of(entry.key()))) {
+    // A source ID is that of the node's own producer, whose events a relay used to deliver.
+    boolean isId = SourceId.parse(entry.key()).isPresent();
+    if (own.filter(name -> isId || name.equals(entry.key())).isEmpty()) {
       throw entry.get("url").invalid("is missing; only a node's own name needs no URL");
     }
     var unused = REMOTE_KEYS.stream().map(entry::get).filter(ConfigValue::isPresent).findFirst();

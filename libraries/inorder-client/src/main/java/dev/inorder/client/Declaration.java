@@ -17,6 +17,7 @@ final class Declaration {
   private final List<String> kinds;
   private final Worker.From from;
   private volatile boolean isDue;
+  private volatile boolean hasSubscribed;
 
   /** Declares nothing if there are no kinds. */
   Declaration(SchemaName schema, String subscription, List<String> kinds, Worker.From from) {
@@ -24,11 +25,14 @@ final class Declaration {
     this.subscription = subscription;
     this.kinds = kinds;
     this.from = from;
-    repeat();
+    this.isDue = !kinds.isEmpty();
   }
 
-  void repeat() {
-    isDue = !kinds.isEmpty();
+  /** A subscription that an operator has deleted stays deleted until the next start. */
+  void repeatAfter(Throwable outage) {
+    if (!kinds.isEmpty() && !(hasSubscribed && SqlErrors.isMissingSubscription(outage))) {
+      isDue = true;
+    }
   }
 
   /** Does nothing if the consumer has no such function, or the role no grant for it. */
@@ -50,14 +54,27 @@ final class Declaration {
       statement.setString(3, from == Worker.From.NOW ? "now" : "beginning");
       try (var row = statement.executeQuery()) {
         if (row.next() && List.of("created", "updated").contains(row.getString(1))) {
-          log.info(row.getString(1) + " for the kinds " + kinds);
+          report(row.getString(1), log);
         }
+        hasSubscribed = true;
         for (var next = statement.getWarnings(); next != null; next = next.getNextWarning()) {
           log.warn(SqlErrors.summary(next), null);
         }
       }
     } catch (SQLException e) {
       throw schema.explain(e, "consumer", "take", "fail");
+    }
+  }
+
+  private void report(String result, WorkerLog log) {
+    var message = result + " for the kinds " + kinds;
+    if (hasSubscribed) {
+      log.warn(
+          message
+              + ", which it had lost, perhaps by a restore. It may have missed events that were applied meanwhile",
+          null);
+    } else {
+      log.info(message);
     }
   }
 }

@@ -145,9 +145,9 @@ final class Inbox {
   }
 
   private SQLException explain(SQLException error) {
-    if ("42704".equals(error.getSQLState())) {
+    if (SqlErrors.isMissingSubscription(error)) {
       return new SQLException(
-          "%s. Create it at the consumer: PUT /subscriptions/%s {\"kinds\":[the kinds that you handle],\"from\":\"beginning\"}. Or let your handlers declare it: GRANT EXECUTE ON FUNCTION %s.subscribe TO your_role"
+          "%s. Create it at the consumer: PUT /subscriptions/%s {\"kinds\":[the kinds that you handle],\"from\":\"beginning\"}. Or restart your handlers to declare it, which needs: GRANT EXECUTE ON FUNCTION %s.subscribe TO your_role"
               .formatted(SqlErrors.summary(error), subscription, schema.quoted()),
           error.getSQLState(),
           error);

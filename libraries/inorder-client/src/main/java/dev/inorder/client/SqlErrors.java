@@ -30,6 +30,10 @@ final class SqlErrors {
     return hasState(error, "25P02");
   }
 
+  static boolean isMissingSubscription(Throwable error) {
+    return hasState(error, "42704");
+  }
+
   static boolean isDisconnect(Throwable error) {
     return hasState(error, "08") || hasState(error, "57P");
   }

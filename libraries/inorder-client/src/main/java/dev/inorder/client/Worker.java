@@ -173,15 +173,12 @@ public final class Worker implements AutoCloseable {
     /**
      * Declares the kinds of {@link #subscribe} now, without starting a worker. Call it before you
      * append an event of a new kind, because a subscription gets no history of a kind that is
-     * added. A failure is logged; a started worker declares them too, and keeps trying.
+     * added. A started worker declares them too, and keeps trying.
+     *
+     * @throws Exception if the database fails, or refuses them
      */
-    public void declare() {
-      var log = log();
-      try {
-        declaration().runIfDue(transactions, log);
-      } catch (Exception e) {
-        log.warn("cannot declare its kinds yet: " + SqlErrors.describe(e), null);
-      }
+    public void declare() throws Exception {
+      declaration().runIfDue(transactions, log());
     }
 
     private Declaration declaration() {

@@ -54,7 +54,7 @@ final class WorkerLoop implements Runnable {
       var outcome = step(batch);
       current = null;
       if (outcome == Outcome.OUTAGE) {
-        shared.declaration().repeat();
+        log.outage().ifPresent(shared.declaration()::repeatAfter);
       } else {
         log.available();
       }

@@ -81,6 +81,12 @@ public final class IsolatedNode implements AutoCloseable {
     return ((Optional<?>) call("fault")).map(String.class::cast);
   }
 
+  /** Why fetching fails, by the name of each upstream where it does. */
+  @SuppressWarnings("unchecked")
+  public Map<String, String> failingUpstreams() {
+    return (Map<String, String>) call("failingUpstreams");
+  }
+
   @Override
   public void close() {
     call("close");

@@ -1,19 +1,14 @@
 package dev.inorder.spring;
 
-import java.util.Map;
 import java.util.function.Supplier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/**
- * Down while a subscription cannot take events or the embedded node is not ready, with the health
- * classes of Spring Boot 4.
- */
-record Boot4Health(Supplier<Map<String, String>> parts) implements HealthIndicator {
+/** The {@link HealthReport}, with the health classes of Spring Boot 4. */
+record Boot4Health(Supplier<HealthReport> reports) implements HealthIndicator {
   @Override
   public Health health() {
-    var states = parts.get();
-    boolean isUp = states.values().stream().allMatch(HandlerWorkers.RUNNING::equals);
-    return (isUp ? Health.up() : Health.down()).withDetails(states).build();
+    var report = reports.get();
+    return (report.isUp() ? Health.up() : Health.down()).withDetails(report.details()).build();
   }
 }

@@ -56,8 +56,18 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                     .stuckAfter(settings.stuckAfter())
                     .logger(new CommonsLogger(Worker.class))
                     .listener(metrics.listener(name))));
-    // Before an embedded node applies an event of a new kind, and before a request appends one.
-    builders.values().forEach(Worker.Builder::declare);
+  }
+
+  /**
+   * Without those under {@code inorder.subscriptions}, which the embedded node must create first.
+   */
+  Map<String, Worker.Builder> declarable() {
+    Map<String, Worker.Builder> declarable = new TreeMap<>(builders);
+    declarable
+        .keySet()
+        .removeIf(name ->
+            !properties.handlers().declare() || properties.subscriptions().containsKey(name));
+    return declarable;
   }
 
   @Override

@@ -4,8 +4,6 @@ import dev.inorder.client.Outbox;
 import dev.inorder.spring.internal.Handlers;
 import dev.inorder.spring.internal.NodeHealth;
 import dev.inorder.spring.internal.OutboxDouble;
-import java.util.Map;
-import java.util.TreeMap;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -76,6 +74,11 @@ public final class InorderAutoConfiguration {
   }
 
   @Bean
+  SubscriptionDeclarations inorderDeclarations(ConfigurableListableBeanFactory beans) {
+    return new SubscriptionDeclarations(beans);
+  }
+
+  @Bean
   Handlers inorderDirectHandlers(ConfigurableListableBeanFactory beans) {
     return new DirectHandlers(beans, transactions, traces);
   }
@@ -87,22 +90,13 @@ public final class InorderAutoConfiguration {
         : Metrics.NONE;
   }
 
-  /** The node's key has a space, so that no subscription can have it. */
-  private static Map<String, String> states(
-      HandlerWorkers workers, ObjectProvider<NodeHealth> node) {
-    var states = new TreeMap<>(workers.states());
-    node.ifAvailable(
-        each -> states.put("embedded node", each.fault().orElse(HandlerWorkers.RUNNING)));
-    return states;
-  }
-
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
   @ConditionalOnProperty(name = HEALTH_ENABLED, matchIfMissing = true)
   static class OnBoot3 {
     @Bean
     Boot3Health inorderHealthIndicator(HandlerWorkers workers, ObjectProvider<NodeHealth> node) {
-      return new Boot3Health(() -> states(workers, node));
+      return new Boot3Health(() -> HealthReport.of(workers, node));
     }
   }
 
@@ -112,7 +106,7 @@ public final class InorderAutoConfiguration {
   static class OnBoot4 {
     @Bean
     Boot4Health inorderHealthIndicator(HandlerWorkers workers, ObjectProvider<NodeHealth> node) {
-      return new Boot4Health(() -> states(workers, node));
+      return new Boot4Health(() -> HealthReport.of(workers, node));
     }
   }
 }

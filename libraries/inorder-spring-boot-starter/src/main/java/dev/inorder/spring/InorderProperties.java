@@ -1,17 +1,23 @@
 package dev.inorder.spring;
 
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/** The properties under {@code inorder}. */
+/**
+ * The properties under {@code inorder}.
+ *
+ * @param subscriptions Definitions for the embedded node, as in a node's file.
+ */
 @ConfigurationProperties("inorder")
 record InorderProperties(
     @DefaultValue Outbox outbox,
     @DefaultValue Inbox inbox,
     @DefaultValue Schemas schemas,
-    @DefaultValue Handlers handlers) {
+    @DefaultValue Handlers handlers,
+    @DefaultValue Map<String, Object> subscriptions) {
   InorderProperties {
     outbox = new Outbox(schema("outbox", outbox.schema(), schemas.outbox()));
     inbox = new Inbox(schema("inbox", inbox.schema(), schemas.inbox()));

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -35,11 +37,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class InorderTester {
   private static final int FOLLOW_UP_LIMIT = 1_000;
+  private static final String OWN_EVENTS = "inorder.embedded.own-events";
 
   private final KnownTypes types;
   private final MemoryOutbox outbox;
   private final Handlers handlers;
   private final HandlerRuns runs;
+  private final boolean hasOwnEvents;
   private final Map<Flow, Long> deliveredSeqs = new ConcurrentHashMap<>();
   private final Map<Task, Integer> failures = new ConcurrentHashMap<>();
   private final Set<Task> handled = ConcurrentHashMap.newKeySet();
@@ -49,7 +53,8 @@ public final class InorderTester {
   /** An appended event, for one subscription. */
   private record Task(String subscription, StoredEvent event) {}
 
-  InorderTester(KnownTypes types, MemoryOutbox outbox, Handlers handlers) {
+  InorderTester(KnownTypes types, MemoryOutbox outbox, Handlers handlers, Environment environment) {
+    this.hasOwnEvents = Binder.get(environment).bind(OWN_EVENTS, Boolean.class).orElse(true);
     this.types = types;
     this.outbox = outbox;
     this.handlers = handlers;
@@ -161,9 +166,10 @@ public final class InorderTester {
 
   /**
    * Hands the application's own events to its own handlers, and then what those append, until none
-   * is left. Events that no handler covers are passed over. If a handler fails, its flow waits in
-   * that subscription, the others continue, and the first exception is thrown at the end. The next
-   * call retries the failed event.
+   * is left. Events that no handler covers are passed over, and so are all if {@code
+   * inorder.embedded.own-events} is false. If a handler fails, its flow waits in that subscription,
+   * the others continue, and the first exception is thrown at the end. The next call retries the
+   * failed event.
    *
    * @throws IllegalStateException if the handlers append more than 1,000 events meanwhile
    */
@@ -190,6 +196,7 @@ public final class InorderTester {
     return outbox.log().visible().stream()
         .flatMap(event ->
             handlers.subscriptionsOf(event.event().kind().value()).stream()
+                .filter(subscription -> hasOwnEvents)
                 .map(subscription -> new Task(subscription, event)))
         .filter(task -> !handled.contains(task) && !stalled.contains(queueOf(task)))
         .toList();

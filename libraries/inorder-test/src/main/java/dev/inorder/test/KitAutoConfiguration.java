@@ -28,7 +28,8 @@ final class KitAutoConfiguration {
   }
 
   @Bean
-  InorderTester inorderTester(KnownTypes types, MemoryOutbox outbox, Handlers handlers) {
-    return new InorderTester(types, outbox, handlers);
+  InorderTester inorderTester(
+      KnownTypes types, MemoryOutbox outbox, Handlers handlers, Environment environment) {
+    return new InorderTester(types, outbox, handlers, environment);
   }
 }

@@ -98,10 +98,11 @@ class SubscribeTest extends TakeFixture {
     try (var statement = app.createStatement();
         var row =
             statement.executeQuery(
-                "SELECT %s.subscribe('stock', '{*,log.noted,log.other}')".formatted(schema))) {
+                "SELECT %s.subscribe('stock', '{*,log.*,log.noted,log.other,order.*}')"
+                    .formatted(schema))) {
       assertThat(row.next() ? row.getString(1) : "").isEqualTo("kept");
       assertThat((Throwable) statement.getWarnings())
-          .hasMessageContaining("does not get [\"log.other\"]");
+          .hasMessageContaining("does not get [\"log.other\",\"order.*\"]");
     }
     app.commit();
     assertThat(kinds("stock")).isEqualTo("[\"log.noted\"]");

@@ -2,6 +2,8 @@ package dev.inorder.spring.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.zaxxer.hikari.HikariConfigMXBean;
+import com.zaxxer.hikari.HikariDataSource;
 import java.net.URLEncoder;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -9,11 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import javax.sql.DataSource;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * The URL of the application's database, with its login. It is read from the data source and not
@@ -29,8 +34,7 @@ final class ApplicationDatabase {
   static String url(PlatformTransactionManager manager) {
     // The starter has made sure that it is a JDBC or a JPA manager, and both have this property.
     var source = property(manager, "dataSource", DataSource.class).orElseThrow();
-    var pool =
-        Optional.ofNullable(DataSourceUnwrapper.unwrap(source, DataSource.class)).orElse(source);
+    var pool = unwrap(source);
     var login = login(pool);
     var url =
         String.valueOf(login.getUrl()).startsWith(POSTGRES)
@@ -49,6 +53,30 @@ final class ApplicationDatabase {
       }
     });
     return whole.toString();
+  }
+
+  /** Only the pool itself has all settings, such as those for TLS. */
+  private static DataSource unwrap(DataSource source) {
+    var target =
+        source instanceof DelegatingDataSource proxy
+            ? proxy.getTargetDataSource()
+            : AopProxyUtils.getSingletonTarget(source);
+    if (target instanceof DataSource inner) {
+      return unwrap(inner);
+    }
+    boolean hasHikari =
+        ClassUtils.isPresent(
+            "com.zaxxer.hikari.HikariDataSource", ApplicationDatabase.class.getClassLoader());
+    return hasHikari ? Hikari.unwrap(source) : source;
+  }
+
+  /** A class of its own, so that it is loaded only where Hikari is present. */
+  private static final class Hikari {
+    static DataSource unwrap(DataSource source) {
+      var pool =
+          DataSourceUnwrapper.unwrap(source, HikariConfigMXBean.class, HikariDataSource.class);
+      return pool == null ? source : pool;
+    }
   }
 
   private static SimpleDriverDataSource login(DataSource pool) {

@@ -1,8 +1,10 @@
 package dev.inorder.spring.embedded;
 
 import dev.inorder.bundle.IsolatedNode;
+import dev.inorder.spring.internal.Declarations;
 import dev.inorder.spring.internal.NodeHealth;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
@@ -13,13 +15,12 @@ import org.springframework.context.SmartLifecycle;
  * them.
  */
 public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
-  /** Before the application's own lifecycle beans, which may append. */
-  private static final int PHASE = Integer.MIN_VALUE / 2;
-
   private final NodeConfiguration configuration;
+  private final Declarations declarations;
   private volatile @Nullable IsolatedNode node;
 
-  EmbeddedNode(NodeConfiguration configuration) {
+  EmbeddedNode(NodeConfiguration configuration, Declarations declarations) {
+    this.declarations = declarations;
     this.configuration = configuration;
   }
 
@@ -45,9 +46,23 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   }
 
   @Override
+  public Map<String, String> failingUpstreams() {
+    var current = node;
+    return current == null ? Map.of() : current.failingUpstreams();
+  }
+
+  @Override
   public synchronized void start() {
     if (node == null) {
+      // Before the node applies an event of a new kind, and again in case it creates the schema.
+      declarations.declare();
       node = configuration.start();
+      try {
+        declarations.declare();
+      } catch (RuntimeException e) {
+        stop();
+        throw e;
+      }
     }
   }
 
@@ -67,7 +82,7 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
 
   @Override
   public int getPhase() {
-    return PHASE;
+    return Declarations.PHASE;
   }
 
   private IsolatedNode running() {

@@ -2,6 +2,7 @@ package dev.inorder.spring.embedded;
 
 import dev.inorder.bundle.IsolatedNode;
 import dev.inorder.spring.InorderAutoConfiguration;
+import dev.inorder.spring.internal.Declarations;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -25,7 +26,8 @@ public final class EmbeddedNodeAutoConfiguration {
    */
   @Bean
   @DependsOnDatabaseInitialization
-  EmbeddedNode inorderNode(ApplicationContext context, PlatformTransactionManager manager) {
-    return new EmbeddedNode(new NodeConfiguration(context, manager));
+  EmbeddedNode inorderNode(
+      ApplicationContext context, PlatformTransactionManager manager, Declarations declarations) {
+    return new EmbeddedNode(new NodeConfiguration(context, manager), declarations);
   }
 }

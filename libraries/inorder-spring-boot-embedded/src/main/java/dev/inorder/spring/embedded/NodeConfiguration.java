@@ -1,6 +1,7 @@
 package dev.inorder.spring.embedded;
 
 import dev.inorder.bundle.IsolatedNode;
+import dev.inorder.event.SourceId;
 import dev.inorder.spring.internal.FlowResources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,9 +57,20 @@ record NodeConfiguration(ApplicationContext context, PlatformTransactionManager 
     }
     // Replicas on one machine, and the cached contexts of tests, must not collide.
     List.of("producer", "consumer", "console").forEach(port -> addTo(file, "ports", port, "0"));
-    if (properties.bind("inorder.embedded.own-events", Boolean.class).orElse(true)) {
+    if (properties.bind("inorder.embedded.own-events", Boolean.class).orElse(true)
+        && !readsItselfById(file)) {
       addTo(file, "upstreams", name, Map.of("from", "beginning"));
     }
+  }
+
+  /** An inbox that a relay has filled keeps the producer's source ID as its key. */
+  private static boolean readsItselfById(Map<String, Object> file) {
+    return file.get("upstreams") instanceof Map<?, ?> upstreams
+        && upstreams.entrySet().stream()
+            .anyMatch(each ->
+                SourceId.parse(each.getKey().toString()).isPresent()
+                    && each.getValue() instanceof Map<?, ?> keys
+                    && !keys.containsKey("url"));
   }
 
   private String applicationName() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.client.NewEvent;
 import dev.inorder.client.ReceivedEvent;
+import dev.inorder.client.Worker;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.spring.InorderHandler;
@@ -16,10 +17,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,11 +31,15 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -64,6 +72,49 @@ class EmbeddedNodeIT {
 
     @InorderHandler(subscription = "billing")
     void ignore() {}
+  }
+
+  record FromNow(JdbcTemplate jdbc, ApplicationContext context) implements SmartLifecycle {
+    @InorderHandler(subscription = "recent", kinds = "parcel.weighed", from = Worker.From.NOW)
+    void handle(ReceivedEvent event) {
+      Parcels.note(jdbc, event, "recent");
+    }
+
+    /** The workers start only after the event is applied. */
+    @Override
+    public void start() {
+      assertThat(context.getBean("inorderWorkers", SmartLifecycle.class).isRunning()).isFalse();
+      Parcels.append(context, "A", "weighed");
+      eventually(
+          () -> assertThat(jdbc.queryForList("SELECT FROM inbox_application.effect")).hasSize(1));
+    }
+
+    @Override
+    public void stop() {}
+
+    @Override
+    public boolean isRunning() {
+      return false;
+    }
+
+    @Override
+    public int getPhase() {
+      return 0;
+    }
+  }
+
+  record Renamed(JdbcTemplate jdbc) {
+    @InorderHandler(subscription = "following")
+    void handle(ReceivedEvent event) {
+      Parcels.note(jdbc, event, "renamed");
+    }
+  }
+
+  static class LazyProxy implements BeanPostProcessor {
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      return bean instanceof DataSource pool ? new LazyConnectionDataSourceProxy(pool) : bean;
+    }
   }
 
   @BeforeEach
@@ -180,6 +231,69 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  void subscriptionFromNowGetsTheFirstEventOfTheFirstStart() {
+    start(new SpringApplicationBuilder(Parcels.class, FromNow.class), database);
+
+    eventually(() -> assertThat(database.handled()).containsExactly("A recent"));
+  }
+
+  @Test
+  void propertiesRenameASubscriptionBeforeItsHandlerDeclaresIt() {
+    Parcels.append(start(database), "A", "sent");
+    eventually(() -> assertThat(database.handled()).hasSize(1));
+    closeContexts();
+
+    var context =
+        start(
+            new SpringApplicationBuilder(Parcels.class, Renamed.class),
+            database,
+            "--inorder.subscriptions.following.from.subscription=tracking");
+    Parcels.append(context, "A", "delivered");
+
+    eventually(() -> assertThat(database.handled()).containsExactly("A parcel.sent", "A renamed"));
+  }
+
+  @Test
+  void deletedSubscriptionTurnsHealthDownAndIsNotCreatedAgain() throws Exception {
+    var context = start(database);
+    Parcels.append(context, "A", "sent");
+    eventually(() -> assertThat(database.handled()).hasSize(1));
+
+    database.jdbc().execute("DELETE FROM inbox.subscription");
+
+    eventually(() -> assertThat(health(context)).contains("DOWN", "does not exist"));
+    Awaitility.await()
+        .during(Duration.ofSeconds(1))
+        .until(() -> database.rows("SELECT name FROM inbox.subscription").isEmpty());
+  }
+
+  @Test
+  void ownFeedMayHaveItsSourceIdAsKeyAndIsDownUnderAnother() throws Exception {
+    start(database, "--inorder.embedded.own-events=false").close();
+    var id = database.rows("SELECT id FROM outbox.identity").get(0);
+
+    var context = start(database, "--inorder.upstreams.%s.from=beginning".formatted(id));
+    Parcels.append(context, "A", "sent");
+    eventually(() -> assertThat(database.handled()).containsExactly("A parcel.sent"));
+    context.close();
+
+    var byName = start(database);
+    eventually(() -> assertThat(health(byName)).contains("DOWN", "cannot read its own feed"));
+  }
+
+  @Test
+  void poolSettingsBehindAProxyReachTheNode() {
+    assertThatThrownBy(() ->
+            start(
+                new SpringApplicationBuilder(Parcels.class, LazyProxy.class),
+                database,
+                "--inorder.handlers.declare=false",
+                "--spring.datasource.hikari.data-source-properties.sslmode=require"))
+        .rootCause()
+        .hasMessageContainingAll("The Inorder node cannot start", "SSL");
+  }
+
+  @Test
   void applicationSwitchesToASeparateNodeAndBack() throws Exception {
     var schemas = "--inorder.schemas.outbox=sent";
     Parcels.append(start(database, schemas), "A", "sent");
@@ -235,12 +349,12 @@ class EmbeddedNodeIT {
                 "inorder.subscriptions.audit.kinds[0]=parcel.sent",
                 "inorder.subscriptions.audit.kinds[1]=parcel.scanned");
 
-    var node = start(application, database).getBean(EmbeddedNode.class);
+    var context = start(application, database);
+    var node = context.getBean(EmbeddedNode.class);
 
     assertThat(get(node.consumerUrl().resolve("/subscriptions/audit")))
         .contains("\"kinds\":[\"parcel.lost\"]");
-    assertThat(get(node.consumerUrl().resolve("/upstreams"))).contains("big-depot");
-    assertThat(node.fault()).isEmpty();
+    eventually(() -> assertThat(health(context)).startsWith("UP").contains("upstream big-depot="));
   }
 
   @ParameterizedTest
@@ -288,6 +402,12 @@ class EmbeddedNodeIT {
     context
         .getBean(TransactionTemplate.class)
         .executeWithoutResult(status -> context.getBean(InorderOutbox.class).append(event));
+  }
+
+  /** The health classes differ between the versions of Spring Boot. */
+  private static String health(ApplicationContext context) throws ReflectiveOperationException {
+    var indicator = context.getBean("inorderHealthIndicator");
+    return indicator.getClass().getInterfaces()[0].getMethod("health").invoke(indicator).toString();
   }
 
   private static String get(URI url) throws IOException {

@@ -24,7 +24,8 @@ BEGIN
   IF own.declared <> 2 THEN
     result := 'kept';
     -- A wildcard over fewer kinds is usual.
-    missing := ARRAY(SELECT kind FROM unnest(missing) AS kind WHERE kind NOT LIKE '%*');
+    missing := ARRAY(SELECT kind FROM unnest(missing) AS kind
+      WHERE kind NOT LIKE '%*' OR NOT EXISTS (SELECT FROM unnest(stored) AS listed WHERE starts_with(listed, left(kind, -1))));
     IF cardinality(missing) > 0 THEN
       RAISE WARNING 'subscription % does not get %; add that where it is defined, %', quote_literal(wanted), to_json(missing),
         CASE own.declared WHEN 1 THEN 'in the consumer''s file' ELSE 'with PUT /subscriptions/' || wanted END;

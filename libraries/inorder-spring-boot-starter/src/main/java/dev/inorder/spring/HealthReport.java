@@ -1,0 +1,24 @@
+package dev.inorder.spring;
+
+import dev.inorder.spring.internal.NodeHealth;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.beans.factory.ObjectProvider;
+
+/**
+ * What the health indicator shows. It is down while a subscription cannot take events or the
+ * embedded node is not ready. Another service's outage is only a detail.
+ */
+record HealthReport(boolean isUp, Map<String, String> details) {
+  /** The node's keys have a space, so that no subscription can have them. */
+  static HealthReport of(HandlerWorkers workers, ObjectProvider<NodeHealth> nodes) {
+    var details = new TreeMap<>(workers.states());
+    var node = Optional.ofNullable(nodes.getIfAvailable());
+    node.ifPresent(own -> details.put("embedded node", own.fault().orElse(HandlerWorkers.RUNNING)));
+    boolean isUp = details.values().stream().allMatch(HandlerWorkers.RUNNING::equals);
+    node.map(NodeHealth::failingUpstreams)
+        .ifPresent(all -> all.forEach((name, cause) -> details.put("upstream " + name, cause)));
+    return new HealthReport(isUp, details);
+  }
+}

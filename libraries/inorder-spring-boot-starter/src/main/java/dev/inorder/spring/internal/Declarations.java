@@ -1,0 +1,10 @@
+package dev.inorder.spring.internal;
+
+/** The handlers' subscriptions, which the embedded node has declared around its own start. */
+public interface Declarations {
+  /** Before the application's own lifecycle beans, which may append. */
+  int PHASE = Integer.MIN_VALUE / 2;
+
+  /** Declares them all, or throws. It does nothing while the consumer's schema is missing. */
+  void declare();
+}
