@@ -4,8 +4,10 @@ import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.store.SqlClock;
 import dev.inorder.producer.timeout.Firing;
 import dev.inorder.producer.timeout.SqlTimeouts;
+import dev.inorder.storage.Database;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
@@ -16,14 +18,14 @@ final class ProducerTimeouts implements AutoCloseable {
   private final SqlTimeouts timeouts;
   private final InstantSource sharedClock;
   private final KitTelemetry kit;
-  private final Instant startedAt;
+  private final Database database;
   private volatile @Nullable Loop loop;
 
   ProducerTimeouts(ProducerEngine engine, InstantSource clock, KitTelemetry kit) {
     this.timeouts = new SqlTimeouts(engine.database(), clock);
     this.sharedClock = engine.sharedClock();
     this.kit = kit;
-    this.startedAt = sharedClock.instant();
+    this.database = engine.database();
   }
 
   void start(AfterCommit afterCommit, BooleanSupplier isRelayCompared, Readers readers) {
@@ -38,12 +40,14 @@ final class ProducerTimeouts implements AutoCloseable {
             timeouts,
             sharedClock,
             afterCommit.backlog(),
-            new Firing.Start(
-                startedAt, () -> isRelayCompared.getAsBoolean() && haveFetched(readers)),
+            since -> isRelayCompared.getAsBoolean() && haveFetched(readers, since),
             fired -> {
               count.increment(fired.size());
               afterCommit.advanced(fired);
             });
+    // This hook follows that of Recovery, which forgets the relay's comparison.
+    database.onReconnect(tx -> firing.hold(SqlClock.now(tx, sharedClock)));
+    firing.hold(sharedClock.instant());
     loop =
         Loop.start(
             "timeouts",
@@ -51,8 +55,8 @@ final class ProducerTimeouts implements AutoCloseable {
             cause -> kit.log().error("failed to fire timeouts; will retry", cause));
   }
 
-  private boolean haveFetched(Readers readers) {
-    return readers.all().stream().allMatch(reader -> reader.progress().seenAt().isAfter(startedAt));
+  private static boolean haveFetched(Readers readers, Instant since) {
+    return readers.all().stream().allMatch(reader -> reader.progress().seenAt().isAfter(since));
   }
 
   /** A flow type has changed. */

@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** Decides when and how fast due timeouts fire. For one thread. */
+/** Decides when and how fast due timeouts fire. One thread calls {@link #step}. */
 public final class Firing {
   static final int BATCH = 200;
   static final Duration POLL = Duration.ofMillis(250);
@@ -17,41 +19,44 @@ public final class Firing {
   /** While no type has a timeout. The replica that registers one is woken. */
   static final Duration UNUSED_POLL = Duration.ofSeconds(10);
 
-  /** How long those that were overdue at the start wait for an absent consumer. */
+  /** How long a hold waits for an absent consumer. */
   static final Duration LONGEST_HOLD = Duration.ofSeconds(10);
 
   private final Timeouts timeouts;
   private final InstantSource clock;
   private final Backlog backlog;
-  private final Start start;
+  private final Predicate<Instant> isComparedSince;
   private final Consumer<List<AdvanceOutcome>> fired;
-  private boolean isHolding = true;
-
-  /**
-   * The start of the producer.
-   *
-   * @param isCompared whether every consumer has had the chance since then to show that the
-   *     database was rolled back
-   */
-  public record Start(Instant at, BooleanSupplier isCompared) {}
+  private final AtomicReference<Optional<Instant>> heldSince =
+      new AtomicReference<>(Optional.empty());
 
   /**
    * Starts nothing; a loop calls {@link #step}.
    *
    * @param clock the database's
+   * @param isComparedSince whether every consumer has had the chance since a time to show that the
+   *     database was rolled back
    * @param fired told of each batch once it is on disk
    */
   public Firing(
       Timeouts timeouts,
       InstantSource clock,
       Backlog backlog,
-      Start start,
+      Predicate<Instant> isComparedSince,
       Consumer<List<AdvanceOutcome>> fired) {
     this.timeouts = timeouts;
     this.clock = clock;
     this.backlog = backlog;
-    this.start = start;
+    this.isComparedSince = isComparedSince;
     this.fired = fired;
+  }
+
+  /**
+   * Stops firing until the consumers have been compared, because a database that was rolled back
+   * unnoticed has running timeouts of flows that went on in time. Any thread may call this.
+   */
+  public void hold(Instant since) {
+    heldSince.set(Optional.of(since));
   }
 
   /** Fires one batch, and returns how long to wait. */
@@ -66,21 +71,26 @@ public final class Firing {
     }
     // The other half of the backlog is left to the application.
     int limit = Math.clamp(Math.ceilDiv(backlog.limit(), 2) - backlog.events(), 0, BATCH);
-    return limit == 0 ? POLL : fire(dueFrom(now), limit);
+    endHoldIfOver(now);
+    return limit == 0 || isHeld() ? POLL : fire(limit);
   }
 
-  /**
-   * A database that was rolled back unnoticed has overdue timeouts of flows that went on in time.
-   */
-  private Instant dueFrom(Instant now) {
-    isHolding =
-        isHolding && now.isBefore(start.at.plus(LONGEST_HOLD)) && !start.isCompared.getAsBoolean();
-    return isHolding ? start.at : Instant.EPOCH;
+  private void endHoldIfOver(Instant now) {
+    var hold = heldSince.get();
+    if (hold.isPresent()
+        && (!now.isBefore(hold.get().plus(LONGEST_HOLD)) || isComparedSince.test(hold.get()))) {
+      // Another hold may have begun meanwhile.
+      heldSince.updateAndGet(latest -> latest.equals(hold) ? Optional.empty() : latest);
+    }
   }
 
-  private Duration fire(Instant dueFrom, int limit) {
+  private boolean isHeld() {
+    return heldSince.get().isPresent();
+  }
+
+  private Duration fire(int limit) {
     long began = System.nanoTime();
-    var batch = timeouts.fire(dueFrom, limit);
+    var batch = timeouts.fire(this::isHeld, limit);
     backlog.comeBack(batch.fired().size());
     fired.accept(List.copyOf(batch.fired()));
     // Resting as long as a batch took leaves at least half of the time to appends.

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The column {@code due_at} of the table {@code flow}. */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
@@ -32,7 +33,7 @@ public final class SqlTimeouts implements Timeouts {
   private static final String DUE_IN =
       """
       SELECT flow_id, seq, state, amount, history, type, due_at FROM %s
-      WHERE due_at BETWEEN ? AND ? AND (SELECT restored_at FROM epoch ORDER BY number DESC LIMIT 1) IS NULL
+      WHERE due_at <= ? AND (SELECT restored_at FROM epoch ORDER BY number DESC LIMIT 1) IS NULL
       ORDER BY due_at LIMIT (SELECT ?) %s\
       """;
 
@@ -41,6 +42,12 @@ public final class SqlTimeouts implements Timeouts {
       new Sql(
           DUE_IN.formatted("flow", ""),
           DUE_IN.formatted("flow_state", "FOR NO KEY UPDATE SKIP LOCKED"));
+
+  private static final String RESTORED =
+      "SELECT restored_at IS NOT NULL FROM epoch ORDER BY number DESC LIMIT 1";
+
+  /** Whoever marks the epoch as restored waits for the lock, so no batch commits after that. */
+  private static final Sql IS_RESTORED = new Sql(RESTORED, RESTORED + " FOR SHARE");
 
   private static final String CLEAR = "UPDATE flow SET due_at = NULL WHERE flow_id IN (?)";
 
@@ -64,14 +71,28 @@ public final class SqlTimeouts implements Timeouts {
   }
 
   @Override
-  public Batch fire(Instant dueFrom, int limit) {
-    return database.writeReadCommitted(tx -> {
-      var now = SqlClock.now(tx, clock);
-      var due =
-          tx.list(DUE.in(tx), FlowTable::flow, dueFrom.toEpochMilli(), now.toEpochMilli(), limit);
-      return new Batch(due.size(), fire(tx, due, now));
-    });
+  public Batch fire(BooleanSupplier isHeld, int limit) {
+    try {
+      return database.writeReadCommitted(tx -> {
+        // Once a statement has succeeded, the hooks of a reconnect have run.
+        var now = SqlClock.now(tx, clock);
+        if (isHeld.getAsBoolean()) {
+          return Batch.NONE;
+        }
+        var due = tx.list(DUE.in(tx), FlowTable::flow, now.toEpochMilli(), limit);
+        var fired = fire(tx, due, now);
+        if (!fired.isEmpty() && tx.one(IS_RESTORED.in(tx), row -> row.flag(1))) {
+          throw new RestoredMeanwhile();
+        }
+        return new Batch(due.size(), fired);
+      });
+    } catch (RestoredMeanwhile _) {
+      return Batch.NONE;
+    }
   }
+
+  /** Rolls a batch back. */
+  private static final class RestoredMeanwhile extends RuntimeException {}
 
   private List<Committed> fire(Transaction tx, List<Flow> due, Instant now) {
     Map<Optional<String>, Optional<FlowType>> rules = new HashMap<>();

@@ -4,6 +4,7 @@ import dev.inorder.producer.append.AdvanceOutcome.Committed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The running timeouts, as one store keeps them. Each method is one whole transaction. */
 public interface Timeouts {
@@ -17,14 +18,16 @@ public interface Timeouts {
    * Fires the earliest that are due, except those of flows that another transaction has locked. A
    * restored producer fires none.
    *
-   * @param dueFrom leaves those alone that were due before this
+   * @param isHeld asked inside the transaction, which may be the one that reconnects
    */
-  Batch fire(Instant dueFrom, int limit);
+  Batch fire(BooleanSupplier isHeld, int limit);
 
   /**
    * What a transaction did.
    *
    * @param flows how many were due, including those whose timeout was removed from their type
    */
-  record Batch(int flows, List<Committed> fired) {}
+  record Batch(int flows, List<Committed> fired) {
+    static final Batch NONE = new Batch(0, List.of());
+  }
 }

@@ -9,20 +9,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class FiringTest implements Timeouts {
   private final HandClock clock = new HandClock();
   private final Instant start = clock.instant();
   private final Backlog backlog = new Backlog(1_000, 0);
-  private final List<Call> calls = new ArrayList<>();
+  private final List<Integer> batches = new ArrayList<>();
   private Optional<Instant> earliest = Optional.of(start.minusSeconds(60));
   private boolean areDefined = true;
-  private boolean isCompared = true;
+  private Instant comparedAt = start;
+  private Runnable inTransaction = () -> {};
   private final Firing firing =
-      new Firing(this, clock, backlog, new Firing.Start(start, () -> isCompared), _ -> {});
-
-  private record Call(Instant dueFrom, int limit) {}
+      new Firing(this, clock, backlog, since -> comparedAt.isAfter(since), _ -> {});
 
   @Test
   void waitsUntilTheNextIsDueAndRarelyPollsWithoutTimeouts() {
@@ -32,7 +32,7 @@ class FiringTest implements Timeouts {
     assertThat(firing.step()).isEqualTo(Firing.POLL);
     areDefined = false;
     assertThat(firing.step()).isEqualTo(Firing.UNUSED_POLL);
-    assertThat(calls).isEmpty();
+    assertThat(batches).isEmpty();
   }
 
   @Test
@@ -42,26 +42,38 @@ class FiringTest implements Timeouts {
       firing.step();
     }
 
-    assertThat(calls).extracting(Call::limit).containsExactly(Firing.BATCH, 10);
+    assertThat(batches).containsExactly(Firing.BATCH, 10);
   }
 
   @Test
-  void thoseOverdueAtTheStartWaitForTheConsumers() {
-    isCompared = false;
-    firing.step();
-    isCompared = true;
+  void eachHoldWaitsForANewComparison() {
+    for (int hold = 0; hold < 2; hold++) {
+      firing.hold(clock.instant());
+      firing.step();
+      assertThat(batches).hasSize(hold);
+
+      clock.pass(Duration.ofSeconds(1));
+      comparedAt = clock.instant();
+      firing.step();
+      assertThat(batches).hasSize(hold + 1);
+    }
+  }
+
+  @Test
+  void batchThatReconnectsIsHeld() {
+    inTransaction = () -> firing.hold(start);
     firing.step();
 
-    assertThat(calls).extracting(Call::dueFrom).containsExactly(start, Instant.EPOCH);
+    assertThat(batches).isEmpty();
   }
 
   @Test
   void absentConsumerHoldsThemOnlyBriefly() {
-    isCompared = false;
+    firing.hold(start);
     clock.pass(Firing.LONGEST_HOLD);
     firing.step();
 
-    assertThat(calls).extracting(Call::dueFrom).containsExactly(Instant.EPOCH);
+    assertThat(batches).hasSize(1);
   }
 
   @Override
@@ -75,8 +87,11 @@ class FiringTest implements Timeouts {
   }
 
   @Override
-  public Batch fire(Instant dueFrom, int limit) {
-    calls.add(new Call(dueFrom, limit));
+  public Batch fire(BooleanSupplier isHeld, int limit) {
+    inTransaction.run();
+    if (!isHeld.getAsBoolean()) {
+      batches.add(limit);
+    }
     return new Batch(0, List.of());
   }
 }

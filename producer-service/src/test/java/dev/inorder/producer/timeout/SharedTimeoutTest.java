@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.timeout.TimedProducer.Way;
 import dev.inorder.types.FlowType;
@@ -13,6 +14,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -73,6 +75,49 @@ class SharedTimeoutTest {
     }
     assertThat(producer.running.column("SELECT seq || ' x ' || count(*) FROM flow GROUP BY seq"))
         .containsExactly("3 x 700");
+  }
+
+  /** The producer cannot tell a restart from a rollback, until a reader shows its cursor. */
+  @Test
+  void afterAReconnectNothingFiresUntilTheReaderHasFetched() {
+    var fetch = "{\"consumer\":\"%s\",\"from\":\"beginning\"}".formatted(UUID.randomUUID());
+    try (var server = PostgresServer.with();
+        var own =
+            new TimedProducer(Way.POSTGRES_SQL, folder, Map.of("PRODUCER_DB", server.place()))) {
+      own.append("before", "placed");
+      own.pass(Duration.ofHours(1));
+      own.awaitEvents("before", "placed", "expired");
+      own.append("after", "placed");
+      assertThat(own.running.post("/readers/billing/fetch", fetch).status()).isEqualTo(200);
+
+      server.crash();
+      server.start();
+      own.pass(Duration.ofHours(1));
+
+      await().until(() -> own.running.get("/flows/after").status() == 200);
+      await().during(Firing.POLL.multipliedBy(6)).until(() -> own.dueAt("after").isPresent());
+      assertThat(own.running.post("/readers/billing/fetch", fetch).status()).isEqualTo(200);
+      own.awaitEvents("after", "placed", "expired");
+    }
+  }
+
+  @Test
+  void batchInFlightIsRolledBackWhenARestoreIsDetected() throws SQLException {
+    producer.append("A", "placed");
+    try (var detector = DriverManager.getConnection(producer.running.url());
+        var statement = detector.createStatement()) {
+      detector.setAutoCommit(false);
+      statement.execute("UPDATE epoch SET restored_at = 1, restored = 'a reader is ahead'");
+      producer.pass(Duration.ofHours(1));
+      var waiting =
+          "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query LIKE '%FROM epoch%FOR SHARE%'";
+      await().until(() -> !producer.running.column(waiting).isEmpty());
+      detector.commit();
+    }
+
+    // The lock is free once the batch has ended.
+    assertThat(producer.running.column("SELECT seq FROM flow_state FOR UPDATE"))
+        .containsExactly("1");
   }
 
   /** A library computes the digest from the definition that it is given. */

@@ -20,6 +20,9 @@ public final class ServerClock implements InstantSource {
 
   public ServerClock(Database database) {
     this.database = database;
+    // After a failover it is another server's clock.
+    database.onReconnect(
+        tx -> reading = new Reading(SqlClock.now(tx, InstantSource.system()), System.nanoTime()));
   }
 
   /** What time it was at the server, and when that was asked here. */
