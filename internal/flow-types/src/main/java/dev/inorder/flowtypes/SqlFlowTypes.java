@@ -137,13 +137,18 @@ public final class SqlFlowTypes implements FlowTypes {
   private Plan plan(Snapshot view, FlowType given) {
     List<Kind> omitted = late == LateSchemas.OMIT ? table.lateSchemas(view, given) : List.of();
     if (omitted.isEmpty()) {
-      return new Plan(given, table.decide(view, given));
+      return new Plan(given, decide(view, given));
     }
     var type = given.withoutSchemas(omitted);
-    var outcome = table.decide(view, type);
+    var outcome = decide(view, type);
     var note =
         "; only the producer enforces the schemas of %s, because such events were already applied without a schema"
             .formatted(omitted);
     return new Plan(type, new Registration(outcome.result(), outcome.detail() + note));
+  }
+
+  /** A consumer fires no timeouts. It follows the producer, whose definitions never say off. */
+  private Registration decide(Snapshot view, FlowType type) {
+    return table.decide(view, late == LateSchemas.OMIT ? type.withOtherTimeoutsOff() : type);
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimeoutDefinitionTest {
   private static final String ORDER =
@@ -77,15 +78,42 @@ class TimeoutDefinitionTest {
   }
 
   @Test
-  void typeWithEventsMayGainChangeAndLoseATimeout() {
-    assertThat(
-            List.of(
-                change(UNTIMED, ORDER),
-                change(ORDER, ORDER.replace("15m", "1h")),
-                change(ORDER, UNTIMED)))
-        .extracting(Registration::result)
-        .containsOnly(Registration.Result.UPDATED);
+  void typeWithEventsMayGainAndChangeATimeout() {
+    assertThat(change(UNTIMED, ORDER).detail())
+        .endsWith("was updated; the timeout of state placed changed from off to expired after 15m");
+    assertThat(change(ORDER, ORDER.replace("15m", "1h")).detail())
+        .endsWith("changed from expired after 15m to expired after 1h");
     assertThat(parse(ORDER).withoutTimeouts().json()).isEqualTo(parse(UNTIMED).json());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"off", "Off", "false", "none"})
+  void offRemovesATimeoutAndIsNotStored(String word) {
+    var off = ORDER.replace("{ 15m: expired }", word);
+
+    assertThat(change(ORDER, off).detail()).endsWith("changed from expired after 15m to off");
+    assertThat(change(ORDER, parse(off).jsonToRegister()).isWritten()).isTrue();
+    assertThat(change(UNTIMED, off).result()).isEqualTo(Registration.Result.UNCHANGED);
+    assertThat(parse(off).digest()).isEqualTo(parse(UNTIMED).digest());
+  }
+
+  @Test
+  void missingTimeoutIsASubsetEvenIfAnotherDiffers() {
+    var both =
+        ORDER.replace("done: { final: true }", "done: { on: { paid: done }, after: { 1h: paid } }");
+    var outcome = change(both, both.replace("after: { 15m: expired }", "").replace("1h", "2h"));
+
+    assertThat(outcome.result()).isEqualTo(Registration.Result.SUBSET);
+    assertThat(outcome.detail())
+        .contains("the timeout of state placed (expired after 15m)", "write after: off");
+  }
+
+  @Test
+  void additionWithAMissingTimeoutIsRefused() {
+    var outcome = change(ORDER, UNTIMED.replace("paid: done", "paid: done, lost: done"));
+
+    assertThat(outcome.result()).isEqualTo(Registration.Result.INCOMPATIBLE);
+    assertThat(outcome.detail()).contains("(expired after 15m) is missing", "write after: off");
   }
 
   @Test

@@ -155,39 +155,53 @@ public @Command(
     var items = json.putArray("items");
     for (var type : files.types().values()) {
       var item = items.addObject().put("type", type.name());
-      item.set("producer", register(type, "producer", servers.producer()));
+      var outcome = register(type.name(), type.jsonToRegister(), "producer", servers.producer());
+      item.set("producer", outcome);
       if (servers.feed().hasRelay()) {
-        item.set("consumer", registerAtConsumer(type));
+        item.set("consumer", registerAtConsumer(isSubset(outcome) ? inForce(type) : type));
       }
     }
     output.print(json, List::of);
     return ExitCode.DONE;
   }
 
+  private static boolean isSubset(JsonNode outcome) {
+    return outcome.path("result").asText().equals("subset");
+  }
+
+  /**
+   * A consumer takes the timeouts that it is given, so it must get those that the producer kept.
+   */
+  private FlowType inForce(FlowType subset) {
+    var stored =
+        FlowType.ofStored(ExactJson.compact(servers.producer().get(TYPES.item(subset.name()))));
+    return stored.timeouts().equals(subset.timeouts()) ? subset : stored;
+  }
+
   /** Only the producer acts on timeouts, and an older consumer refuses the key. */
   private JsonNode registerAtConsumer(FlowType type) {
     try {
-      return register(type, "consumer", servers.consumer());
+      return register(type.name(), type.json(), "consumer", servers.consumer());
     } catch (CommandFailed e) {
       if (type.timeouts().isEmpty()
           || e.problem().filter(problem -> problem.path("status").asInt() == 400).isEmpty()) {
         throw e;
       }
-      return register(type.withoutTimeouts(), "consumer", servers.consumer());
+      return register(type.name(), type.withoutTimeouts().json(), "consumer", servers.consumer());
     }
   }
 
-  private JsonNode register(FlowType type, String service, Server server) {
+  private JsonNode register(String type, String json, String service, Server server) {
     try {
       server.requireRightService(); // Both services have this route.
-      var definition = ExactJson.MAPPER.getNodeFactory().rawValueNode(new RawValue(type.json()));
-      var response = server.put(TYPES.item(type.name()), definition);
+      var definition = ExactJson.MAPPER.getNodeFactory().rawValueNode(new RawValue(json));
+      var response = server.put(TYPES.item(type), definition);
       var result = response.path("result").asText();
-      var detail = result.equals("subset") ? " (" + response.path("detail").asText() + ")" : "";
-      output.print(List.of("%s: %s at the %s%s".formatted(type.name(), result, service, detail)));
+      var detail = isSubset(response) ? " (" + response.path("detail").asText() + ")" : "";
+      output.print(List.of("%s: %s at the %s%s".formatted(type, result, service, detail)));
       return response;
     } catch (CommandFailed e) {
-      throw e.behind("failed to register %s at the %s".formatted(type.name(), service));
+      throw e.behind("failed to register %s at the %s".formatted(type, service));
     }
   }
 

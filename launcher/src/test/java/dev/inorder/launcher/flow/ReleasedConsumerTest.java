@@ -19,10 +19,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A consumer of the second release refuses a definition that has the key after. */
+/** What each service is sent of a type's timeouts. */
 class ReleasedConsumerTest {
+  private static final String JOB = "type: job\ninitial: busy\nstates: {busy: {on: {ran: busy}%s}}";
+  private static final String UNTIMED =
+      "{\"initial\":\"busy\",\"states\":{\"busy\":{\"on\":{\"ran\":\"busy\"}}},\"type\":\"job\"}";
+  private static final String TIMED =
+      UNTIMED.replace("\"on\"", "\"after\":{\"1h\":\"ran\"},\"on\"");
+
+  private final Path folder;
   private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
   private final List<String> stored = new CopyOnWriteArrayList<>();
+
+  ReleasedConsumerTest(@TempDir Path folder) {
+    this.folder = folder;
+  }
 
   @AfterEach
   void stop() {
@@ -30,10 +41,30 @@ class ReleasedConsumerTest {
   }
 
   @Test
-  void registerGivesItTheTypeWithoutTimeouts(@TempDir Path folder) throws IOException {
-    var file = folder.resolve("job.yaml");
-    Files.writeString(
-        file, "type: job\ninitial: busy\nstates: {busy: {on: {ran: busy}, after: {1h: ran}}}");
+  void releasedConsumerGetsTheTypeWithoutTimeouts() throws IOException {
+    var released = serve(body -> body.contains("\"after\""));
+
+    register(JOB.formatted(", after: {1h: ran}"), serve(_ -> false), released);
+
+    assertThat(stored).containsExactly(TIMED, UNTIMED);
+  }
+
+  @Test
+  void onlyTheProducerIsToldOfOff() throws IOException {
+    register(JOB.formatted(", after: off"), serve(_ -> false), serve(_ -> false));
+
+    assertThat(stored).containsExactly(TIMED.replace("{\"1h\":\"ran\"}", "\"off\""), UNTIMED);
+  }
+
+  @Test
+  void consumerGetsTheTimeoutThatTheProducerKept() throws IOException {
+    register(JOB.formatted(""), serve(_ -> false, "subset"), serve(_ -> false));
+
+    assertThat(stored).containsExactly(UNTIMED, TIMED);
+  }
+
+  private void register(String definition, String producer, String consumer) throws IOException {
+    var file = Files.writeString(folder.resolve("job.yaml"), definition);
     var output = new StringWriter();
     var writer = new PrintWriter(output);
 
@@ -44,16 +75,17 @@ class ReleasedConsumerTest {
             "types",
             "register",
             file.toString(),
-            "--producer=" + serve(_ -> false),
-            "--consumer=" + serve(body -> body.contains("\"after\"")));
+            "--producer=" + producer,
+            "--consumer=" + consumer);
 
     assertThat(exitCode).as(output.toString()).isZero();
-    assertThat(stored).hasSize(2).first().asString().contains("\"after\":{\"1h\":\"ran\"},");
-    assertThat(stored.getLast())
-        .isEqualTo(stored.getFirst().replace("\"after\":{\"1h\":\"ran\"},", ""));
   }
 
   private String serve(Predicate<String> refuses) throws IOException {
+    return serve(refuses, "updated");
+  }
+
+  private String serve(Predicate<String> refuses, String result) throws IOException {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     servers.add(server);
     server.createContext(
@@ -65,8 +97,11 @@ class ReleasedConsumerTest {
             if (!isRefused && !body.isEmpty()) {
               stored.add(body);
             }
-            var response =
-                isRefused ? "{\"status\":400,\"code\":\"invalid_request\"}" : "{\"items\":[]}";
+            var accepted =
+                body.isEmpty() && exchange.getRequestURI().getPath().endsWith("/job")
+                    ? TIMED
+                    : "{\"items\":[],\"result\":\"%s\"}".formatted(result);
+            var response = isRefused ? "{\"status\":400,\"code\":\"invalid_request\"}" : accepted;
             exchange.sendResponseHeaders(isRefused ? 400 : 200, 0);
             exchange.getResponseBody().write(response.getBytes(UTF_8));
           }

@@ -92,15 +92,17 @@ final class DefinitionReader {
     var json = reader.canonical();
     var shape = reader.shape();
     var schemas = reader.schemas(root.with(JsonTrees.readNormalised(json)), shape);
+    var off = TimeoutReader.takeOff(root.get("states"));
     var timeouts = new TimeoutReader(reader.steps, schemas).read(root.get("states"));
     return new FlowType(
         reader.type,
-        timeouts.isEmpty() ? json : reader.canonical(),
+        timeouts.isEmpty() && off.isEmpty() ? json : reader.canonical(),
         shape,
         schemas,
         reader.merges(),
         reader.rules,
-        timeouts);
+        timeouts,
+        off::contains);
   }
 
   private String canonical() {

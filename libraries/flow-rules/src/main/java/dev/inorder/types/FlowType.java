@@ -1,5 +1,6 @@
 package dev.inorder.types;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Base;
 import dev.inorder.event.Data;
 import dev.inorder.event.Digest;
@@ -19,13 +20,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The rules of one type of flow, as the producer, the consumer and the checker apply them. */
 public final class FlowType {
   /** The reservation flow, whose kinds have no dot. It has no name and no definition. */
   public static final FlowType BUILT_IN =
-      new FlowType("", "", FlowShape.RESERVATION, Map.of(), false, Map.of(), Map.of());
+      new FlowType(
+          "", "", FlowShape.RESERVATION, Map.of(), false, Map.of(), Map.of(), state -> false);
 
   /** Bytes of a definition, both as written and as JSON with its aliases expanded. */
   public static final int DEFINITION_BYTES = Limits.BODY_BYTES;
@@ -48,7 +51,8 @@ public final class FlowType {
           Map.of(),
           false,
           Map.of(),
-          Map.of());
+          Map.of(),
+          state -> false);
 
   /** Where a flow stands before its first event has fixed its type. */
   public static final Standing START = BUILT_IN.shape.start();
@@ -61,6 +65,7 @@ public final class FlowType {
   private final boolean merges;
   private final Map<String, String> rules;
   private final Map<String, Timeout> timeouts;
+  private final Predicate<String> isOff;
 
   FlowType(
       String name,
@@ -69,7 +74,8 @@ public final class FlowType {
       Map<Kind, SortedMap<Integer, PayloadSchema>> schemas,
       boolean merges,
       Map<String, String> rules,
-      Map<String, Timeout> timeouts) {
+      Map<String, Timeout> timeouts,
+      Predicate<String> isOff) {
     this.name = name;
     this.json = json;
     this.digest = Digest.of(json).value();
@@ -78,6 +84,7 @@ public final class FlowType {
     this.merges = merges;
     this.rules = rules;
     this.timeouts = Map.copyOf(timeouts);
+    this.isOff = isOff;
   }
 
   /** The result of validating a payload. */
@@ -179,6 +186,28 @@ public final class FlowType {
   /** The timeouts by state. */
   public Map<String, Timeout> timeouts() {
     return timeouts;
+  }
+
+  /** Like {@link #json}, but with each {@code after: off}, which only a registration needs. */
+  public String jsonToRegister() {
+    var tree = JsonTrees.read(json);
+    for (var state : tree.path("states").properties()) {
+      if (isOff.test(state.getKey()) && state.getValue() instanceof ObjectNode members) {
+        members.put(TimeoutReader.KEY, TimeoutReader.OFF);
+      }
+    }
+    return Data.of(JsonTrees.write(tree)).text();
+  }
+
+  /** The same type with {@code after: off} in every state that has no timeout. */
+  public FlowType withOtherTimeoutsOff() {
+    return new FlowType(
+        name, json, shape, schemas, merges, rules, timeouts, state -> !timeouts.containsKey(state));
+  }
+
+  /** Whether a state has a timeout or {@code after: off}. */
+  boolean decidesTimeout(String state) {
+    return timeouts.containsKey(state) || isOff.test(state);
   }
 
   /** The same type as a version that does not know timeouts can read it. */

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.inorder.event.Kind;
 import dev.inorder.event.Word;
+import dev.inorder.types.internal.Durations;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -50,12 +51,13 @@ public record Registration(Result result, String detail) {
   public static Registration ofUnused(FlowType stored, FlowType next) {
     return stored.json().equals(next.json())
         ? of(Result.UNCHANGED, next, "is unchanged")
-        : of(Result.UPDATED, next, "was updated");
+        : of(Result.UPDATED, next, "was updated" + changedTimeouts(stored, next));
   }
 
   /**
    * Decides on a change to a type with events, all of which must stay valid. Timeouts have no
-   * bearing on that, so they may change freely.
+   * bearing on that, so they may change freely. But one that is left out is missing like any other
+   * part, because the file may be that of an old replica.
    *
    * @param late the kinds that have events and get their first schema
    */
@@ -64,20 +66,29 @@ public record Registration(Result result, String detail) {
         stored.rules().entrySet().stream()
             .filter(rule -> !next.keeps(rule.getKey(), stored))
             .toList();
-    if (!lost.isEmpty()
+    var lostTimeouts =
+        stored.timeouts().keySet().stream()
+            .filter(state -> !next.decidesTimeout(state))
+            .sorted()
+            .map(state -> "the timeout of state %s (%s)".formatted(state, timeout(stored, state)))
+            .toList();
+    var remedy =
+        lostTimeouts.isEmpty() ? "" : "; to remove a timeout, write after: off in its state";
+    if (!(lost.isEmpty() && lostTimeouts.isEmpty())
         && next.rules().keySet().stream().allMatch(rule -> stored.keeps(rule, next))) {
+      var more =
+          lost.stream()
+              .map(Map.Entry::getKey)
+              .map(rule -> next.rules().containsKey(rule) ? "more properties in " + rule : rule);
       return of(
           Result.SUBSET,
           next,
           "is a subset of the stored definition, which is kept; the stored one also has: "
-              + list(
-                  lost.stream()
-                      .map(Map.Entry::getKey)
-                      .map(rule ->
-                          next.rules().containsKey(rule) ? "more properties in " + rule : rule))
+              + list(Stream.concat(lostTimeouts.stream(), more))
               + (stored.timeouts().equals(next.timeouts())
                   ? ""
-                  : "; its timeouts are kept too, so to change them leave the rest in the file"));
+                  : "; its timeouts are kept too, and only a file that lacks nothing changes them")
+              + remedy);
     }
     var narrowed =
         late.stream()
@@ -85,10 +96,36 @@ public record Registration(Result result, String detail) {
                 "event %s gets its first schema, but has events that were never validated"
                     .formatted(kind.name()));
     var differences =
-        list(Stream.concat(lost.stream().map(rule -> difference(rule, next)), narrowed));
+        list(
+            Stream.of(
+                    lost.stream().map(rule -> difference(rule, next)),
+                    narrowed,
+                    lostTimeouts.stream().map(timeout -> timeout + " is missing"))
+                .flatMap(part -> part));
     return differences.isEmpty()
         ? ofUnused(stored, next)
-        : of(Result.INCOMPATIBLE, next, "has events, so it allows only additions: " + differences);
+        : of(
+            Result.INCOMPATIBLE,
+            next,
+            "has events, so it allows only additions: " + differences + remedy);
+  }
+
+  private static String changedTimeouts(FlowType stored, FlowType next) {
+    return Stream.concat(stored.timeouts().keySet().stream(), next.timeouts().keySet().stream())
+        .distinct()
+        .sorted()
+        .filter(state -> !timeout(stored, state).equals(timeout(next, state)))
+        .map(state ->
+            "; the timeout of state %s changed from %s to %s"
+                .formatted(state, timeout(stored, state), timeout(next, state)))
+        .collect(joining());
+  }
+
+  private static String timeout(FlowType type, String state) {
+    var timeout = type.timeouts().get(state);
+    return timeout == null
+        ? TimeoutReader.OFF
+        : timeout.kind().name() + " after " + Durations.format(timeout.after());
   }
 
   private static String difference(Map.Entry<String, String> rule, FlowType next) {

@@ -8,14 +8,32 @@ import dev.inorder.types.internal.Durations;
 import dev.inorder.types.internal.Element;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Checks the timeouts of a definition whose transitions and schemas are valid. */
 record TimeoutReader(
     List<FlowShape.Step> steps, Map<Kind, SortedMap<Integer, PayloadSchema>> schemas) {
   static final String KEY = "after";
+  static final String OFF = "off";
+
+  private static final Set<String> OFF_WORDS = Set.of(OFF, "false", "none");
+
+  /** Removes each {@code after: off}, which is never stored, and returns the states that had it. */
+  static Set<String> takeOff(Element states) {
+    Set<String> off = new TreeSet<>();
+    for (var state : states.members()) {
+      if (OFF_WORDS.contains(state.get(KEY).node().asText().toLowerCase(Locale.ROOT))) {
+        ((ObjectNode) state.node()).remove(KEY);
+        off.add(state.key());
+      }
+    }
+    return off;
+  }
 
   /** The timeouts by state. Rewrites each duration in the one form that the SQL functions read. */
   Map<String, Timeout> read(Element states) {
@@ -35,7 +53,7 @@ record TimeoutReader(
   private Timeout timeout(String state, Element after) {
     if (!after.node().isObject() || after.members().size() != 1) {
       throw after.invalid(
-          "after needs exactly one duration with its event, like after: { 15m: expired }");
+          "after needs exactly one duration with its event, like after: { 15m: expired }, or the word off");
     }
     if (steps.stream().noneMatch(step -> step.to().equals(state))) {
       throw after.invalid(

@@ -251,6 +251,23 @@ class TypedOutboxTest {
   }
 
   @Test
+  void consumerFollowsADefinitionThatLostItsTimeout() {
+    var timed =
+        FlowType.parse(
+            "{type: job, initial: a, states: {a: {on: {ran: a}, after: {1h: ran}}}}"
+                .getBytes(UTF_8));
+    var producer = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, _ -> {});
+    var consumer = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, _ -> {});
+    producer.register(timed);
+    database.write(
+        tx -> tx.change("INSERT INTO flow_type_event (kind, type) VALUES ('job.ran', 'job')"));
+
+    assertThat(producer.register(timed.withoutTimeouts()).isWritten()).isFalse();
+    assertThat(consumer.register(timed.withoutTimeouts()).isWritten()).isTrue();
+    assertThat(consumer.find("job").orElseThrow().timeouts()).isEmpty();
+  }
+
+  @Test
   void addedPropertyIsCheckedAgainstLargeAndArchivedEvents() {
     var types = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, _ -> {});
     var open =

@@ -76,12 +76,11 @@ class TimeoutTest {
   void changedDefinitionKeepsDueTimesAndARemovedTimeoutDoesNotFire() {
     producer.append("removed", "filled");
     producer.append("changed", "placed");
-    producer.register(ORDER.replace(", after: { 1d1h1m1s: reminded }", ""));
+    producer.register(ORDER.replace("{ 1d1h1m1s: reminded }", "off"));
     producer.append("added", "placed", "paid");
     var due = producer.dueAt("changed");
 
-    producer.register(
-        ORDER.replace(", after: { 7d: dropped }", "").replace("15m: expired", "1h: noted"));
+    producer.register(ORDER.replace("{ 7d: dropped }", "off").replace("15m: expired", "1h: noted"));
 
     producer.append("added", "reminded");
     assertThat(producer.dueAt("added")).isEmpty();
@@ -92,6 +91,17 @@ class TimeoutTest {
     producer.awaitNoneRunning();
     assertThat(producer.events("changed")).containsExactly("placed", "noted");
     assertThat(producer.events("removed")).containsExactly("filled");
+  }
+
+  @Test
+  void fileOfAnOldReplicaLeavesTheTimeoutInForce() {
+    producer.append("running", "placed");
+
+    producer.register(ORDER.replace(", after: { 15m: expired }", ""));
+
+    assertStarts("later", "placed", Duration.ofMinutes(15));
+    producer.pass(Duration.ofHours(1));
+    producer.awaitEvents("running", "placed", "expired");
   }
 
   private void assertStarts(String flow, String event, Duration timeout) {
