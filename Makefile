@@ -39,10 +39,10 @@ random network:
 	  -Dfailsafe.timeout=$$((600 + 120 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
-orders: libraries ## kill every process of the example shop; ORDERS=10000, KILLS=100, SEED=n
+orders: libraries payments ## kill every process of the example shop; ORDERS=10000, KILLS=100, SEED=n
 	mvn -q -f examples package -DskipTests
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test=OrdersCrashIT \
-	  -Dfailsafe.timeout=$$((600 + 30 * $(KILLS) + $(ORDERS) / 20)) \
+	  -Dfailsafe.timeout=$$((600 + 30 * $(KILLS) + $(ORDERS) / 4)) \
 	  -Dinorder.orders=$(ORDERS) -Dinorder.rounds=$(KILLS) $(if $(SEED),-Dinorder.seed=$(SEED))
 	@grep -h '^orders: ' testing/system-tests/target/failsafe-reports/*.OrdersCrashIT-output.txt
 
@@ -91,10 +91,12 @@ dist: ## write the package, target/inorder-<version>.tar.gz
 libraries: ## install the Java client and the Spring Boot libraries into ~/.m2
 	mvn -q install -Dquick -pl libraries/inorder-spring-boot-embedded,libraries/inorder-test -am
 
-examples: libraries ## build the example applications, and test them if Docker is running
-	if docker info >/dev/null 2>&1; then docker compose build --quiet producer-service consumer-service; \
-	else echo "Skipping the tests of the examples, which need a running Docker engine"; fi
-	TESTCONTAINERS_RYUK_DISABLED=true mvn -f examples verify
+examples: libraries payments ## build and test the example applications; needs npm
+	mvn -f examples verify
+
+payments:
+	cd examples/payment-service && \
+	  { [ node_modules -nt package-lock.json ] || npm ci --no-audit --no-fund --loglevel=error; } && npm run -s build
 
 typescript: ## generate TypeScript clients and use them against the built services; needs npm
 	testing/typescript-client/run
@@ -116,4 +118,4 @@ lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples typescript images again licences format
+.PHONY: help check proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples payments typescript images again licences format

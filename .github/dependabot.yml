@@ -11,7 +11,7 @@ updates:
       # Jars of newer versions are not reproducible; see pom.xml.
       - dependency-name: org.apache.maven.plugins:maven-jar-plugin
   - package-ecosystem: docker
-    directories: [/, /examples]
+    directories: [/, /examples, /examples/payment-service]
     schedule:
       interval: weekly
   - package-ecosystem: github-actions
@@ -19,6 +19,6 @@ updates:
     schedule:
       interval: weekly
   - package-ecosystem: npm
-    directory: /build/lint
+    directories: [/build/lint, /examples/payment-service]
     schedule:
       interval: monthly

@@ -1,9 +1,9 @@
-# Builds both applications, with the repository's root as the context. See compose.yaml.
+# Builds both Spring applications, with the repository's root as the context. See compose.yaml.
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 \
-    mvn -B -ntp -q install -Dquick -pl libraries/inorder-spring-boot-starter,libraries/inorder-test -am \
+    mvn -B -ntp -q install -Dquick -pl libraries/inorder-spring-boot-embedded,libraries/inorder-test -am \
  && mvn -B -ntp -q -f examples package -Dmaven.test.skip
 
 FROM debian:13-slim AS runtime

@@ -20,6 +20,8 @@
   </modules>
 
   <properties>
+    <inorder.version>0.1.0-SNAPSHOT</inorder.version>
+    <!-- Only running the embedded node needs Java 25. -->
     <java.version>17</java.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
@@ -27,17 +29,26 @@
   <dependencies>
     <dependency>
       <groupId>dev.inorder</groupId>
-      <artifactId>inorder-spring-boot-starter</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <artifactId>inorder-spring-boot-embedded</artifactId>
+      <version>${inorder.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-opentelemetry</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <scope>runtime</scope>
+      <groupId>dev.inorder</groupId>
+      <artifactId>inorder-test</artifactId>
+      <version>${inorder.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -45,13 +56,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-postgresql</artifactId>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -34,6 +34,10 @@
         <include>flows/**</include>
         <include>observability/**</include>
       </includes>
+      <excludes>
+        <exclude>examples/*/node_modules/**</exclude>
+        <exclude>examples/*/target/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -9,11 +9,4 @@
     <version>1.0-SNAPSHOT</version>
   </parent>
   <artifactId>stock-service</artifactId>
-
-  <dependencies>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-jdbc</artifactId>
-    </dependency>
-  </dependencies>
 </project>

@@ -12,11 +12,12 @@ import org.springframework.web.server.ResponseStatusException;
 class StockController {
   private static final String LEVEL =
       """
-      SELECT available, coalesce(sum(quantity), 0) AS reserved, shipped
-      FROM stock LEFT JOIN reservation USING (product) WHERE product = ? GROUP BY stock.product
+      SELECT available, coalesce(sum(quantity), 0) AS reserved, sold
+      FROM stock LEFT JOIN reservation ON reservation.product = stock.product
+      WHERE stock.product = ? GROUP BY available, sold
       """;
 
-  record Level(int available, int reserved, int shipped) {}
+  record Level(int available, int reserved, int sold) {}
 
   private final JdbcClient jdbc;
 

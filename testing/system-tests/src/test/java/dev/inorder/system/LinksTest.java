@@ -24,7 +24,7 @@ class LinksTest {
         var docs = Files.walk(StackTest.HOME.resolve("docs"))) {
       return Stream.concat(
           Stream.concat(top, docs),
-          Stream.of("examples", "examples/kubernetes")
+          Stream.of("examples", "examples/kubernetes", "examples/relay")
               .map(folder -> StackTest.HOME.resolve(folder + "/README.md")))
           .filter(file -> file.toString().endsWith(".md"))
           .toList()

@@ -5,51 +5,64 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.RunningService;
-import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/**
- * What examples/compose.yaml starts, as processes on free ports, with the same roles, grants and
- * flow. All of them log to the test's output.
- */
+/** What examples/compose.yaml starts, as processes on free ports. They log to the test's output. */
 final class Shop implements AutoCloseable {
   static final Path EXAMPLES = StackTest.HOME.resolve("examples").toAbsolutePath().normalize();
+  static final Path PAYMENTS = EXAMPLES.resolve("payment-service");
+
+  /** Only cogs sell out. */
+  static final Map<String, Integer> UNITS =
+      Map.of("anvil", 1_000_000, "bolt", 1_000_000, "cog", 20);
 
   /** In the order in which they can be started. */
   enum Part {
     ORDER_DB,
     STOCK_DB,
-    PRODUCER,
-    CONSUMER,
-    RELAY,
+    PAYMENT_DB,
     ORDER_SERVICE,
-    STOCK_SERVICE
+    STOCK_SERVICE,
+    PAYMENT_NODE,
+    PAYMENT_SERVICE
   }
 
-  private final PostgresServer orderDb = PostgresServer.with();
-  private final PostgresServer stockDb = PostgresServer.with();
-  private final Map<Part, Integer> ports = new EnumMap<>(Part.class);
+  private static final Set<Part> NODES = EnumSet.range(Part.ORDER_SERVICE, Part.PAYMENT_NODE);
+
+  private record Ports(int own, int producer, int consumer) {}
+
+  private final Map<Part, PostgresServer> databases = new EnumMap<>(Part.class);
+  private final Map<Part, Ports> ports = new EnumMap<>(Part.class);
   private final Map<Part, ProcessHandle> processes = new EnumMap<>(Part.class);
   private final Path folder;
 
   Shop(Path folder) {
     this.folder = folder;
-    List.of(Part.values()).forEach(part -> ports.put(part, FreePort.find()));
+    for (var part : Part.values()) {
+      if (part.name().endsWith("_DB")) {
+        databases.put(part, PostgresServer.with());
+      } else {
+        ports.put(part, new Ports(FreePort.find(), FreePort.find(), FreePort.find()));
+      }
+    }
   }
 
   static Path jar(String application) {
@@ -65,35 +78,48 @@ final class Shop implements AutoCloseable {
         .ignoreExceptionsInstanceOf(UncheckedIOException.class);
   }
 
-  /** Sets up both databases and starts Inorder, but not the applications. */
-  void startInorder() throws IOException {
-    orderDb.query(Files.readString(EXAMPLES.resolve("order-service/db/setup.sql")));
-    stockDb.query(Files.readString(EXAMPLES.resolve("stock-service/db/setup.sql")));
-    List.of(Part.PRODUCER, Part.CONSUMER, Part.RELAY).forEach(this::start);
-    orderDb.query(Files.readString(EXAMPLES.resolve("order-service/db/grants.sql")));
-    stockDb.query(Files.readString(EXAMPLES.resolve("stock-service/db/grants.sql")));
+  void startAll() {
+    start(ports.keySet());
+    UNITS.forEach((product, units) ->
+        database(Part.STOCK_DB)
+            .query(
+                "UPDATE stock SET available = %d WHERE product = '%s'".formatted(units, product)));
   }
 
-  /** Returns once it serves requests. */
-  void start(Part part) {
-    switch (part) {
-      case ORDER_DB -> orderDb.start();
-      case STOCK_DB -> stockDb.start();
-      case PRODUCER -> startService(part, Service.PRODUCER);
-      case CONSUMER -> startService(part, Service.CONSUMER);
-      case RELAY -> startService(part, Service.RELAY);
-      case ORDER_SERVICE -> startApplication(part, "order-service", orderDb);
-      case STOCK_SERVICE -> startApplication(part, "stock-service", stockDb);
+  /** Starts them together, and returns once they all respond. */
+  void start(Set<Part> parts) {
+    for (var part : parts) {
+      switch (part) {
+        case ORDER_DB, STOCK_DB, PAYMENT_DB -> database(part).start();
+        case ORDER_SERVICE ->
+            startSpring(
+                part,
+                Part.ORDER_DB,
+                Map.of("stock", Part.STOCK_SERVICE, "payments", Part.PAYMENT_NODE));
+        case STOCK_SERVICE ->
+            startSpring(part, Part.STOCK_DB, Map.of("orders", Part.ORDER_SERVICE));
+        case PAYMENT_NODE -> startPaymentNode();
+        case PAYMENT_SERVICE ->
+            run(
+                part,
+                List.of("node", PAYMENTS + "/target/main.js"),
+                Map.of("DATABASE_URL", paymentsUrl(), "PORT", "" + ports(part).own()));
+      }
     }
+    parts.stream()
+        .filter(ports::containsKey)
+        .forEach(part ->
+            await()
+                .failFast(this::requireAlive)
+                .until(() -> client(part).get("/none").status() == 404));
   }
 
   /** Sends SIGKILL, or stops PostgreSQL in immediate mode, which forces crash recovery. */
   void kill(Part part) {
-    switch (part) {
-      case ORDER_DB -> orderDb.crash();
-      case STOCK_DB -> stockDb.crash();
-      case PRODUCER, CONSUMER, RELAY, ORDER_SERVICE, STOCK_SERVICE ->
-          kill(Objects.requireNonNull(processes.remove(part)));
+    if (databases.containsKey(part)) {
+      database(part).crash();
+    } else {
+      kill(Objects.requireNonNull(processes.remove(part)));
     }
   }
 
@@ -104,111 +130,129 @@ final class Shop implements AutoCloseable {
   }
 
   Client client(Part part) {
-    return new Client(URI.create("http://127.0.0.1:" + ports.get(part)));
+    return new Client(url(ports(part).own()));
   }
 
-  PostgresServer orderDb() {
-    return orderDb;
+  Client consumer(Part node) {
+    return new Client(url(ports(node).consumer()));
   }
 
-  PostgresServer stockDb() {
-    return stockDb;
+  PostgresServer database(Part part) {
+    return Objects.requireNonNull(databases.get(part));
   }
 
-  String producerUrl() {
-    return "jdbc:" + uri(orderDb, "inorder_producer") + "&currentSchema=outbox";
+  Tables tables(Part part) {
+    return new Tables(database(part).url());
   }
 
-  String consumerUrl() {
-    return "jdbc:" + uri(stockDb, "inorder_consumer") + "&currentSchema=inbox";
-  }
-
-  static String uri(PostgresServer server, String role) {
-    return "postgresql://127.0.0.1:%d/postgres?user=%s".formatted(server.port(), role);
-  }
-
-  /** Waits until every committed event is applied and none is left to handle. */
+  /** Waits until every reader has read its feed, and every subscription has handled that. */
   void awaitDrained() {
-    awaitQueued(0);
-  }
-
-  /** Waits until every committed event is applied, and exactly so many are not yet handled. */
-  void awaitQueued(long events) {
-    long committed = new Tables(orderDb.url()).count("outbox.outbox");
-    var stock = new Tables(stockDb.url());
-    await().until(() -> stock.count("inbox.effect"), applied -> applied == committed);
-    await()
-        .until(
-            () -> client(Part.CONSUMER).get("/subscriptions/stock").body(),
-            status -> status.path("lag").asLong(-1) == events);
+    for (var node : NODES) {
+      awaitNoLag(new Client(url(ports(node).producer())), "/readers");
+    }
+    for (var node : NODES) {
+      awaitNoLag(consumer(node), "/subscriptions");
+    }
   }
 
   @Override
   public void close() {
     processes.values().forEach(Shop::kill);
-    orderDb.close();
-    stockDb.close();
+    databases.values().forEach(PostgresServer::close);
   }
 
-  private void startService(Part part, Service service) {
-    var settings =
+  private static void awaitNoLag(Client service, String list) {
+    await()
+        .untilAsserted(() ->
+            assertThat(service.get(list).body().path("items"))
+                .isNotEmpty()
+                .allMatch(item -> item.path("lag").asLong(-1) == 0));
+  }
+
+  private void startSpring(Part part, Part database, Map<String, Part> upstreams) {
+    Map<String, String> settings = new HashMap<>();
+    settings.put("SERVER_ADDRESS", "127.0.0.1");
+    settings.put("SERVER_PORT", "" + ports(part).own());
+    settings.put("SPRING_DATASOURCE_URL", database(database).url().replaceFirst("[?].*", ""));
+    settings.put("SPRING_DATASOURCE_USERNAME", "inorder");
+    settings.put("INORDER_PORTS_PRODUCER", "" + ports(part).producer());
+    settings.put("INORDER_PORTS_CONSUMER", "" + ports(part).consumer());
+    upstreams.forEach((name, node) ->
+        settings.put(
+            "INORDER_UPSTREAMS_%s_URL".formatted(name.toUpperCase(Locale.ROOT)), feed(node)));
+    // More than the example needs, so that workers compete for events and rows.
+    settings.put("INORDER_HANDLERS_CONCURRENCY", "4");
+    settings.put("LOGGING_EXCEPTIONCONVERSIONWORD", "%ex{0}");
+    run(part, java(jar(part.name().toLowerCase(Locale.ROOT).replace('_', '-'))), settings);
+  }
+
+  private void startPaymentNode() {
+    var own = ports(Part.PAYMENT_NODE);
+    var command = java(EXAMPLES.resolveSibling("node/target/node.jar"));
+    command.add(PAYMENTS + "/inorder.yaml");
+    run(
+        Part.PAYMENT_NODE,
+        command,
         Map.of(
-            service.prefix() + "PORT",
-            String.valueOf(ports.get(part)),
-            "PRODUCER_DB",
-            producerUrl(),
-            "PRODUCER_FLOWS",
-            EXAMPLES.resolve("flows").toString(),
-            "PRODUCER_LEASE_MS",
-            "2000",
-            "CONSUMER_DB",
-            consumerUrl(),
-            "CONSUMER_FLOWS",
-            EXAMPLES.resolve("flows").toString(),
-            "CONSUMER_SUBSCRIPTIONS",
-            EXAMPLES.resolve("stock-service/subscriptions.yaml").toString(),
-            "RELAY_PRODUCER_URL",
-            client(Part.PRODUCER).url().toString(),
-            "RELAY_CONSUMER_URL",
-            client(Part.CONSUMER).url().toString());
-    var surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife().with(settings);
-    var running = RunningService.start(service, surroundings, line -> log(part, line));
-    processes.put(part, ProcessHandle.of(running.pid()).orElseThrow());
-    running.url();
+            "DATABASE_URL", paymentsUrl(),
+            "ORDERS_URL", feed(Part.ORDER_SERVICE),
+            "PRODUCER_PORT", "" + own.producer(),
+            "CONSUMER_PORT", "" + own.consumer(),
+            "RELAY_PORT", "" + own.own()));
   }
 
-  private void startApplication(Part part, String name, PostgresServer database) {
-    var builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Xmx256m",
-            "-jar",
-            jar(name).toString(),
-            "--server.port=" + ports.get(part),
-            "--spring.datasource.url=jdbc:" + uri(database, name.replace('-', '_')),
-            // More than the example needs, so that workers compete for events and stock rows.
-            "--inorder.handlers.concurrency=4",
-            "--logging.exception-conversion-word=%ex{0}");
+  private void run(Part part, List<String> command, Map<String, String> settings) {
+    var builder = new ProcessBuilder(command).directory(folder.toFile());
+    builder.environment().clear();
+    builder
+        .environment()
+        .putAll(Surroundings.closed(StackTest.HOME, folder).with(settings).environment());
     try {
       var process = builder.redirectErrorStream(true).start();
       processes.put(part, process.toHandle());
       Thread.ofPlatform()
           .daemon()
-          .start(() -> process.inputReader().lines().forEach(line -> log(part, line)));
+          .start(() ->
+              process
+                  .inputReader()
+                  .lines()
+                  .forEach(line -> System.out.println(part + " | " + line)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    await().failFast(this::requireAlive).until(() -> client(part).get("/").status() == 404);
+  }
+
+  /** Its temporary files go into the test's folder, because a killed process leaves them. */
+  private List<String> java(Path jar) {
+    return new ArrayList<>(
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-Xmx256m",
+            "-Djava.io.tmpdir=" + folder,
+            "-jar",
+            jar.toString()));
+  }
+
+  private String paymentsUrl() {
+    return database(Part.PAYMENT_DB).url().substring("jdbc:".length());
+  }
+
+  private String feed(Part node) {
+    return url(ports(node).producer()).toString();
+  }
+
+  private Ports ports(Part part) {
+    return Objects.requireNonNull(ports.get(part));
+  }
+
+  private static URI url(int port) {
+    return URI.create("http://127.0.0.1:" + port);
   }
 
   private static void kill(ProcessHandle process) {
     process.destroyForcibly();
     process.onExit().join();
-  }
-
-  private static void log(Part part, String line) {
-    System.out.println(part + " | " + line);
   }
 }

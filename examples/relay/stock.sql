@@ -1,11 +1,3 @@
--- The stock service and Inorder's consumer share a database. Each has its own role and schema.
-CREATE ROLE inorder_consumer LOGIN PASSWORD 'example';
-CREATE SCHEMA inbox AUTHORIZATION inorder_consumer;
-
-CREATE ROLE stock_service LOGIN PASSWORD 'example';
-CREATE SCHEMA AUTHORIZATION stock_service;
-SET ROLE stock_service;
-
 CREATE TABLE stock (
   product   text    PRIMARY KEY,
   available integer NOT NULL,  -- negative when on back order
