@@ -80,7 +80,10 @@ enum Action {
     Invariant.SERVICES_ARE_READY.await(world);
   }
 
-  /** Events of the new kind are held until one replica is told of it, and then reach the other. */
+  /**
+   * Events of the new kind are held until it is added in SQL or at one replica, and then reach the
+   * other.
+   */
   private static void widenSubscription(World world) throws SQLException {
     var told = world.anyOf(world.sites);
     // The other replica may reread the definition in time by chance, so once is not enough.
@@ -90,7 +93,11 @@ enum Action {
       var filter = world.catalog.nextFilter();
       world.catalog.useNextKind();
       world.awaitTraffic();
-      world.put(told.client(Service.CONSUMER), "/subscriptions/" + World.FILTERED, filter);
+      if (i == 1) {
+        world.subscribe(filter);
+      } else {
+        world.put(told.client(Service.CONSUMER), "/subscriptions/" + World.FILTERED, filter);
+      }
       world.balance(List.of(world.otherThan(told)));
     }
     Invariant.awaitDelivery(world);

@@ -1,6 +1,7 @@
 package dev.inorder.system.random;
 
 import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -94,13 +95,20 @@ final class World extends Stage {
     put(anyConsumer(), "/flow-types/" + Catalog.TYPE, catalog.nextType());
     put(anyConsumer(), "/flow-types/" + Checkout.TYPE, Checkout.DEFINITION);
     put(anyConsumer(), "/subscriptions/" + ALL, "{}");
-    put(anyConsumer(), "/subscriptions/" + FILTERED, catalog.nextFilter());
+    subscribe(catalog.nextFilter());
     catalog.useNextVersion();
     catalog.useNextKind();
     webhook = startReceiver(anyConsumer());
     put(anyConsumer(), "/subscriptions/" + WEBHOOK, "{" + webhook + "}");
     deliverFirstEvents();
     replays.start();
+  }
+
+  /** Declares the kinds of a definition in SQL, as handlers do. */
+  void subscribe(String filter) throws SQLException {
+    var sql =
+        "SELECT inbox.subscribe(?, ARRAY(SELECT json_array_elements_text(?::json -> 'kinds')), 'now')";
+    assertThat(consumerDb.run(sql, FILTERED, filter)).singleElement().isIn("created", "updated");
   }
 
   void startLibraryWorker() {
