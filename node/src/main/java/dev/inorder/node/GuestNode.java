@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.KitTelemetry;
@@ -13,8 +14,11 @@ import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.service.Storage;
+import dev.inorder.types.FlowType;
+import dev.inorder.types.internal.KindCheck;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,8 +33,10 @@ public final class GuestNode implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("dev.inorder.node");
 
   private final Node node;
+  private final List<FlowType> types;
 
-  private GuestNode(Node node) {
+  private GuestNode(Node node, List<FlowFile> files) {
+    this.types = files.stream().flatMap(file -> file.type().stream()).toList();
     this.node = node;
   }
 
@@ -38,7 +44,7 @@ public final class GuestNode implements AutoCloseable {
    * Starts to serve. It reads no variables, because those of the process are the application's.
    *
    * @param file what a node's file would have
-   * @throws IllegalStateException if the node cannot start
+   * @throws IllegalArgumentException if a property, a flow type, a port or the database prevents it
    */
   public static GuestNode start(Map<String, Object> file)
       throws JsonProcessingException, ClassNotFoundException {
@@ -54,19 +60,28 @@ public final class GuestNode implements AutoCloseable {
       if (!(settings.producer().database() instanceof Storage.Server)) {
         throw read.get("database").invalid("must be a PostgreSQL URL");
       }
-      return new GuestNode(Node.start(settings, InstantSource.system(), kit));
+      return new GuestNode(
+          Node.start(settings, InstantSource.system(), kit), settings.producer().flowTypes());
     } catch (SettingsInvalid e) {
       throw cannotStart(
           String.valueOf(e.getMessage())
               .replaceFirst("^inorder[.]properties[:0-9]*: ", "inorder.")
               .replace("relative to this file", "relative to the working directory"));
-    } catch (DatabaseUnusable | HttpServer.CannotListen e) {
-      throw cannotStart(String.valueOf(e.getMessage()));
+    } catch (HttpServer.CannotListen e) {
+      throw cannotStart(e.getMessage() + "; a node uses three ports, from inorder.ports on");
+    } catch (DatabaseUnusable e) {
+      // A node that reads its own feed cannot be renamed.
+      throw cannotStart(
+          String.valueOf(e.getMessage())
+              .replaceFirst(
+                  "(belong to the service ([^,]+), not to [^;]+;).*",
+                  "$1 if the application was renamed, set inorder.name=$2. If it is another application, give it its own database, or its own inorder.schemas.outbox and inorder.schemas.inbox"));
     }
   }
 
-  private static IllegalStateException cannotStart(String reason) {
-    return new IllegalStateException(Printable.message("The Inorder node cannot start: " + reason));
+  private static IllegalArgumentException cannotStart(String reason) {
+    return new IllegalArgumentException(
+        Printable.message("The Inorder node cannot start: " + reason));
   }
 
   public String producerUrl() {
@@ -89,6 +104,11 @@ public final class GuestNode implements AutoCloseable {
                 .filter(failure -> failure.getKey().remote().isEmpty())
                 .map(failure -> "cannot read its own feed: " + failure.getValue())
                 .findFirst());
+  }
+
+  /** Whether a kind names one of the node's own flow types, but none of its events. */
+  public boolean isUnknown(String kind) {
+    return types.stream().anyMatch(type -> KindCheck.isUnknown(type, kind));
   }
 
   public Map<String, String> failingUpstreams() {

@@ -64,6 +64,7 @@ public final class IsolatedNode implements AutoCloseable {
    * Starts a node.
    *
    * @param file the keys of a node's file, as maps, lists and single values
+   * @throws IllegalArgumentException if a property, a flow type, a port or the database prevents it
    */
   public static IsolatedNode start(Map<String, Object> file) {
     return new IsolatedNode(
@@ -85,6 +86,12 @@ public final class IsolatedNode implements AutoCloseable {
   @SuppressWarnings("unchecked")
   public Map<String, String> failingUpstreams() {
     return (Map<String, String>) call("failingUpstreams");
+  }
+
+  /** Whether a kind names one of the node's own flow types, but none of its events. */
+  public boolean isUnknown(String kind) {
+    return (Boolean)
+        isolated(() -> node.getClass().getMethod("isUnknown", String.class).invoke(node, kind));
   }
 
   @Override

@@ -4,7 +4,9 @@ import dev.inorder.client.Worker;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 
@@ -18,6 +20,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   private final Metrics metrics;
   private final Traces traces;
   private final Map<String, Worker.Builder> builders = new TreeMap<>();
+  private final Set<String> kinds = new TreeSet<>();
   private volatile Map<String, Worker> workers = Map.of();
 
   HandlerWorkers(
@@ -38,24 +41,29 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   public void afterSingletonsInstantiated() {
     var settings = properties.handlers();
     traces.findBeans();
-    (settings.enabled() ? scanner.scanAll() : scanner.scanDeclared())
-        .forEach((name, subscription) ->
-            builders.put(
-                name,
-                Worker.builder(
-                        transactions,
-                        name,
-                        new TracedHandler(name, transactions.isolate(subscription), traces))
-                    .schema(properties.inbox().schema())
-                    .subscribe(
-                        settings.declare() ? subscription.kinds() : List.of(), subscription.from())
-                    .concurrency(settings.concurrency())
-                    .batchSize(settings.batchSize())
-                    .pollInterval(settings.pollInterval())
-                    .shutdownTimeout(settings.shutdownTimeout())
-                    .stuckAfter(settings.stuckAfter())
-                    .logger(new CommonsLogger(Worker.class))
-                    .listener(metrics.listener(name))));
+    var subscriptions = settings.enabled() ? scanner.scanAll() : scanner.scanDeclared();
+    subscriptions.values().forEach(subscription -> kinds.addAll(subscription.kinds()));
+    subscriptions.forEach((name, subscription) ->
+        builders.put(
+            name,
+            Worker.builder(
+                    transactions,
+                    name,
+                    new TracedHandler(name, transactions.isolate(subscription), traces))
+                .schema(properties.inbox().schema())
+                .subscribe(
+                    settings.declare() ? subscription.kinds() : List.of(), subscription.from())
+                .concurrency(settings.concurrency())
+                .batchSize(settings.batchSize())
+                .pollInterval(settings.pollInterval())
+                .shutdownTimeout(settings.shutdownTimeout())
+                .stuckAfter(settings.stuckAfter())
+                .logger(new CommonsLogger(Worker.class))
+                .listener(metrics.listener(name))));
+  }
+
+  Set<String> kinds() {
+    return kinds;
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.inorder.client.Worker;
 import dev.inorder.spring.internal.Declarations;
 import dev.inorder.spring.internal.NodeHealth;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
@@ -43,6 +44,11 @@ final class SubscriptionDeclarations implements Declarations, SmartLifecycle {
             throw new IllegalStateException("Cannot declare subscription " + name, e);
           }
         });
+  }
+
+  @Override
+  public Set<String> kinds() {
+    return beans.getBean(HandlerWorkers.class).kinds();
   }
 
   /** Beside a node, the application also starts while its database is down. */

@@ -2,6 +2,7 @@ package dev.inorder.test;
 
 import dev.inorder.spring.internal.Handlers;
 import java.util.Locale;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -25,6 +26,14 @@ final class KitAutoConfiguration {
             .toLowerCase(Locale.ROOT)
             .replaceAll("[^a-z0-9_-]+", "-");
     return new MemoryOutbox(types, environment.getProperty("inorder.name", name));
+  }
+
+  @Bean
+  SmartInitializingSingleton inorderTestKinds(KnownTypes types, Handlers handlers) {
+    return () ->
+        handlers
+            .kinds()
+            .forEach((name, kinds) -> kinds.forEach(kind -> types.requirePossible(name, kind)));
   }
 
   @Bean

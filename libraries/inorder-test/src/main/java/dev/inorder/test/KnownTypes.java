@@ -5,6 +5,7 @@ import dev.inorder.types.FlowFolder;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import dev.inorder.types.internal.FolderScan;
+import dev.inorder.types.internal.KindCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -76,6 +78,18 @@ record KnownTypes(String location, Map<String, FlowType> own, Map<String, FlowTy
       if (type != null && !folder.isSchema(file) && types.put(type.name(), type) != null) {
         throw new InvalidFlowType(file, "type " + type.name() + " is defined twice");
       }
+    }
+  }
+
+  /** Refuses a handler's kind if its type is known and has no such event. */
+  void requirePossible(String subscription, String kind) {
+    var name = kind.replaceFirst("[.].*", "");
+    var types =
+        Stream.of(own, upstream).flatMap(each -> Stream.ofNullable(each.get(name))).toList();
+    if (!types.isEmpty() && types.stream().allMatch(type -> KindCheck.isUnknown(type, kind))) {
+      throw new IllegalStateException(
+          "A handler of subscription %s names the kind %s, but flow type %s has no such event. Check its spelling, or name the other service's files in upstreamFlows"
+              .formatted(subscription, kind, name));
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.spring.InorderAutoConfiguration;
+import dev.inorder.spring.InorderHandler;
 import dev.inorder.spring.internal.OutboxDouble;
 import dev.inorder.test.AutoConfigureInorder;
 import dev.inorder.test.InorderTester;
@@ -58,6 +59,17 @@ class KitSetUpIT {
     }
   }
 
+  static class Mistyped {
+    @InorderHandler(
+        subscription = "s",
+        kinds = {"sale.made", "sale.*", "sale.@erased", "other.any", "sale.notd"})
+    void handle() {}
+  }
+
+  @AutoConfigureInorder(upstreamFlows = "classpath:upstream-flows/")
+  @Import(Mistyped.class)
+  static class MistypedKind extends Base {}
+
   private static ApplicationContext start(Class<?> test) {
     return new TestContextManager(test).getTestContext().getApplicationContext();
   }
@@ -77,6 +89,13 @@ class KitSetUpIT {
     assertThatThrownBy(() -> start(MissingUpstream.class))
         .rootCause()
         .hasMessageStartingWith("upstreamFlows names file:../nowhere, which does not exist");
+  }
+
+  @Test
+  void kindThatItsTypeLacksFailsTheStart() {
+    assertThatThrownBy(() -> start(MistypedKind.class))
+        .rootCause()
+        .hasMessageContaining("the kind sale.notd, but flow type sale has no such event");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.inorder.spring.internal.NodeHealth;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
@@ -63,6 +64,7 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
         stop();
         throw e;
       }
+      declarations.kinds().stream().filter(running()::isUnknown).forEach(EmbeddedNode::warnOfTypo);
     }
   }
 
@@ -83,6 +85,14 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   @Override
   public int getPhase() {
     return Declarations.PHASE;
+  }
+
+  /** It is no error, because an upstream may have another type of the same name. */
+  private static void warnOfTypo(String kind) {
+    LogFactory.getLog(EmbeddedNode.class)
+        .warn(
+            "A handler names the kind %s, but this application's flow type has no such event; check its spelling"
+                .formatted(kind));
   }
 
   private IsolatedNode running() {

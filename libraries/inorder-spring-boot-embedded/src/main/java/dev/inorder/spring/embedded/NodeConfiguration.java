@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -27,19 +28,30 @@ record NodeConfiguration(ApplicationContext context, PlatformTransactionManager 
     try {
       var found = FlowResources.find(context, location);
       if (found.isEmpty() && given.isPresent()) {
-        throw new IllegalStateException(
+        throw new NodeStartException(
             "inorder.flows is %s, which does not exist".formatted(location));
       }
       if (found.isEmpty()) {
         file.put("flows", NO_FLOWS);
-        return IsolatedNode.start(file);
+        return start(file, UnaryOperator.identity());
       }
       try (var flows = found.get()) {
         file.put("flows", PropertyTree.literal(flows.path().toString()));
-        return IsolatedNode.start(file);
+        // A file from a jar is known to the user by its location, not by its copy.
+        return start(
+            file,
+            message -> message.replace(flows.path().toString(), location.replaceFirst("/+$", "")));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the flow types in " + location, e);
+    }
+  }
+
+  private static IsolatedNode start(Map<String, Object> file, UnaryOperator<String> reword) {
+    try {
+      return IsolatedNode.start(file);
+    } catch (IllegalArgumentException e) {
+      throw new NodeStartException(reword.apply(String.valueOf(e.getMessage())));
     }
   }
 

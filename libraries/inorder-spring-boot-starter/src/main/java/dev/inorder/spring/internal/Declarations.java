@@ -1,5 +1,7 @@
 package dev.inorder.spring.internal;
 
+import java.util.Set;
+
 /** The handlers' subscriptions, which the embedded node has declared around its own start. */
 public interface Declarations {
   /** Before the application's own lifecycle beans, which may append. */
@@ -7,4 +9,7 @@ public interface Declarations {
 
   /** Declares them all, or throws. It does nothing while the consumer's schema is missing. */
   void declare();
+
+  /** The kinds and wildcards that the handlers name. */
+  Set<String> kinds();
 }

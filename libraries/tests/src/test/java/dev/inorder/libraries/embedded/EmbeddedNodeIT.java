@@ -28,11 +28,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -279,6 +282,32 @@ class EmbeddedNodeIT {
 
     var byName = start(database);
     eventually(() -> assertThat(health(byName)).contains("DOWN", "cannot read its own feed"));
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void mistypedKindAndRenamedApplicationAreExplained(CapturedOutput output) throws IOException {
+    Files.writeString(
+        folder.resolve("flows/parcel.yaml"),
+        "{type: parcel, initial: a, states: {a: {on: {sent: a, deliverd: a}}}}");
+
+    start(database, "--spring.application.name=post").close();
+    assertThatThrownBy(() -> start(database, "--spring.application.name=mail"))
+        .rootCause()
+        .hasMessageContaining("set inorder.name=post");
+
+    assertThat(output.getAll())
+        .contains("names the kind parcel.delivered, but", "APPLICATION FAILED TO START")
+        .doesNotContain("names the kind parcel.sent");
+  }
+
+  @Test
+  void faultyFlowFileIsNamedByItsLocation() throws IOException {
+    Files.writeString(folder.resolve("flows/parcel.yaml"), "type: parcel\nstats: {}");
+
+    assertThatThrownBy(() -> start(database))
+        .rootCause()
+        .hasMessageContaining("file:%s/flows/parcel.yaml:2".formatted(folder));
   }
 
   @Test
