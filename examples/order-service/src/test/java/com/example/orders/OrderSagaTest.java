@@ -8,7 +8,6 @@ import com.example.orders.Order.Status;
 import com.example.orders.OrderController.Request;
 import com.example.orders.OrderSaga.About;
 import dev.inorder.client.ReceivedEvent;
-import dev.inorder.spring.InorderOutbox;
 import dev.inorder.test.AutoConfigureInorder;
 import dev.inorder.test.InorderTester;
 import java.util.List;
@@ -18,7 +17,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.jdbc.JdbcTestUtils;
-import org.springframework.transaction.support.TransactionTemplate;
 
 @SpringBootTest
 @AutoConfigureInorder(
@@ -35,8 +33,6 @@ class OrderSagaTest {
   @Autowired OrderController orders;
   @Autowired CustomerController customers;
   @Autowired JdbcClient jdbc;
-  @Autowired InorderOutbox outbox;
-  @Autowired TransactionTemplate transaction;
 
   @BeforeEach
   void placeOrder() {
@@ -79,7 +75,7 @@ class OrderSagaTest {
   @Test
   void paymentThatOvertakesTheFiredTimeoutConfirmsTheOrder() {
     reply("reservation.made");
-    appendTimeout();
+    inorder.appendTimeout("order:1");
     reply("payment.received");
     inorder.deliverAppended();
 
@@ -90,7 +86,7 @@ class OrderSagaTest {
 
   @Test
   void refusalThatOvertakesTheFiredTimeoutCancelsTheOrderOnce() {
-    appendTimeout();
+    inorder.appendTimeout("order:1");
     reply("reservation.refused");
     inorder.deliverAppended();
 
@@ -110,11 +106,6 @@ class OrderSagaTest {
     assertThatThrownBy(() -> customers.save(7, ADDRESS)).hasMessageContaining("was erased");
     assertThatThrownBy(() -> orders.place(2, ANVILS)).hasMessageContaining("Unknown customer 7");
     assertThatThrownBy(() -> customers.erase(8)).hasMessageContaining("Unknown customer 8");
-  }
-
-  /** Unlike fireTimeout, this leaves the event unhandled, so that a reply can overtake it. */
-  private void appendTimeout() {
-    transaction.executeWithoutResult(status -> outbox.append("order:1", "order.expired", "{}"));
   }
 
   private void reply(String kind) {

@@ -218,13 +218,19 @@ public final class InorderTester {
     return error == null;
   }
 
+  /** Short for {@link #appendTimeout} and then {@link #deliverAppended}. */
+  public void fireTimeout(String flowId) {
+    appendTimeout(flowId);
+    deliverAppended();
+  }
+
   /**
-   * Appends the event of the timeout of a flow's state, as if its time had passed, and then calls
-   * {@link #deliverAppended}.
+   * Appends the event of the timeout of a flow's state, as if its time had passed. No handler gets
+   * it yet, so a reply can overtake it.
    *
    * @throws IllegalStateException if the flow has no timeout running
    */
-  public void fireTimeout(String flowId) {
+  public void appendTimeout(String flowId) {
     try {
       // Joining the test's transaction would mark it rollback-only after a refusal.
       if (TransactionSynchronizationManager.isActualTransactionActive()) {
@@ -235,7 +241,6 @@ public final class InorderTester {
     } catch (Exception e) {
       throwFirst(List.of(e));
     }
-    deliverAppended();
   }
 
   /** Forgets all events. This happens before each test. */

@@ -3,6 +3,7 @@ package dev.inorder.producer.append;
 import dev.inorder.event.Data;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
+import dev.inorder.event.TraceParent;
 import dev.inorder.producer.append.AdvanceOutcome.Committed;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.Timeout;
@@ -19,9 +20,9 @@ public record TimeoutRule(FlowType type) {
   private static final Pattern ID = Pattern.compile(ID_PREFIX + "[0-9a-f-]{36}");
 
   /** The step that a due flow takes; none if its state has lost its timeout. */
-  public Optional<Committed> fire(Flow flow, Instant now) {
+  public Optional<Committed> fire(Flow flow, Optional<TraceParent> trace, Instant now) {
     return flow.timeoutIn(type)
-        .map(timeout -> flow.decide(advance(flow, timeout, now), Optional.empty(), 1))
+        .map(timeout -> flow.decide(advance(flow, timeout, trace, now), Optional.empty(), 1))
         // A definition is refused unless its timeouts are legal.
         .map(outcome -> timed(flow, (Committed) outcome, () -> now));
   }
@@ -57,10 +58,10 @@ public record TimeoutRule(FlowType type) {
         && ID.matcher(event.eventId().value()).matches();
   }
 
-  private Advance advance(Flow flow, Timeout timeout, Instant now) {
+  private Advance advance(Flow flow, Timeout timeout, Optional<TraceParent> trace, Instant now) {
     var id = new EventId(ID_PREFIX + EventId.timeOrdered(now).value());
     var event =
         new Event(id, flow.id(), flow.seq() + 1, timeout.kind(), timeout.schema(), Data.EMPTY);
-    return new Advance(event, Advance.Placement.EXPECTED, type, 0, Optional.empty());
+    return new Advance(event, Advance.Placement.EXPECTED, type, 0, trace);
   }
 }

@@ -1,5 +1,6 @@
 package dev.inorder.producer.timeout;
 
+import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.producer.append.AdvanceOutcome.Committed;
 import dev.inorder.producer.append.Flow;
@@ -8,6 +9,7 @@ import dev.inorder.producer.append.SqlFlows;
 import dev.inorder.producer.append.TimeoutRule;
 import dev.inorder.producer.store.SqlClock;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
 import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
@@ -32,7 +34,8 @@ public final class SqlTimeouts implements Timeouts {
 
   private static final String DUE_IN =
       """
-      SELECT flow_id, seq, state, amount, history, type, due_at FROM %s
+      SELECT flow_id, seq, state, amount, history, type, due_at,
+        (SELECT traceparent FROM %s WHERE flow_id = own.flow_id AND seq = own.seq) FROM %s AS own
       WHERE due_at <= ? AND (SELECT restored_at FROM epoch ORDER BY number DESC LIMIT 1) IS NULL
       ORDER BY due_at LIMIT (SELECT ?) %s\
       """;
@@ -40,8 +43,8 @@ public final class SqlTimeouts implements Timeouts {
   /** The lock decides a race with an append, and between replicas. */
   private static final Sql DUE =
       new Sql(
-          DUE_IN.formatted("flow", ""),
-          DUE_IN.formatted("flow_state", "FOR NO KEY UPDATE SKIP LOCKED"));
+          DUE_IN.formatted("outbox", "flow", ""),
+          DUE_IN.formatted("outbox_log", "flow_state", "FOR NO KEY UPDATE SKIP LOCKED"));
 
   private static final String RESTORED =
       "SELECT restored_at IS NOT NULL FROM epoch ORDER BY number DESC LIMIT 1";
@@ -79,7 +82,7 @@ public final class SqlTimeouts implements Timeouts {
         if (isHeld.getAsBoolean()) {
           return Batch.NONE;
         }
-        var due = tx.list(DUE.in(tx), FlowTable::flow, now.toEpochMilli(), limit);
+        var due = tx.list(DUE.in(tx), Due::read, now.toEpochMilli(), limit);
         var fired = fire(tx, due, now);
         if (!fired.isEmpty() && tx.one(IS_RESTORED.in(tx), row -> row.flag(1))) {
           throw new RestoredMeanwhile();
@@ -91,17 +94,25 @@ public final class SqlTimeouts implements Timeouts {
     }
   }
 
+  /** A flow, and the trace context of its last event. */
+  private record Due(Flow flow, Optional<TraceParent> trace) {
+    static Due read(Row row) {
+      return new Due(FlowTable.flow(row), row.optionalText(8).flatMap(TraceParent::parse));
+    }
+  }
+
   /** Rolls a batch back. */
   private static final class RestoredMeanwhile extends RuntimeException {}
 
-  private List<Committed> fire(Transaction tx, List<Flow> due, Instant now) {
+  private List<Committed> fire(Transaction tx, List<Due> due, Instant now) {
     Map<Optional<String>, Optional<FlowType>> rules = new HashMap<>();
     List<Committed> fired = new ArrayList<>();
     List<String> removed = new ArrayList<>();
-    for (var flow : due) {
+    for (var each : due) {
+      var flow = each.flow();
       rules
           .computeIfAbsent(flow.type(), name -> types.find(tx, name))
-          .flatMap(type -> new TimeoutRule(type).fire(flow, now))
+          .flatMap(type -> new TimeoutRule(type).fire(flow, each.trace(), now))
           .ifPresentOrElse(fired::add, () -> removed.add(flow.id().value()));
     }
     if (!removed.isEmpty()) {

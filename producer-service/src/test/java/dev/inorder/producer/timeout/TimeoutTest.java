@@ -4,6 +4,7 @@ import static dev.inorder.producer.timeout.TimedProducer.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.producer.timeout.TimedProducer.Way;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -44,6 +45,29 @@ class TimeoutTest {
     producer.append("erased", "placed");
     producer.erase("erased");
     assertThat(producer.running.column("SELECT due_at FROM flow")).containsExactly(null, null);
+  }
+
+  @Test
+  void timeoutContinuesTheTraceOfTheLastEvent() {
+    var trace = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+    var running = producer.running;
+    producer.append("A", "placed");
+    producer.append("B", "placed");
+    running.send(
+        running
+            .request("/flows/A/advance")
+            .header("Content-Type", "application/json")
+            .header("traceparent", trace)
+            .POST(BodyPublishers.ofString("{\"event_id\":\"A2\",\"kind\":\"order.noted\"}")));
+
+    producer.pass(Duration.ofDays(1));
+
+    producer.awaitEvents("A", "placed", "noted", "expired");
+    producer.awaitEvents("B", "placed", "expired");
+    assertThat(
+            running.column(
+                "SELECT traceparent FROM outbox WHERE event_id LIKE 'timeout-%' ORDER BY flow_id"))
+        .containsExactly(trace, null);
   }
 
   @Test

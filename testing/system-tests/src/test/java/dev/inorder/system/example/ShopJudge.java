@@ -29,11 +29,10 @@ final class ShopJudge {
   private static final String TIMEOUTS =
       "SELECT split_part(flow_id, ':', 2) FROM outbox.outbox WHERE body::json ->> 'kind' = 'order.expired'";
 
-  /** A timeout has no trace, and neither has the cancellation that it causes. */
   private static final String TRACES =
       """
       SELECT split_part(flow_id, ':', 2), split_part(traceparent, '-', 2) FROM outbox.outbox
-      WHERE flow_id NOT LIKE 'customer:%' AND body::json ->> 'kind' NOT IN ('order.expired', 'order.cancelled')
+      WHERE flow_id NOT LIKE 'customer:%'
       """;
 
   private final List<PlannedOrder> plan;
