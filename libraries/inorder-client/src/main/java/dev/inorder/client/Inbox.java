@@ -147,7 +147,7 @@ final class Inbox {
   private SQLException explain(SQLException error) {
     if (SqlErrors.isMissingSubscription(error)) {
       return new SQLException(
-          "%s. Create it at the consumer: PUT /subscriptions/%s {\"kinds\":[the kinds that you handle],\"from\":\"beginning\"}. Or restart your handlers to declare it, which needs: GRANT EXECUTE ON FUNCTION %s.subscribe TO your_role"
+          "%s. Create it at the consumer: PUT /subscriptions/%s {\"kinds\":[the kinds that you handle],\"from\":\"beginning\"}, but if it existed before, use \"now\" or its events are handled again. Or restart your handlers to declare it, which needs: GRANT EXECUTE ON FUNCTION %s.subscribe TO your_role"
               .formatted(SqlErrors.summary(error), subscription, schema.quoted()),
           error.getSQLState(),
           error);

@@ -88,7 +88,7 @@ record KnownTypes(String location, Map<String, FlowType> own, Map<String, FlowTy
         Stream.of(own, upstream).flatMap(each -> Stream.ofNullable(each.get(name))).toList();
     if (!types.isEmpty() && types.stream().allMatch(type -> KindCheck.isUnknown(type, kind))) {
       throw new IllegalStateException(
-          "A handler of subscription %s names the kind %s, but flow type %s has no such event. Check its spelling, or name the other service's files in upstreamFlows"
+          "A handler of subscription %s names the kind %s, but flow type %s has no such event. Check its spelling. If it is another service's type, upstreamFlows must have that service's current files"
               .formatted(subscription, kind, name));
     }
   }
