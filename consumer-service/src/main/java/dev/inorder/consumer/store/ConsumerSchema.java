@@ -50,7 +50,8 @@ public final class ConsumerSchema {
               "postgres/012-upstream.sql",
               "postgres/013-retention.sql",
               "postgres/014-workers.sql",
-              "postgres/015-subscribe.sql"),
+              "postgres/015-subscribe.sql",
+              "postgres/016-cheaper-take.sql"),
           List.of(
               "inbox_insert",
               "inbox_delete",

@@ -53,7 +53,8 @@ public final class ProducerSchema {
               "postgres/013-feed.sql",
               "postgres/014-retention.sql",
               "postgres/015-numbers.sql",
-              "postgres/016-timeouts.sql"),
+              "postgres/016-timeouts.sql",
+              "postgres/017-cheaper-append.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",

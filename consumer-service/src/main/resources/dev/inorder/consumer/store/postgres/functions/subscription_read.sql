@@ -14,8 +14,13 @@ BEGIN
     stored := (SELECT convert_to(body, 'UTF8') FROM archived WHERE flow_id = flow AND seq = number);
   END IF;
   head := convert_to(concat('{"event_id":', to_json(event_id), ',"flow_id":', to_json(flow), ',"kind":"', kind, '","payload":{'), 'UTF8');
-  -- The payload may have the same members as the event, so only the end of the body counts.
-  schema := substring(encode(substr(stored, length(stored) - 47), 'escape') FROM '},"schema":([0-9]{1,5}),"seq":[0-9]+}$');
+  -- The payload may have the same members as the event, so only the end of the body counts. The regular expression
+  -- costs as much as the rest of this function.
+  IF substr(stored, length(stored) - length(number::text) - 19, 13) = '},"schema":1,' THEN
+    schema := 1;
+  ELSE
+    schema := substring(encode(substr(stored, length(stored) - 47), 'escape') FROM '},"schema":([0-9]{1,5}),"seq":[0-9]+}$');
+  END IF;
   last := length(stored) - length(concat(',"schema":', schema, ',"seq":', number, '}'));
   IF schema IS NOT NULL AND last > length(head) AND substr(stored, 1, length(head)) = head
     AND substr(stored, last) = concat('},"schema":', schema, ',"seq":', number, '}')::bytea

@@ -21,6 +21,8 @@ DECLARE
   may_commit boolean;
   first_state pg_catalog.text COLLATE pg_catalog."C";
   history pg_catalog.text COLLATE pg_catalog."C";
+  first_history pg_catalog.text COLLATE pg_catalog."C";
+  first_due bigint;
   recorded pg_catalog.record;
   seen_seq bigint;
   seq bigint;
@@ -60,6 +62,10 @@ BEGIN
   head := concat('{"event_id":', to_json(id), ',"flow_id":', to_json(flow_id), ',"kind":"', kind, '","payload":', payload,
     ',"schema":', schema, ',"seq":');
   first_state := append_next_state(rules, rules ->> 'initial', event_name);
+  IF first_state IS NOT NULL THEN
+    first_history := append_history('', head, 0);
+    first_due := now_ms + (rules -> 'after' -> first_state)::bigint;
+  END IF;
 
   -- At most two rounds: the first leaves the flow locked.
   LOOP
@@ -81,8 +87,8 @@ BEGIN
 
     -- An upsert reads no index range, so flows do not conflict with their neighbours at SERIALIZABLE.
     INSERT INTO flow_state AS own (flow_id, seq, state, amount, history, type, due_at)
-    VALUES (flow_id, 1, coalesce(first_state, ''), 0, append_history('', head, 0), type_name,
-      now_ms + jsonb_extract_path(rules, 'after', first_state)::bigint)
+    VALUES (flow_id, 1, coalesce(first_state, ''), 0, first_history, type_name,
+      first_due)
     ON CONFLICT ON CONSTRAINT flow_pkey DO UPDATE SET seq = own.seq + 1,
       state = append_next_state(rules, own.state, event_name), history = append_history(own.history, head, own.seq),
       -- A self-transition keeps the due time.
@@ -92,7 +98,12 @@ BEGIN
     WHERE own.type = type_name AND own.seq = coalesce(expected_seq, seen_seq, own.seq)
       AND append_next_state(rules, own.state, event_name) IS NOT NULL
     RETURNING own.seq, own.history INTO seq, history;
-    IF FOUND THEN
+    IF FOUND AND event_id IS NULL THEN
+      -- A generated ID cannot conflict, and checking for that costs a second search of the index.
+      INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, traceparent, committed_at, history)
+      VALUES (id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history) RETURNING own.position INTO new_position;
+      EXIT;
+    ELSIF FOUND THEN
       INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, traceparent, committed_at, history)
       VALUES (id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
       ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING RETURNING own.position INTO new_position;

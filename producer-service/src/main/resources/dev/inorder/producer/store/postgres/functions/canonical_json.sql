@@ -11,6 +11,8 @@ DECLARE
   members pg_catalog.text[];
   member pg_catalog.jsonb;
   value pg_catalog.text;
+  template pg_catalog.text;
+  spent integer := 0;
 BEGIN
   IF NOT is_array AND jsonb_typeof(tree) <> 'object' THEN
     value := tree;
@@ -21,6 +23,7 @@ BEGIN
   ELSIF depth > 32 THEN
     RETURN append_refuse(400, 'the payload must be nested at most 32 levels deep');
   END IF;
+  <<elements>>
   FOR i IN 1 .. CASE WHEN is_array THEN jsonb_array_length(tree) ELSE 1 END LOOP
     EXIT WHEN budget < 0;
     IF is_array THEN
@@ -32,21 +35,38 @@ BEGIN
       END IF;
     END IF;
     IF (cardinality(names) < 100 AND item ?& names AND item - names = '{}') IS NOT TRUE THEN
-      names := ARRAY(SELECT key FROM (SELECT jsonb_object_keys(item)) AS keys (key)
-        ORDER BY CASE WHEN octet_length(key) = length(key) THEN key ELSE canonical_sort_key(key) END COLLATE "C");
+      names := ARRAY(SELECT jsonb_object_keys(item) COLLATE "C" ORDER BY 1);
+      template := array_to_string(names, '');
+      IF template COLLATE "C" ~ '^[-.0-9A-Z_a-z]+$' THEN
+        template := '{"' || array_to_string(names, '":%s,"') || '":%s}';
+      ELSE
+        SELECT coalesce(array_agg(key), '{}'), concat('{', string_agg(replace(to_json(key)::text, '%', '%%') || ':%s', ','), '}')
+        INTO names, template FROM (
+          SELECT key FROM unnest(names) AS key
+          ORDER BY CASE WHEN octet_length(key) = length(key) THEN key ELSE canonical_sort_key(key) END COLLATE "C"
+        ) AS sorted;
+      END IF;
     END IF;
     members := '{}';
     FOREACH name IN ARRAY names LOOP
       member := item -> name;
-      value := CASE WHEN jsonb_typeof(member) NOT IN ('object', 'array') THEN member::text END;
-      IF value IS NULL OR octet_length(value) > 400 THEN
-        value := canonical_json(member, depth + is_array::integer + 1, budget);
+      value := CASE WHEN jsonb_typeof(member) COLLATE "C" NOT IN ('object', 'array') THEN member::text END;
+      -- Short values count with their object, because the limit on the given text bounds their sum.
+      IF value IS NULL OR octet_length(value) > 64 THEN
+        IF value IS NULL OR octet_length(value) > 400 THEN
+          value := canonical_json(member, depth + is_array::integer + 1, budget - spent);
+        END IF;
+        spent := spent + octet_length(value);
+        IF spent > budget THEN
+          budget := -1;
+          EXIT elements;
+        END IF;
       END IF;
-      members := members || (to_json(name) || ':' || value);
-      budget := budget - octet_length(value) - octet_length(name);
-      EXIT WHEN budget < 0;
+      members := members || value;
     END LOOP;
-    items[i] := '{' || array_to_string(members, ',') || '}';
+    items[i] := format(template, VARIADIC members);
+    budget := budget - octet_length(items[i]);
+    spent := 0;
   END LOOP;
   IF budget < 0 THEN
     RETURN append_refuse(400, 'the event has more than 262144 bytes in canonical form');

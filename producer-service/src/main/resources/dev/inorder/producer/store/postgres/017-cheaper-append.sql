@@ -1,0 +1,1 @@
+-- No table changes. This version applies cheaper append_validated and canonical_json from functions/.
