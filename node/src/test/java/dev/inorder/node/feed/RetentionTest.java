@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,11 +143,20 @@ class RetentionTest extends Network {
     node("orders", orders.database()).define("order", STATES).define("refund", "").start(SHORT);
     var keys = SHORT + upstreams(orders.asUpstream(BEGINNING));
     var mail = node(Engine.POSTGRES, "mail").start(keys);
-    node("mail", mail.database()).start(keys);
+    var replica = node("mail", mail.database()).start(keys);
     eventually(() -> assertThat(orders.producer("/readers").path("items")).hasSize(1));
-    for (int i = 1; i <= 60; i++) {
+    for (int i = 1; i < 60; i++) {
       orders.append("refund.made", "F" + i % 7, i);
     }
+    // The newest accepted and the newest applied event both stay. This makes them the same one.
+    eventually(() ->
+        assertThat(
+                Stream.of(mail, replica)
+                    .flatMap(each -> each.webhooks().stream())
+                    .map(body -> body.at("/event/event_id"))
+                    .distinct())
+            .hasSize(59));
+    orders.append("refund.made", "F0", 60);
 
     eventually(() ->
         assertThat(orders.producer("/retention").path("deleted_events").asInt()).isEqualTo(59));
