@@ -126,7 +126,7 @@ record RetentionText(Servers servers, Terminal terminal, Optional<Duration> prev
       case "reader" ->
           Stream.of(
                   advise(
-                      "It has not accepted them. Start it, or resolve its stalled flows:",
+                      "It has not applied them. Start it, or resolve its stalled flows:",
                       Hint.command("readers show", name, options)),
                   advise(
                       "If it is gone permanently, delete it:",

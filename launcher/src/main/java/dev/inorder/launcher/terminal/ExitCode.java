@@ -1,6 +1,6 @@
 package dev.inorder.launcher.terminal;
 
-/** How a command ended, the same for all of them (docs/configuration.md, Exit codes). */
+/** How a command ended, the same for all of them (docs/command-line.md, Exit codes). */
 public enum ExitCode {
   /** What was asked for is done. */
   DONE(0),
