@@ -17,6 +17,12 @@
       <groupId>dev.inorder</groupId>
       <artifactId>flow-rules</artifactId>
     </dependency>
+    <dependency>
+      <!-- JDBC has no API for notifications. The application brings its own driver. -->
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -39,6 +45,7 @@
                   </excludes>
                   <includes>
                     <include>*:*:*:*:test</include>
+                    <include>*:*:*:*:provided</include>
                     <include>dev.inorder:event-contract</include>
                     <include>dev.inorder:flow-rules</include>
                     <include>com.ethlo.time:itu</include>

@@ -29,9 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** The wiring of the consumer: a pipeline for each source, and what they share. */
 public final class ConsumerService implements AutoCloseable {
+  /** Workers may listen to it (subscriptions.md). */
+  private static final String CHANNEL = "inorder_inbox";
+
   private final SourcePipelines pipelines;
   private final Runners runners;
   private final UpstreamReaders upstreams;
@@ -60,12 +64,21 @@ public final class ConsumerService implements AutoCloseable {
         kit,
         (_, _) -> {
           throw new IllegalStateException("only a node can read an upstream without a URL");
-        });
+        },
+        _ -> false);
   }
 
-  /** Starts the consumer of a node, which can read its own producer. */
+  /**
+   * Starts the consumer of a node, which can read its own producer.
+   *
+   * @param workers wakes a subscription's worker in this process, and says whether there is one
+   */
   public static ConsumerService start(
-      ConsumerSettings settings, InstantSource clock, KitTelemetry kit, HttpOwnFeed own) {
+      ConsumerSettings settings,
+      InstantSource clock,
+      KitTelemetry kit,
+      HttpOwnFeed own,
+      Predicate<String> workers) {
     var runners = new Runners();
     var shared =
         new SourcePipeline.Shared(
@@ -79,7 +92,7 @@ public final class ConsumerService implements AutoCloseable {
     var pipelines = SourcePipelines.open(shared);
     try {
       FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
-      var subscriptions = startSubscriptions(pipelines, shared);
+      var subscriptions = startSubscriptions(pipelines, shared, workers);
       shared.subscriptions().complete(subscriptions);
       shared
           .deletions()
@@ -128,7 +141,7 @@ public final class ConsumerService implements AutoCloseable {
   }
 
   private static Subscriptions startSubscriptions(
-      SourcePipelines pipelines, SourcePipeline.Shared shared) {
+      SourcePipelines pipelines, SourcePipeline.Shared shared, Predicate<String> workers) {
     var engine = pipelines.firstEngine();
     var runners = shared.runners();
     var hosts = shared.settings().webhookHosts();
@@ -145,7 +158,12 @@ public final class ConsumerService implements AutoCloseable {
             pipelines,
             webhooks::senderFor,
             telemetry::on,
-            runners::changed));
+            runners::changed),
+        name -> {
+          if (!workers.test(name)) {
+            engine.database().announce(CHANNEL, name);
+          }
+        });
     return subscriptions;
   }
 

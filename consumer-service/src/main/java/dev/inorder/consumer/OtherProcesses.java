@@ -9,6 +9,7 @@ import dev.inorder.consumer.subscription.queue.Runners;
 import dev.inorder.kit.service.IdleBackoff;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -75,7 +76,7 @@ final class OtherProcesses implements AutoCloseable {
     if (isAnew || !marks.equals(seen)) {
       polling.reset();
       feed.changed();
-      runners.applied();
+      runners.applied(List.of());
     }
     // The replica that made a decision may have died before it unblocked the flows.
     if (isAnew || !marks.decisions().equals(seen.decisions())) {

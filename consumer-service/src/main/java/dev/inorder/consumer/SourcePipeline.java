@@ -37,6 +37,7 @@ import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.Runners;
 import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.subscription.queue.SqlSourceQueue;
+import dev.inorder.consumer.upstream.SqlShortcut;
 import dev.inorder.consumer.upstream.SqlUpstreamInbox;
 import dev.inorder.consumer.upstream.UpstreamInbox;
 import dev.inorder.consumer.upstream.parking.ParkingRoutes;
@@ -59,6 +60,7 @@ import dev.inorder.storage.service.Storage;
 import dev.inorder.types.Registration;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +76,7 @@ final class SourcePipeline implements AutoCloseable {
   final ConsumerEngine engine;
   final Origin origin;
   final SqlFlowTypes types;
-  final SourceQueue queue;
+  final SqlSourceQueue queue;
   final Overview overview;
   final ChangeFeed feed;
   final Deleting deleting;
@@ -120,10 +122,10 @@ final class SourcePipeline implements AutoCloseable {
     schemas.supportUndecided(shared.settings.schemas());
     origin = new SqlOrigin(database, clock);
     types = new SqlFlowTypes(database, LateSchemas.OMIT, clock, this::registered);
-    queue = new SqlSourceQueue(database, origin, clock);
+    queue = new SqlSourceQueue(database, origin, clock, shared.runners::queued);
     overview = new SqlOverview(database);
     feed = new ChangeFeed(new SqlInterventionChanges(database, new SqlChanges(database)));
-    applier = new SqlApplier(database, clock, this::applied);
+    applier = new SqlApplier(database, clock, round -> applied(round, List.of()));
     deleting = new Deleting(deletions(), shared.settings.retention(), clock, shared.deletions);
 
     loop =
@@ -196,25 +198,46 @@ final class SourcePipeline implements AutoCloseable {
   }
 
   UpstreamInbox upstreamInbox(Subscriptions subscriptions) {
+    // Only SQL workers gain from the queue's shortcut, and they need PostgreSQL.
+    var shortcut =
+        new SqlShortcut(
+            applier,
+            queue,
+            engine.policy().sqlWorkers().isPresent()
+                ? subscriptions.store()::definitions
+                : List::of);
     return new SqlUpstreamInbox(
-        engine.inbox(), engine.storage().describe(), unhandled(subscriptions)::flows);
+        engine.inbox(),
+        engine.storage().describe(),
+        unhandled(subscriptions)::flows,
+        loop.map(_ -> shortcut));
   }
 
-  void awaitApplied() throws InterruptedException {
-    if (loop.isPresent()) {
+  /** Announces a stored page, and returns when it is applied or after a timeout. */
+  void fetched(UpstreamInbox.Kept kept) throws InterruptedException {
+    shared.telemetry.on(kept.outcomes(), kept.contexts());
+    Set<EventId> done = new HashSet<>();
+    kept.applied()
+        .ifPresent(each -> {
+          applied(each.round(), each.caughtUp());
+          each.round().applied().forEach(entry -> done.add(entry.eventId()));
+        });
+    var left = toApply(kept.outcomes(), kept.voided(), done);
+    if (loop.isPresent() && !left.isEmpty()) {
+      loop.get().received(left);
       loop.get().awaitIdle(LONGEST_APPLY);
     }
   }
 
-  void received(
+  private void received(
       List<ReceiveOutcome> outcomes, Map<EventId, EventContext> contexts, Set<Event> voided) {
     shared.telemetry.on(outcomes, contexts);
-    loop.ifPresent(apply -> apply.received(toApply(outcomes, voided)));
+    loop.ifPresent(apply -> apply.received(toApply(outcomes, voided, Set.of())));
   }
 
-  private void applied(ApplyEvent.Round round) {
+  private void applied(ApplyEvent.Round round, List<SourceQueue.CaughtUp> caughtUp) {
     shared.telemetry.on(round);
-    shared.runners.applied();
+    shared.runners.applied(caughtUp);
     feed.changed();
     if (round.runs().stream().anyMatch(run -> run.stopped() instanceof StepOutcome.Erasing)) {
       deleting.wake();
@@ -241,10 +264,11 @@ final class SourcePipeline implements AutoCloseable {
     database.close();
   }
 
-  private static Set<FlowId> toApply(List<ReceiveOutcome> outcomes, Set<Event> voided) {
+  private static Set<FlowId> toApply(
+      List<ReceiveOutcome> outcomes, Set<Event> voided, Set<EventId> applied) {
     Set<FlowId> flows = new LinkedHashSet<>();
     for (var outcome : outcomes) {
-      if (outcome instanceof Accepted(var event)) {
+      if (outcome instanceof Accepted(var event) && !applied.contains(event.eventId())) {
         flows.add(event.flowId());
       }
     }

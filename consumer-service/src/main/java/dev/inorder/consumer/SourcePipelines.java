@@ -158,7 +158,7 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
 
   @Override
   public List<SourceQueue> queues() {
-    return all().map(pipeline -> pipeline.queue).toList();
+    return all().<SourceQueue>map(pipeline -> pipeline.queue).toList();
   }
 
   @Override

@@ -120,8 +120,7 @@ final class UpstreamReaders implements AutoCloseable {
 
     @Override
     public void apply(UpstreamInbox.Kept kept) throws InterruptedException {
-      own.received(kept.outcomes(), kept.contexts(), kept.voided());
-      own.awaitApplied();
+      own.fetched(kept);
     }
   }
 

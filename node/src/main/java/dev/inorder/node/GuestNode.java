@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A node in an application's process. {@code inorder-spring-boot-embedded} calls it by reflection
@@ -82,6 +83,16 @@ public final class GuestNode implements AutoCloseable {
   private static IllegalArgumentException cannotStart(String reason) {
     return new IllegalArgumentException(
         Printable.message("The Inorder node cannot start: " + reason));
+  }
+
+  /**
+   * Exchanges wake-ups with the application. Both return at once.
+   *
+   * @param workers wakes a subscription's worker, and says whether there is one
+   * @return what to run after a commit with new events
+   */
+  public Runnable connect(Predicate<String> workers) {
+    return node.connect(workers);
   }
 
   public String producerUrl() {

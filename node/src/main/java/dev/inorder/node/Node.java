@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The wiring of a node. It leaves signals, the exit and the log's setup to its process. */
 public final class Node implements AutoCloseable {
@@ -27,6 +28,7 @@ public final class Node implements AutoCloseable {
   private final String producerUrl;
   private final String consumerUrl;
   private final String consoleUrl;
+  private volatile Predicate<String> workers = _ -> false;
 
   /**
    * Starts to serve. If that fails, nothing stays open.
@@ -48,7 +50,13 @@ public final class Node implements AutoCloseable {
     try {
       producer = ProducerService.start(settings.producer(), clock, kit);
       stops.push(producer::close);
-      consumer = ConsumerService.start(settings.consumer(), clock, kit.sibling(), producer::fetch);
+      consumer =
+          ConsumerService.start(
+              settings.consumer(),
+              clock,
+              kit.sibling(),
+              producer::fetch,
+              name -> workers.test(name));
       stops.push(consumer::close);
       int port = startConsole(settings.console(), kit.sibling());
       producerUrl = url(settings.producer().entrance(), producer.port());
@@ -86,6 +94,12 @@ public final class Node implements AutoCloseable {
   /** Why fetching fails, for each upstream where it does. The node is ready all the same. */
   Map<Upstream, String> failingUpstreams() {
     return consumer.failingUpstreams();
+  }
+
+  /** See {@link GuestNode#connect}. */
+  Runnable connect(Predicate<String> workers) {
+    this.workers = workers;
+    return producer::appended;
   }
 
   public String producerUrl() {

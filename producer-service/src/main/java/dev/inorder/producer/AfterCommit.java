@@ -7,7 +7,6 @@ import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Backlog;
 import dev.inorder.producer.dispatch.Dispatch;
 import dev.inorder.producer.dispatch.Reported;
-import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.outbox.Outbox;
 import dev.inorder.producer.progress.AppliedLedger;
 import dev.inorder.producer.progress.Watches;
@@ -17,7 +16,7 @@ import java.util.Set;
 
 /** Who is to know of what happened, once it is on disk. */
 record AfterCommit(
-    ProducerTelemetry telemetry, Backlog backlog, Dispatch dispatch, Watches watches, FeedHead feed)
+    ProducerTelemetry telemetry, Backlog backlog, Dispatch dispatch, Watches watches, Runnable feed)
     implements AutoCloseable {
   /** The advances of one request were answered. */
   void advanced(List<AdvanceOutcome> outcomes) {
@@ -30,7 +29,7 @@ record AfterCommit(
     }
     if (!moved.isEmpty()) {
       dispatch.committed();
-      feed.committed();
+      feed.run();
       watches.changed(moved);
     }
   }
@@ -74,6 +73,5 @@ record AfterCommit(
   public void close() {
     dispatch.close();
     watches.close();
-    feed.close();
   }
 }

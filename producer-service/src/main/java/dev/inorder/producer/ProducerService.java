@@ -26,6 +26,7 @@ import dev.inorder.producer.dispatch.UpgradeHold;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRoutes;
 import dev.inorder.producer.feed.Fetching;
+import dev.inorder.producer.feed.Sequels;
 import dev.inorder.producer.feed.SqlFeed;
 import dev.inorder.producer.inspect.FlowRoutes;
 import dev.inorder.producer.inspect.Overview;
@@ -74,6 +75,7 @@ public final class ProducerService implements AutoCloseable {
   private final boolean hasRelay;
   private final Readers readers;
   private final FeedRoutes feed;
+  private final FeedHead head;
   private final ProducerDeletion deletion;
   private final ProducerTimeouts timeouts;
   private final HttpServer server;
@@ -127,20 +129,23 @@ public final class ProducerService implements AutoCloseable {
     timeline = new Timeline(clock);
     var telemetry = new ProducerTelemetry(kit, timeline);
     recovery = new Recovery(new SqlEpochs(database), clock, telemetry::on);
-    var head = new FeedHead(engine.numbering(), telemetry::numberingFailed);
+    head = new FeedHead(engine.numbering(), telemetry::numberingFailed);
     readers = new SqlReaders(database, head);
     var overview = new SqlOverview(database);
     var readersOnly =
         new ReadersOnly(engine.flows(), overview, () -> readers.list(Optional.empty(), 0));
     var flows = hasRelay ? engine.flows() : readersOnly;
     watches = new Watches(flows);
-    afterCommit = new AfterCommit(telemetry, backlog, dispatch, watches, head);
+    // A producer with a relay may have no readers, and then pays nothing for them.
+    Runnable wakeReaders = hasRelay ? head::committed : head::announce;
+    afterCommit = new AfterCommit(telemetry, backlog, dispatch, watches, wakeReaders);
     var self = new Fetching.Producer(settings.name(), new SourceId(database.identity()), hasRelay);
     var fetching =
         new Fetching(
             self,
             new SqlFeed(database),
             head,
+            new Sequels(),
             readers,
             recovery,
             watches,
@@ -275,6 +280,11 @@ public final class ProducerService implements AutoCloseable {
     return feed.fetchLocally(reader, body);
   }
 
+  /** An application in this process has committed events. It returns at once. */
+  public void appended() {
+    head.announce();
+  }
+
   public int port() {
     return server.port();
   }
@@ -288,6 +298,7 @@ public final class ProducerService implements AutoCloseable {
   public void close() {
     timeouts.close();
     afterCommit.close();
+    head.close();
     timeline.close();
     server.close();
     archiving.ifPresent(Archiving::close);

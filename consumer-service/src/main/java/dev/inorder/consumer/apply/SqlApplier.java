@@ -22,10 +22,12 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -70,6 +72,15 @@ public final class SqlApplier implements Applier {
     rounds.accept(round);
   }
 
+  /**
+   * Prepares to apply events while a transaction accepts them.
+   *
+   * @param stored the projections of their flows, as that transaction has read them
+   */
+  public SqlArrivals arrivals(Transaction tx, Map<FlowId, Projection> stored) {
+    return new SqlArrivals(tx, types.in(tx), stored);
+  }
+
   /** What a look at one flow came to. */
   private record Turn(
       Projection from,
@@ -104,11 +115,7 @@ public final class SqlApplier implements Applier {
     InboxTable.markApplied(tx, done);
     var stalls = turns.stream().flatMap(turn -> newStall(tx, turn).stream()).toList();
     if (!done.isEmpty() || !stalls.isEmpty()) {
-      // The progress feed needs effects and stalls in commit order. They are written last, so the
-      // lock is held briefly, and never while waiting for a flow.
-      tx.lock("effect");
-      EffectTable.add(tx, effects, now);
-      StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
+      keepEffects(tx, effects, now);
       var since = now.truncatedTo(ChronoUnit.MILLIS);
       stalls.forEach(stall -> StallTable.put(tx, stall.flow(), stall.step(), since));
     }
@@ -146,7 +153,17 @@ public final class SqlApplier implements Applier {
         : flow;
   }
 
-  private static void keepTyped(Transaction tx, List<Event> applied, FlowTypeTable.Lookup types) {
+  /**
+   * The progress feed needs effects and stalls in commit order. They are written last, so the lock
+   * is held briefly, and never while waiting for a flow.
+   */
+  static void keepEffects(Transaction tx, List<Applied> steps, Instant now) {
+    tx.lock("effect");
+    EffectTable.add(tx, steps, now);
+    StallTable.remove(tx, steps.stream().map(step -> step.moved().flowId()).distinct().toList());
+  }
+
+  static void keepTyped(Transaction tx, List<Event> applied, FlowTypeTable.Lookup types) {
     applied.forEach(event -> types.markUsed(event.kind()));
     if (!applied.isEmpty() && types.of(applied.getFirst().kind()).orElseThrow().merges()) {
       ProjectionDataTable.merge(tx, applied);

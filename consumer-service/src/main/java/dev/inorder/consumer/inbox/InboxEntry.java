@@ -39,6 +39,20 @@ public record InboxEntry(
         position, eventId, flowId, seq, body, context, state, reason, receivedAt, true);
   }
 
+  InboxEntry applied() {
+    return new InboxEntry(
+        position,
+        eventId,
+        flowId,
+        seq,
+        body,
+        context,
+        InboxState.APPLIED,
+        reason,
+        receivedAt,
+        isVoided);
+  }
+
   public Optional<TraceParent> trace() {
     return context.trace();
   }

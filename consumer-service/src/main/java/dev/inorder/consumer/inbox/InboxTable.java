@@ -60,8 +60,8 @@ public final class InboxTable {
   private static final Sql KEEP =
       new Sql(
           """
-          INSERT INTO inbox (event_id, flow_id, seq, body, traceparent, received_at, committed_at)
-          VALUES (?, ?, ?, ?, ?, ?, ?)\
+          INSERT INTO inbox (event_id, flow_id, seq, body, traceparent, received_at, committed_at, state)
+          VALUES (?, ?, ?, ?, ?, ?, ?, CASE ? WHEN 1 THEN 'applied' ELSE 'pending' END)\
           """,
           """
           WITH changed AS (
@@ -69,7 +69,10 @@ public final class InboxTable {
             SELECT * FROM unnest(
               ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::text[], ?6::bigint[], ?7::bigint[])
             RETURNING position, seq, flow_id
-          ), queued AS (INSERT INTO inbox_pending SELECT * FROM changed)\
+          ), queued AS (
+            INSERT INTO inbox_pending SELECT position, seq, flow_id
+            FROM (SELECT *, row_number() OVER (ORDER BY position) AS place FROM changed) AS added WHERE (?8::bigint[])[place] = 0
+          )\
           """);
 
   /**
@@ -165,7 +168,8 @@ public final class InboxTable {
         entry.body(),
         entry.trace().map(TraceParent::value),
         entry.receivedAt().orElseThrow().toEpochMilli(),
-        entry.context().committedAt().map(Instant::toEpochMilli));
+        entry.context().committedAt().map(Instant::toEpochMilli),
+        entry.state() == InboxState.APPLIED ? 1 : 0);
   }
 
   public static void markApplied(Transaction tx, List<InboxEntry> entries) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.ToLongBiFunction;
 
 /**
@@ -65,18 +66,27 @@ public record SqlInbox(
   /**
    * Receives in the caller's transaction. After a refusal, the later events of the same flow find
    * the inbox full.
+   *
+   * @param applies says of each accepted event whether the caller applies it in this transaction
    */
   public List<ReceiveOutcome> receiveInOrder(
-      Transaction tx, List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
-    return receive(tx, events, contexts, from, Optional.of(new HashSet<>()));
+      Transaction tx,
+      List<Event> events,
+      Map<EventId, EventContext> contexts,
+      Provenance from,
+      BiPredicate<Event, InboxEntry> applies) {
+    return receive(tx, events, contexts, from, Optional.of(new InOrder(new HashSet<>(), applies)));
   }
+
+  private record InOrder(Set<FlowId> stopped, BiPredicate<Event, InboxEntry> applies) {}
 
   private List<ReceiveOutcome> receive(
       Transaction tx,
       List<Event> events,
       Map<EventId, EventContext> contexts,
       Provenance from,
-      Optional<Set<FlowId>> stopped) {
+      Optional<InOrder> inOrder) {
+    var stopped = inOrder.map(InOrder::stopped);
     tx.reusePlans();
     boolean isSourceKnown = SourceTable.require(tx, from);
     var now = clock.instant();
@@ -100,8 +110,12 @@ public record SqlInbox(
         outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
       }
       if (outcome instanceof Accepted(var accepted)) {
-        batch.add(accepted, contexts.getOrDefault(accepted.eventId(), EventContext.UNKNOWN), now);
-        waiting++;
+        var entry =
+            SqlReceiveBatch.pending(
+                accepted, contexts.getOrDefault(accepted.eventId(), EventContext.UNKNOWN), now);
+        boolean isApplied = inOrder.filter(page -> page.applies.test(accepted, entry)).isPresent();
+        batch.add(isApplied ? entry.applied() : entry);
+        waiting += isApplied ? 0 : 1;
       }
       if (!isHere(outcome)) {
         stopped.ifPresent(flows -> flows.add(event.flowId()));

@@ -92,24 +92,29 @@ final class SqlReceiveBatch {
     return waiting.getOrDefault(flow, 0L) + addedOfFlow.getOrDefault(flow, 0L);
   }
 
-  /** Has what follows see an event that is accepted from now on. */
-  void add(Event event, EventContext context, Instant now) {
-    var entry =
-        new InboxEntry(
-            0,
-            event.eventId(),
-            event.flowId(),
-            event.seq(),
-            event.body(),
-            context,
-            InboxState.PENDING,
-            Optional.empty(),
-            Optional.of(now),
-            false);
-    events.put(event.eventId(), new SqlLazyEntry(entry));
-    holders.put(Step.of(event), event.eventId());
+  /** The row of an event that is accepted from now on. */
+  static InboxEntry pending(Event event, EventContext context, Instant now) {
+    return new InboxEntry(
+        0,
+        event.eventId(),
+        event.flowId(),
+        event.seq(),
+        event.body(),
+        context,
+        InboxState.PENDING,
+        Optional.empty(),
+        Optional.of(now),
+        false);
+  }
+
+  /** Has what follows see a new row. */
+  void add(InboxEntry entry) {
+    events.put(entry.eventId(), new SqlLazyEntry(entry));
+    holders.put(new Step(entry.flowId(), entry.seq()), entry.eventId());
     added.add(entry);
-    addedOfFlow.merge(event.flowId(), 1L, Long::sum);
+    if (entry.state() != InboxState.APPLIED) {
+      addedOfFlow.merge(entry.flowId(), 1L, Long::sum);
+    }
   }
 
   /** The events that were accepted and are yet to be written. */

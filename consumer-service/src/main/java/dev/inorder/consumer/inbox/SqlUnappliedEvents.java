@@ -71,6 +71,13 @@ public final class SqlUnappliedEvents {
           SELECT flow_id FROM waiting WHERE flow_id IS NOT NULL LIMIT ?\
           """);
 
+  private static final Sql AMONG =
+      onPending(
+          """
+          SELECT value FROM json_each(?) AS flow
+          WHERE (SELECT seq FROM %1$s WHERE state <> 'applied' AND flow_id = flow.value ORDER BY seq DESC LIMIT 1) > 0\
+          """);
+
   private static final Sql BLOCKED_FLOWS =
       onPending(
           "SELECT flow_id FROM %1$s WHERE state = 'blocked' AND flow_id > ? ORDER BY flow_id LIMIT ?");
@@ -141,6 +148,12 @@ public final class SqlUnappliedEvents {
   public static List<FlowId> flowsToApply(Snapshot view, Optional<FlowId> after, int limit) {
     var behind = after.map(FlowId::value).orElse("");
     return view.list(FLOWS_TO_APPLY.in(view), row -> new FlowId(row.text(1)), behind, limit);
+  }
+
+  /** Those of the flows that have an unapplied event. */
+  public static Supplier<List<FlowId>> among(Snapshot view, List<FlowId> flows) {
+    return view.listLater(
+        AMONG.in(view), row -> new FlowId(row.text(1)), flows.stream().map(FlowId::value).toList());
   }
 
   public static List<FlowId> blockedFlows(Snapshot view, Optional<FlowId> after, int limit) {

@@ -62,6 +62,12 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
   private static final String SET_OUTAGE =
       "UPDATE subscription SET down_at = ?, down_reason = ? WHERE id = ?";
 
+  private static final String LAST_CHANGE =
+      "SELECT digest FROM audit ORDER BY position DESC LIMIT 1";
+
+  private record Listed(Optional<String> lastChange, List<Subscription> subscriptions) {}
+
+  private volatile Listed listed = new Listed(Optional.empty(), List.of());
   private final Database database;
   private final InstantSource clock;
 
@@ -73,6 +79,18 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
   @Override
   public List<Subscription> list() {
     return database.read(view -> list(view, ""));
+  }
+
+  @Override
+  public List<Subscription> definitions() {
+    var known = listed;
+    if (!database.peek(LAST_CHANGE, row -> row.text(1)).equals(known.lastChange)) {
+      known =
+          database.read(
+              view -> new Listed(view.find(LAST_CHANGE, row -> row.text(1)), list(view, "")));
+      listed = known;
+    }
+    return known.subscriptions;
   }
 
   @Override

@@ -20,6 +20,9 @@ public interface SubscriptionStore {
 
   List<Subscription> list();
 
+  /** The same for frequent calls that need only IDs and definitions. */
+  List<Subscription> definitions();
+
   Optional<Subscription> find(String name);
 
   /** By its ID, which outlasts a {@linkplain Handover handover}. */

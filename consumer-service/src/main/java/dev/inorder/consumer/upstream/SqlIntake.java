@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -58,6 +59,9 @@ final class SqlIntake {
   private final Map<EventId, EventContext> contexts = new HashMap<>();
   private final Map<Event, Signature> voided = new LinkedHashMap<>();
   private List<ReceiveOutcome> outcomes = List.of();
+  private Map<FlowId, Projection> projections = Map.of();
+  private Set<FlowId> unapplied = Set.of();
+  private Optional<Supplier<UpstreamInbox.Applied>> applied = Optional.empty();
 
   SqlIntake(Transaction tx, Chains chains, Definition.From from, Instant now) {
     this.tx = tx;
@@ -71,14 +75,24 @@ final class SqlIntake {
    *
    * @param requested the parked flows that it was fetched for; empty if it is from the feed
    */
-  void store(List<Parked> requested, Feed.Page page, SqlInbox inbox) {
+  void store(
+      List<Parked> requested, Feed.Page page, SqlInbox inbox, Optional<SqlShortcut> shortcut) {
     if (!page.entries().isEmpty()) {
       tx.reusePlans();
       check(page.entries(), requested.isEmpty());
     }
     if (!events.isEmpty()) {
-      var origin = new Provenance(Optional.of(page.source()), Optional.empty(), voided);
-      outcomes = inbox.receiveInOrder(tx, events, contexts, origin);
+      var origin = new Provenance(Optional.empty(), Optional.empty(), voided);
+      var arrivals = shortcut.map(each -> each.applier().arrivals(tx, projections));
+      outcomes =
+          inbox.receiveInOrder(
+              tx,
+              events,
+              contexts,
+              origin,
+              (event, entry) ->
+                  arrivals.isPresent() && isPlain(event) && arrivals.get().offer(event, entry));
+      applied = shortcut.map(each -> each.write(tx, arrivals.orElseThrow(), now));
       IntStream.range(0, events.size()).forEach(i -> parkIfRefused(events.get(i), outcomes.get(i)));
     }
     links.keySet().removeAll(stopped.keySet());
@@ -100,6 +114,18 @@ final class SqlIntake {
     ParkedTable.remove(tx, caughtUp);
   }
 
+  /** A flow that has waiting events needs the apply loop, which goes on with them. */
+  private boolean isPlain(Event event) {
+    return !unapplied.contains(event.flowId()) && (voided.isEmpty() || !voided.containsKey(event));
+  }
+
+  /** Whether no event of the page waits in the inbox or at the producer. */
+  boolean isAllApplied(Feed.Page page) {
+    return applied
+        .filter(done -> done.get().round().applied().size() == page.entries().size())
+        .isPresent();
+  }
+
   Map<FlowId, Link> links() {
     return links;
   }
@@ -113,19 +139,24 @@ final class SqlIntake {
         outcomes.stream().filter(SqlInbox::isHere).toList(),
         contexts,
         voided.keySet(),
-        news.toList());
+        news.toList(),
+        applied.map(Supplier::get));
   }
 
   private void check(List<Feed.Entry> entries, boolean isFromFeed) {
     var flows = entries.stream().map(Feed.Entry::flow).distinct().toList();
-    var parked = isFromFeed ? ParkedTable.findAll(tx, flows).keySet() : Set.<FlowId>of();
-    var acknowledged =
-        tx.map(
+    var parkedFlows = ParkedTable.among(tx, isFromFeed ? flows : List.of());
+    var waitingFlows = SqlUnappliedEvents.among(tx, flows);
+    var actions =
+        tx.listLater(
             ACKNOWLEDGED,
-            row -> new FlowId(row.text(1)),
-            row -> row.integer(2),
+            row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
             flows.stream().map(FlowId::value).toList());
-    var projections = ProjectionTable.findAll(tx, flows);
+    projections = ProjectionTable.findAll(tx, flows);
+    unapplied = Set.copyOf(waitingFlows.get());
+    var parked = Set.copyOf(parkedFlows.get());
+    var acknowledged =
+        actions.get().stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
     for (var entry : entries) {
       var flow = entry.flow();
       long kept = acknowledged.getOrDefault(flow, 0L);

@@ -4,19 +4,24 @@ import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.inspect.Overview;
 import dev.inorder.consumer.progress.Unhandled;
 import dev.inorder.consumer.recovery.OperatorActionTable;
+import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.source.SourceTable;
 import dev.inorder.consumer.source.SqlOrigin;
 import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.consumer.upstream.parking.ParkedTable;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -63,12 +68,25 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
           "SELECT 1 FROM upstream WHERE lease_owner <> ? AND lease_until > %1$s",
           SQLITE_NOW, POSTGRES_NOW);
 
+  /** A shortcut that fails may have waited seconds for a lock, which must not recur per page. */
+  private static final Duration WITHOUT_SHORTCUT = Duration.ofMinutes(1);
+
+  /** An operator's action or a failing handler is reported this much later at most. */
+  private static final Duration STATE_TRUSTED = Duration.ofMillis(250);
+
   private final Database database;
   private final SqlInbox inbox;
   private final InstantSource clock;
   private final Supplier<List<Unhandled>> unhandled;
   private final String identity;
   private final String place;
+  private final Optional<SqlShortcut> shortcut;
+
+  /** The state after the last page, if only the cursor has changed. */
+  private Optional<State> next = Optional.empty();
+
+  private long readAt;
+  private long shortcutFrom = System.nanoTime();
   private final Chains chains = new Chains();
 
   /**
@@ -76,8 +94,14 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
    *
    * @param place its schema or file, for messages
    * @param unhandled finds the flows that a subscription is not handling
+   * @param shortcut empty if events are applied only on request
    */
-  public SqlUpstreamInbox(SqlInbox inbox, String place, Supplier<List<Unhandled>> unhandled) {
+  public SqlUpstreamInbox(
+      SqlInbox inbox,
+      String place,
+      Supplier<List<Unhandled>> unhandled,
+      Optional<SqlShortcut> shortcut) {
+    this.shortcut = shortcut;
     this.database = inbox.database();
     this.inbox = inbox;
     this.clock = inbox.clock();
@@ -108,6 +132,13 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
 
   @Override
   public State state() {
+    var known = next.filter(_ -> System.nanoTime() - readAt < STATE_TRUSTED.toNanos());
+    next = Optional.empty();
+    return known.orElseGet(this::readState);
+  }
+
+  private State readState() {
+    readAt = System.nanoTime();
     var notHandled = unhandled.get();
     return database.read(view -> {
       var own = view.one(STATE, Stored::read);
@@ -133,6 +164,23 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
 
   @Override
   public Optional<Kept> keep(Feed.Fetch request, Feed.Page page, Definition.From from) {
+    if (shortcut.isEmpty() || page.entries().isEmpty() || System.nanoTime() - shortcutFrom < 0) {
+      return store(request, page, from, Optional.empty());
+    }
+    try {
+      return store(request, page, from, shortcut.map(SqlShortcut::forPage));
+    } catch (CommitUnknown e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError | OutOfMemoryError _) {
+      // One flow must not stop the cursor. The apply loop isolates it, and logs the cause.
+      var kept = store(request, page, from, Optional.empty());
+      shortcutFrom = System.nanoTime() + WITHOUT_SHORTCUT.toNanos();
+      return kept;
+    }
+  }
+
+  private Optional<Kept> store(
+      Feed.Fetch request, Feed.Page page, Definition.From from, Optional<SqlShortcut> taken) {
     var state = request.state();
     chains.continueAt(state.version());
     var intake =
@@ -140,14 +188,21 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
           if (!moveCursor(tx, state, page, from)) {
             return Optional.<SqlIntake>empty();
           }
-          if (state.source().isEmpty()) {
+          if (!state.source().equals(Optional.of(page.source()))) {
             SqlOrigin.settle(tx, page.source(), clock.instant());
+            var _ =
+                SourceTable.require(
+                    tx, new Provenance(Optional.of(page.source()), Optional.empty(), Map.of()));
           }
           var each = new SqlIntake(tx, chains, state.from().orElse(from), clock.instant());
-          each.store(request.flows(), page, inbox);
+          each.store(request.flows(), page, inbox, taken);
           return Optional.of(each);
         });
     intake.ifPresent(stored -> chains.remember(state.version() + 1, stored.links()));
+    next =
+        intake
+            .filter(stored -> stored.isAllApplied(page) && !page.hasForgotten())
+            .flatMap(_ -> state.movedTo(page.cursor()));
     return intake.map(SqlIntake::kept);
   }
 

@@ -1,9 +1,11 @@
 package dev.inorder.consumer.upstream;
 
+import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.ReceiveOutcome;
 import dev.inorder.consumer.recovery.OperatorActions;
 import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -57,7 +59,17 @@ public interface UpstreamInbox {
       long version,
       Report report,
       List<OperatorActions.Action> actions,
-      List<Parked> due) {}
+      List<Parked> due) {
+    /** The state after a page that was wholly applied; empty if it could differ in more. */
+    Optional<State> movedTo(String next) {
+      boolean isPlain =
+          from.isPresent() && report.isComplete && report.behind.isEmpty() && actions.isEmpty();
+      return isPlain
+          ? Optional.of(
+              new State(consumer, place, source, from, next, version + 1, report, actions, due))
+          : Optional.empty();
+    }
+  }
 
   /** The flows that are behind the cursor, and whether those are all. */
   record Report(List<BehindFlow> behind, boolean isComplete, long stalledFlows) {}
@@ -67,7 +79,11 @@ public interface UpstreamInbox {
       List<ReceiveOutcome> outcomes,
       Map<EventId, EventContext> contexts,
       Set<Event> voided,
-      List<Parked> parked) {}
+      List<Parked> parked,
+      Optional<Applied> applied) {}
+
+  /** What was applied and queued together with a page. */
+  record Applied(ApplyEvent.Round round, List<SourceQueue.CaughtUp> caughtUp) {}
 
   /** A lease of no duration releases it. A forced one is taken from its holder. */
   record Lease(String owner, Duration duration, boolean isForced) {}

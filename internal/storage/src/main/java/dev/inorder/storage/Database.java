@@ -58,6 +58,18 @@ public interface Database extends AutoCloseable {
    */
   default void onReconnect(Consumer<Transaction> hook) {}
 
+  /**
+   * Sends a notification to other processes, in the background and in a transaction of its own. It
+   * may be lost, so those who listen must poll as well.
+   */
+  default void announce(String channel, String text) {}
+
+  /**
+   * Passes on the notifications of one channel from now on, if a connection can be spared for that.
+   * Only the first call counts. The text is empty when some may have been missed.
+   */
+  default void listen(String channel, Consumer<String> listener) {}
+
   /** What tells this database from every other, its copies excepted. */
   String identity();
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * One consistent state of the database, for as long as the work that was given it runs.
@@ -19,11 +20,26 @@ import java.util.Optional;
 public interface Snapshot {
   Dialect dialect();
 
+  /**
+   * For frequent transactions whose plans do not depend on their arguments. Once a table has grown,
+   * PostgreSQL takes its earlier plans to be cheaper and plans every execution again.
+   */
+  default void reusePlans() {}
+
   /** The first row of a query, if it has one. */
   <T> Optional<T> find(String sql, Row.Reader<T> reader, Object... arguments);
 
   /** Every row of a query; the query bounds how many that are. */
   <T> List<T> list(String sql, Row.Reader<T> reader, Object... arguments);
+
+  /**
+   * Like {@link #list}, but PostgreSQL gets the query with the next statement or with the commit,
+   * which saves a round trip. Asking for the rows before that sends it.
+   */
+  default <T> Supplier<List<T>> listLater(String sql, Row.Reader<T> reader, Object... arguments) {
+    var rows = list(sql, reader, arguments);
+    return () -> rows;
+  }
 
   /** The first row of a query that always has one. */
   default <T> T one(String sql, Row.Reader<T> reader, Object... arguments) {

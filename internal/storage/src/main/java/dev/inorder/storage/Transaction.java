@@ -35,10 +35,7 @@ public interface Transaction extends Snapshot {
     }
   }
 
-  /**
-   * For frequent transactions whose plans do not depend on their arguments. Once a table has grown,
-   * PostgreSQL takes its earlier plans to be cheaper and plans every execution again.
-   */
+  @Override
   default void reusePlans() {
     if (dialect() == Dialect.POSTGRES) {
       defer("SET LOCAL plan_cache_mode = force_generic_plan");

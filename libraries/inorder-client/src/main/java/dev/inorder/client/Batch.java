@@ -23,6 +23,7 @@ final class Batch {
   private volatile @Nullable ReceivedEvent running;
   private Duration handling = Duration.ZERO;
   private boolean isDisconnected;
+  private boolean isPartial;
   private @Nullable Connection inUse;
   private volatile boolean isAborted;
 
@@ -38,6 +39,11 @@ final class Batch {
       }
       var taken = shared.inbox().take(connection, limit);
       events = taken.events();
+      isPartial = events.size() < limit && events.stream().allMatch(event -> event.attempt() <= 1);
+      if (events.size() == limit) {
+        // More may be waiting, which another thread can handle meanwhile.
+        shared.wakeup().signal();
+      }
       if (!events.isEmpty()) {
         handle(connection);
         shared.inbox().requireIntact(connection, taken, shared.log()::committedEarly);
@@ -86,6 +92,11 @@ final class Batch {
 
   List<ReceivedEvent> events() {
     return events;
+  }
+
+  /** Whether it took all that its source had ready. A retry is taken alone, whatever else is. */
+  boolean isPartial() {
+    return isPartial;
   }
 
   /** The time spent in the handler. */

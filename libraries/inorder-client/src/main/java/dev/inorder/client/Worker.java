@@ -31,9 +31,11 @@ import javax.sql.DataSource;
 public final class Worker implements AutoCloseable {
   private final WorkerLoop.Shared shared;
   private final Watchdog watchdog;
+  private final String subscription;
   private final Map<Thread, WorkerLoop> threads = new LinkedHashMap<>();
 
   private Worker(Builder builder) {
+    subscription = builder.subscription;
     shared =
         new WorkerLoop.Shared(
             builder.transactions,
@@ -43,6 +45,7 @@ public final class Worker implements AutoCloseable {
             new BatchPolicy(builder.batchSize),
             builder.log(),
             builder.pollInterval,
+            new Wakeup(),
             new Shutdown(builder.shutdownTimeout));
     for (int i = 1; i <= builder.concurrency; i++) {
       var loop = new WorkerLoop(shared, builder.batchSize);
@@ -72,9 +75,22 @@ public final class Worker implements AutoCloseable {
     return shared.log().outage().or(watchdog::findStuck);
   }
 
+  /**
+   * Has an idle thread look for events now instead of at its next poll, and returns at once. {@link
+   * Notifications} calls it.
+   */
+  public void wake() {
+    shared.wakeup().signal();
+  }
+
+  String subscription() {
+    return subscription;
+  }
+
   /** Starts the shutdown timeout and no further batch, and returns at once. */
   public void stop() {
     shared.shutdown().begin();
+    shared.wakeup().close();
   }
 
   /**

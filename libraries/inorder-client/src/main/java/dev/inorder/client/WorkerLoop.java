@@ -11,6 +11,12 @@ final class WorkerLoop implements Runnable {
   private static final long FIRST_OUTAGE_WAIT = Duration.ofMillis(100).toNanos();
   private static final long LONGEST_OUTAGE_WAIT = Duration.ofSeconds(5).toNanos();
 
+  /** While wake-ups arrive, an earlier poll would find nothing. */
+  private static final long FIRST_WAIT_IF_WOKEN = Duration.ofMillis(25).toNanos();
+
+  /** Events come in bursts under load, and the time between two is no reason for small batches. */
+  private static final long PAUSE = Duration.ofMillis(100).toNanos();
+
   /** After this many conflicts in a row, an event that was taken alone is backed off. */
   private static final int CONFLICTS = 5;
 
@@ -23,9 +29,11 @@ final class WorkerLoop implements Runnable {
       BatchPolicy policy,
       WorkerLog log,
       Duration pollInterval,
+      Wakeup wakeup,
       Shutdown shutdown) {}
 
   private enum Outcome {
+    HANDLED,
     PROGRESS,
     IDLE,
     OUTAGE
@@ -37,6 +45,7 @@ final class WorkerLoop implements Runnable {
   private final AdaptiveBatchSize batchSize;
   private volatile @Nullable Batch current;
   private int conflicts;
+  private long committedAt = System.nanoTime();
 
   WorkerLoop(Shared shared, int batchSize) {
     this.shared = shared;
@@ -48,10 +57,20 @@ final class WorkerLoop implements Runnable {
   @Override
   public void run() {
     long wait = 0;
-    while (!shared.shutdown().beginsWithin(wait)) {
+    boolean wasWoken = false;
+    long signals = 0;
+    while (!shared.shutdown().hasBegun()) {
+      if (System.nanoTime() - committedAt > PAUSE) {
+        batchSize.restart();
+      }
       var batch = new Batch(shared);
       current = batch;
       var outcome = step(batch);
+      // Each signal is for one source, and a take reads only one.
+      if (signals == 1 && batch.isPartial() && outcome == Outcome.HANDLED) {
+        outcome = Outcome.IDLE;
+        wait = 0;
+      }
       current = null;
       if (outcome == Outcome.OUTAGE) {
         log.outage().ifPresent(shared.declaration()::repeatAfter);
@@ -60,10 +79,19 @@ final class WorkerLoop implements Runnable {
       }
       wait =
           switch (outcome) {
-            case PROGRESS -> 0;
-            case IDLE -> Math.min(Math.max(2 * wait, FIRST_WAIT), shared.pollInterval().toNanos());
+            case HANDLED, PROGRESS -> 0;
+            case IDLE ->
+                Math.min(
+                    Math.max(2 * wait, wasWoken ? FIRST_WAIT_IF_WOKEN : FIRST_WAIT),
+                    shared.pollInterval().toNanos());
             case OUTAGE -> Math.min(Math.max(2 * wait, FIRST_OUTAGE_WAIT), LONGEST_OUTAGE_WAIT);
           };
+      if (outcome == Outcome.IDLE) {
+        signals = shared.wakeup().await(wait);
+        wasWoken = signals > 0;
+      } else if (!shared.shutdown().beginsWithin(wait)) {
+        signals = 0;
+      }
     }
   }
 
@@ -100,14 +128,14 @@ final class WorkerLoop implements Runnable {
       return batch.isAborted() ? Outcome.OUTAGE : recover(batch, e);
     }
     if (batch.events().isEmpty()) {
-      batchSize.restart();
       return Outcome.IDLE;
     }
     conflicts = 0;
     policy.settled(batch.events().size());
     batchSize.committed(batch.events().size(), batch.handling());
     log.handled(batch.events(), batch.age());
-    return Outcome.PROGRESS;
+    committedAt = System.nanoTime();
+    return Outcome.HANDLED;
   }
 
   private Outcome recover(Batch batch, Throwable error) {

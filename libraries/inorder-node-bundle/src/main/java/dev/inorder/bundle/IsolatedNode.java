@@ -9,6 +9,7 @@ import java.sql.DriverManager;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A running node in a class loader that shares only the JDK with the application, so that their
@@ -75,6 +76,17 @@ public final class IsolatedNode implements AutoCloseable {
   /** The address of the {@code producer}, the {@code consumer} or the {@code console}. */
   public URI url(String port) {
     return URI.create((String) call(port + "Url"));
+  }
+
+  /**
+   * Exchanges wake-ups with the application. Both return at once.
+   *
+   * @param workers wakes a subscription's worker, and says whether there is one
+   * @return what to run after a commit with new events
+   */
+  public Runnable connect(Predicate<String> workers) {
+    return (Runnable)
+        isolated(() -> node.getClass().getMethod("connect", Predicate.class).invoke(node, workers));
   }
 
   /** Why it is not ready, if it is not. */

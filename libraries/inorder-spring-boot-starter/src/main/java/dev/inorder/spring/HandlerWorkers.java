@@ -1,5 +1,6 @@
 package dev.inorder.spring;
 
+import dev.inorder.client.Notifications;
 import dev.inorder.client.Worker;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   private final Map<String, Worker.Builder> builders = new TreeMap<>();
   private final Set<String> kinds = new TreeSet<>();
   private volatile Map<String, Worker> workers = Map.of();
+  private volatile boolean isRunning;
 
   HandlerWorkers(
       HandlerScanner scanner,
@@ -85,6 +87,14 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
       builders.forEach((name, builder) -> started.put(name, builder.start()));
       workers = Collections.unmodifiableMap(started);
     }
+    transactions
+        .wakeups()
+        .set(
+            workers,
+            properties.notifications()
+                ? Notifications.start(transactions.dataSource(), workers.values())
+                : null);
+    isRunning = true;
   }
 
   @Override
@@ -92,11 +102,13 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
     workers.values().forEach(Worker::stop);
     workers.values().forEach(Worker::close);
     workers = Map.of();
+    transactions.wakeups().set(workers, null);
+    isRunning = false;
   }
 
   @Override
   public boolean isRunning() {
-    return !workers.isEmpty();
+    return isRunning;
   }
 
   /** For each running subscription, {@link #RUNNING} or why it cannot take events or is stuck. */

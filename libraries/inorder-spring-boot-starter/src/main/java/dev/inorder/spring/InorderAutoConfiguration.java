@@ -4,6 +4,7 @@ import dev.inorder.client.Outbox;
 import dev.inorder.spring.internal.Handlers;
 import dev.inorder.spring.internal.NodeHealth;
 import dev.inorder.spring.internal.OutboxDouble;
+import dev.inorder.spring.internal.Wakeups;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -71,6 +72,11 @@ public final class InorderAutoConfiguration {
   HandlerWorkers inorderWorkers(ConfigurableListableBeanFactory beans) {
     return new HandlerWorkers(
         new HandlerScanner(beans, transactions), transactions, properties, metrics(beans), traces);
+  }
+
+  @Bean
+  Wakeups inorderWakeups() {
+    return transactions.wakeups();
   }
 
   @Bean

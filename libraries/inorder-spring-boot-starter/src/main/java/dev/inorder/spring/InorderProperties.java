@@ -10,6 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The properties under {@code inorder}.
  *
  * @param subscriptions Definitions for the embedded node, as in a node's file.
+ * @param notifications Whether to exchange wake-ups with a separate node. With handlers, this keeps
+ *     one pooled connection.
  */
 @ConfigurationProperties("inorder")
 record InorderProperties(
@@ -17,7 +19,8 @@ record InorderProperties(
     @DefaultValue Inbox inbox,
     @DefaultValue Schemas schemas,
     @DefaultValue Handlers handlers,
-    @DefaultValue Map<String, Object> subscriptions) {
+    @DefaultValue Map<String, Object> subscriptions,
+    @DefaultValue("false") boolean notifications) {
   InorderProperties {
     outbox = new Outbox(schema("outbox", outbox.schema(), schemas.outbox()));
     inbox = new Inbox(schema("inbox", inbox.schema(), schemas.inbox()));

@@ -38,6 +38,7 @@ final class JoinedTransaction implements TransactionSynchronization {
   private boolean isSuspended;
   private boolean isCompleting;
   private int failedAppends;
+  private Runnable committed = () -> {};
 
   private JoinedTransaction(Key key) {
     this.key = key;
@@ -70,6 +71,10 @@ final class JoinedTransaction implements TransactionSynchronization {
 
   boolean hasEnded() {
     return ENDED.get().contains(key.holder());
+  }
+
+  void onCommit(Runnable action) {
+    committed = action;
   }
 
   boolean hasFailedAppend() {
@@ -123,6 +128,7 @@ final class JoinedTransaction implements TransactionSynchronization {
   @Override
   public void afterCommit() {
     ENDED.get().add(key.holder());
+    committed.run();
   }
 
   @Override

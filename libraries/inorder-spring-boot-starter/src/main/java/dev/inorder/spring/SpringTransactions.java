@@ -5,6 +5,7 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import dev.inorder.client.Handler;
 import dev.inorder.client.Transactions;
 import dev.inorder.spring.internal.OutboxDouble;
+import dev.inorder.spring.internal.Wakeups;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -46,6 +47,7 @@ final class SpringTransactions implements Transactions {
 
   private final PlatformTransactionManager manager;
   private final DataSource dataSource;
+  private final Wakeups wakeups = new Wakeups();
   private final @Nullable OutboxDouble outboxDouble;
 
   SpringTransactions(PlatformTransactionManager manager, @Nullable OutboxDouble outboxDouble) {
@@ -68,6 +70,14 @@ final class SpringTransactions implements Transactions {
     return manager instanceof DataSourceTransactionManager jdbc
         ? jdbc.getDataSource()
         : HAS_JPA ? Jpa.dataSource(manager) : null;
+  }
+
+  DataSource dataSource() {
+    return dataSource;
+  }
+
+  Wakeups wakeups() {
+    return wakeups;
   }
 
   /** Other managers need this too, because they may share the primary one's transactions. */
@@ -136,6 +146,7 @@ final class SpringTransactions implements Transactions {
     if (transaction.hasEnded()) {
       throw new IllegalTransactionStateException(NO_TRANSACTION.formatted(method));
     }
+    transaction.onCommit(wakeups::committed);
     try {
       return append.run(
           outboxDouble == null ? transaction.connection() : outboxDouble.connection());

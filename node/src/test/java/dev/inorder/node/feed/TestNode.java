@@ -196,6 +196,19 @@ final class TestNode implements AutoCloseable {
     execute("inbox_" + source, "consumer.db." + source, sql);
   }
 
+  /** The first column of a query on PostgreSQL. */
+  List<String> rows(String sql) throws SQLException {
+    try (var connection = DriverManager.getConnection(database.orElseThrow());
+        var statement = connection.createStatement();
+        var result = statement.executeQuery(sql)) {
+      List<String> rows = new ArrayList<>();
+      while (result.next()) {
+        rows.add(result.getString(1));
+      }
+      return rows;
+    }
+  }
+
   private void execute(String schema, String file, String sql) throws SQLException {
     var url =
         database

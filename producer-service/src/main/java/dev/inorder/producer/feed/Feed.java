@@ -9,7 +9,10 @@ public interface Feed {
   Place locate(Fetch request);
 
   /** The events after a number, or those of the request's flows. */
-  Page read(Fetch request, Place place, Reader reader, long after);
+  Read read(Fetch request, Place place, Reader reader, long after);
+
+  /** A page, and where its reader stands once it has stored it. */
+  record Read(Page page, Place next) {}
 
   /**
    * Where a reader stands.

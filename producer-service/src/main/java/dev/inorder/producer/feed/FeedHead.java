@@ -1,10 +1,13 @@
 package dev.inorder.producer.feed;
 
 import dev.inorder.kit.service.IdleBackoff;
+import dev.inorder.kit.service.Linger;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.service.Signal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -17,12 +20,20 @@ public final class FeedHead implements AutoCloseable {
 
   private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
+  /** Within this time of the last announcement, the other replicas poll at their fastest. */
+  private static final Duration ANNOUNCEMENT_LASTS = Duration.ofMillis(100);
+
+  private static final Duration BUSY = Duration.ofSeconds(1);
+
+  private final AtomicBoolean hasNews = new AtomicBoolean();
+  private final AtomicInteger waiting = new AtomicInteger();
   private final Signal grown = new Signal();
   private final IdleBackoff polling =
       new IdleBackoff(Duration.ofMillis(20), Duration.ofMillis(500));
   private final Optional<Numbering> numbering;
   private final Optional<Loop> loop;
-  private volatile long wantedUntil = System.nanoTime();
+  private volatile long fetchedAt = System.nanoTime() - WANTED_FOR.toNanos();
+  private volatile long announcedAt = fetchedAt;
   private volatile Optional<Throwable> failure = Optional.empty();
   private volatile boolean isClosed;
   private long head;
@@ -42,10 +53,27 @@ public final class FeedHead implements AutoCloseable {
                 }));
   }
 
-  /** This process has committed events. */
+  /** Events were committed. While every reader is busy, they gather until the next poll. */
   public void committed() {
-    if (isWanted()) {
-      loop.ifPresentOrElse(Loop::wake, grown::raise);
+    if (loop.isEmpty()) {
+      if (isWanted()) {
+        grown.raise();
+      }
+    } else if (!hasNews.getAndSet(true) && waiting.get() > 0) {
+      loop.get().wake();
+    }
+  }
+
+  /**
+   * The same, and tells the other replicas. One that is busy with a reader of its own does so less
+   * often, because it is probably the only one.
+   */
+  public void announce() {
+    committed();
+    long now = System.nanoTime();
+    if (now - fetchedAt > BUSY.toNanos() || now - announcedAt > ANNOUNCEMENT_LASTS.toNanos()) {
+      announcedAt = now;
+      numbering.ifPresent(Numbering::announce);
     }
   }
 
@@ -61,19 +89,31 @@ public final class FeedHead implements AutoCloseable {
    */
   long begin() {
     boolean wasWanted = isWanted();
-    wantedUntil = System.nanoTime() + WANTED_FOR.toNanos();
+    fetchedAt = System.nanoTime();
     long seen = grown.last();
     if (!wasWanted || failure.isPresent()) {
-      catchUp();
+      numbering.ifPresent(each -> each.listen(this::committed));
       loop.ifPresent(Loop::wake);
+      catchUp();
     }
     return seen;
   }
 
+  /** What {@link #await} needs for a fetch that goes on from what is read next. */
+  long seen() {
+    return grown.last();
+  }
+
   /** Returns whether the feed may have grown since the fetch began. */
   boolean await(long seen, Duration longest) throws InterruptedException {
-    if (!isClosed) {
-      grown.awaitAfter(seen, longest);
+    if (!isClosed && grown.last() == seen) {
+      waiting.incrementAndGet();
+      try {
+        loop.filter(_ -> hasNews.get()).ifPresent(Loop::wake);
+        grown.awaitAfter(seen, longest);
+      } finally {
+        waiting.decrementAndGet();
+      }
     }
     return grown.last() != seen;
   }
@@ -86,20 +126,21 @@ public final class FeedHead implements AutoCloseable {
   }
 
   private boolean isWanted() {
-    return System.nanoTime() - wantedUntil < 0;
+    return System.nanoTime() - fetchedAt < WANTED_FOR.toNanos();
   }
 
-  private Duration poll(Numbering numbers) {
+  private Duration poll(Numbering numbers) throws InterruptedException {
     if (!isWanted()) {
       return UNTIL_WOKEN;
     }
-    long last = numbers.catchUp();
+    boolean isExpected = hasNews.getAndSet(false);
+    long growth = (isExpected ? numbers.numberNew() : numbers.catchUp()) - head;
     failure = Optional.empty();
-    if (last != head) {
-      head = last;
+    if (growth != 0) {
       polling.reset();
+      head += growth;
       grown.raise();
     }
-    return polling.interval();
+    return polling.interval().minus(Linger.after(growth));
   }
 }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** The table {@code feed_run}, which maps the feed's numbers to the outbox's positions. */
@@ -70,6 +71,10 @@ public final class FeedRunTable {
 
   /** The numbers of a range that exist, in their order. */
   static List<Slot> slots(Snapshot view, long first, long last) {
+    return slotsLater(view, first, last).get();
+  }
+
+  static Supplier<List<Slot>> slotsLater(Snapshot view, long first, long last) {
     Row.Reader<List<Slot>> clipped =
         row -> {
           long number = row.integer(1);
@@ -80,19 +85,39 @@ public final class FeedRunTable {
               .mapToObj(each -> new Slot(each, position + each - number, token))
               .toList();
         };
-    return view.list(FROM_NUMBER, clipped, first, last).stream().flatMap(List::stream).toList();
+    var runs = view.listLater(FROM_NUMBER, clipped, first, last);
+    return () -> runs.get().stream().flatMap(List::stream).toList();
+  }
+
+  /**
+   * Up to a limit of numbers, from the first after another that may have an event.
+   *
+   * @param known the slots from that other number up to the limit
+   */
+  static List<Slot> following(Snapshot view, long after, int limit, List<Slot> known) {
+    var next = known.stream().filter(slot -> slot.number > after).toList();
+    // SQLite's one run has no token, and includes the deleted events.
+    if (!next.isEmpty()
+        && next.getFirst().number == after + 1
+        && !next.getFirst().token.isEmpty()) {
+      return next;
+    }
+    long first = nextStored(view, after);
+    return slots(view, first, first + limit - 1);
   }
 
   /** The first number after another that may have an event. The last number always has one. */
-  static long nextStored(Snapshot view, long after) {
+  private static long nextStored(Snapshot view, long after) {
     return Math.max(after + 1, view.one(NEXT_STORED.in(view), row -> row.integer(1), after));
   }
 
   /** The time of a commit identifies it where the run has no token, as on SQLite. */
-  static Point point(Snapshot view, long number) {
+  static Point point(Snapshot view, long number, List<Slot> known) {
     var check =
-        slots(view, number, number).stream()
+        known.stream()
+            .filter(slot -> slot.number == number)
             .findFirst()
+            .or(() -> slots(view, number, number).stream().findFirst())
             .flatMap(slot ->
                 slot.token.isEmpty()
                     ? view.find(COMMITTED_AT, row -> row.time(1), slot.position)
@@ -108,7 +133,12 @@ public final class FeedRunTable {
    * @throws StorageUnavailable if it has
    */
   public static void require(Snapshot view, Point point) {
-    var found = point(view, point.number());
+    require(view, point, List.of());
+  }
+
+  /** The same, without a query if the point is among some slots of this snapshot. */
+  static void require(Snapshot view, Point point, List<Slot> known) {
+    var found = point(view, point.number(), known);
     boolean isUnchecked = List.of(found.check(), point.check()).contains(Point.UNCHECKED);
     if (isUnchecked ? point.number() > head(view) : !found.equals(point)) {
       throw new StorageUnavailable("the database was replaced during the request");

@@ -21,6 +21,7 @@ public record Fetching(
     Producer producer,
     Feed feed,
     FeedHead head,
+    Sequels sequels,
     Readers readers,
     Recovery recovery,
     Watches watches,
@@ -48,7 +49,8 @@ public record Fetching(
     if (request.cursor().isEmpty()) {
       head.catchUp();
     }
-    var place = feed.locate(request);
+    var sequel = sequels.take(request);
+    var place = sequel.map(Sequels.Sequel::place).orElseGet(() -> feed.locate(request));
     var reader = place.reader().or(() -> readers.create(newReader(request, place), place.anchor()));
     if (reader.isEmpty()) {
       return new FetchOutcome.TooManyReaders();
@@ -61,7 +63,7 @@ public record Fetching(
     }
     return isRestored(request, place)
         ? new FetchOutcome.Restored()
-        : serve(request, place, reader.get(), seen);
+        : serve(request, place, reader.get(), sequel.map(Sequels.Sequel::seen).orElse(seen));
   }
 
   /**
@@ -126,14 +128,20 @@ public record Fetching(
             request.report(),
             clock.instant());
     var delay = delay(reader, contact);
+    long recordAt = System.nanoTime() + delay.toNanos();
     if (!delay.isPositive()) {
       record(contact);
     }
     if (place.idle().isPresent() && !await(seen, request.longestWait(), delay, contact)) {
       return new FetchOutcome.Served(place.idle().get(), false);
     }
-    return new FetchOutcome.Served(
-        feed.read(request, place, reader, after), place.isAhead() || isWidened);
+    long seenBeforeRead = head.seen();
+    var read = feed.read(request, place, reader, after);
+    // After a record, the next fetch must read the reader's row again.
+    if (System.nanoTime() - recordAt < 0) {
+      sequels.remember(request, read, seenBeforeRead);
+    }
+    return new FetchOutcome.Served(read.page(), place.isAhead() || isWidened);
   }
 
   /**

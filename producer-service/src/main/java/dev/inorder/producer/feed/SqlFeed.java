@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The feed in the producer's database. */
 public record SqlFeed(Database database) implements Feed {
@@ -50,33 +51,14 @@ public record SqlFeed(Database database) implements Feed {
   }
 
   private Place locate(Snapshot view, Fetch request) {
+    var digests = digests(view);
     var state = State.find(view);
     var reader = ReaderTable.find(view, request.caller().name());
     var given = Cursor.parse(request.cursor());
     var signed = given.filter(cursor -> cursor.text(state.key).equals(request.cursor()));
     var held = signed.filter(cursor -> isHeld(view, state, cursor));
     if (held.isPresent()) {
-      var cursor = held.get();
-      var idle =
-          reader
-              .filter(known ->
-                  cursor.equals(
-                      new Cursor(
-                          state.epoch,
-                          state.head,
-                          cursor.furthest(),
-                          known.start(),
-                          request.filter())))
-              .filter(_ -> request.flows().isEmpty() && missingTypes(view, request).isEmpty())
-              .map(_ -> new Page(request.cursor(), 0, false, List.of(), List.of(), Map.of()));
-      return new Place(
-          reader,
-          signed,
-          Status.HELD,
-          cursor.number(),
-          cursor.start().number(),
-          cursor.furthest(),
-          idle);
+      return held(request, held.get(), state, reader, missingTypes(digests.get(), request));
     }
     // A later epoch means a rollback to before a resume. A clone's cursor looks the same.
     boolean isLost = signed.filter(cursor -> cursor.epoch() >= state.epoch).isPresent();
@@ -98,8 +80,32 @@ public record SqlFeed(Database database) implements Feed {
         status,
         shared,
         start,
-        FeedRunTable.point(view, state.head),
+        FeedRunTable.point(view, state.head, List.of()),
         Optional.empty());
+  }
+
+  private static Place held(
+      Fetch request, Cursor cursor, State state, Optional<Reader> reader, List<?> missingTypes) {
+    var idle =
+        reader
+            .filter(known ->
+                cursor.equals(
+                    new Cursor(
+                        state.epoch,
+                        state.head,
+                        cursor.furthest(),
+                        known.start(),
+                        request.filter())))
+            .filter(_ -> request.flows().isEmpty() && missingTypes.isEmpty())
+            .map(_ -> new Page(cursor.text(state.key), 0, false, List.of(), List.of(), Map.of()));
+    return new Place(
+        reader,
+        Optional.of(cursor),
+        Status.HELD,
+        cursor.number(),
+        cursor.start().number(),
+        cursor.furthest(),
+        idle);
   }
 
   private static boolean isHeld(Snapshot view, State state, Cursor cursor) {
@@ -107,7 +113,7 @@ public record SqlFeed(Database database) implements Feed {
     if (furthest.number() > state.head) {
       return false;
     }
-    var check = FeedRunTable.point(view, furthest.number()).check();
+    var check = FeedRunTable.point(view, furthest.number(), List.of()).check();
     return List.of(check, furthest.check()).contains(Point.UNCHECKED)
         ? cursor.epoch() == state.epoch || furthest.number() <= sharedWith(view, cursor)
         : check.equals(furthest.check());
@@ -119,23 +125,31 @@ public record SqlFeed(Database database) implements Feed {
 
   /** Events follow only once the reader has every definition. */
   @Override
-  public Page read(Fetch request, Place place, Reader reader, long after) {
+  public Read read(Fetch request, Place place, Reader reader, long after) {
     return database.read(view -> {
-      FeedRunTable.require(view, place.anchor());
-      var state = State.find(view);
-      var missing = missingTypes(view, request);
-      var definitions = definitions(view, missing);
+      view.reusePlans();
+      var digests = digests(view);
+      var nearby = FeedRunTable.slotsLater(view, after, after + request.limit());
       var events = new SqlFeedEvents(view, request);
+      var state = State.find(view);
+      var slots = nearby.get();
+      FeedRunTable.require(view, place.anchor(), slots);
+      var missing = missingTypes(digests.get(), request);
+      var definitions = definitions(view, missing);
       long last = after;
       if (definitions.size() == missing.size()) {
         request.flows().forEach((flow, seq) -> events.addFlow(flow, seq, after));
-        last = request.flows().isEmpty() ? events.addAfter(after) : after;
+        last =
+            request.flows().isEmpty()
+                ? events.addAfter(
+                    after, FeedRunTable.following(view, after, request.limit(), slots))
+                : after;
       }
       // A reader that is sent back may have any event up to the head, which is then the anchor.
       var furthest =
           place.status() != Status.NEW && place.anchor().number() >= last
               ? place.anchor()
-              : FeedRunTable.point(view, last);
+              : FeedRunTable.point(view, last, slots);
       var cursor = new Cursor(state.epoch, last, furthest, reader.start(), request.filter());
       boolean hasForgotten =
           place.status() != Status.NEW
@@ -143,18 +157,25 @@ public record SqlFeed(Database database) implements Feed {
                   .cursor()
                   .filter(old -> old.epoch() == state.epoch && old.start().equals(reader.start()))
                   .isEmpty();
-      return new Page(
-          cursor.text(state.key),
-          Math.max(0, state.head - last),
-          hasForgotten,
-          definitions,
-          events.entries(),
-          events.ends());
+      var page =
+          new Page(
+              cursor.text(state.key),
+              Math.max(0, state.head - last),
+              hasForgotten,
+              definitions,
+              events.entries(),
+              events.ends());
+      return new Read(page, held(request, cursor, state, Optional.of(reader), missing));
     });
   }
 
-  private static List<Map.Entry<String, String>> missingTypes(Snapshot view, Fetch request) {
-    return view.list(DIGESTS, row -> Map.entry(row.text(1), row.text(2))).stream()
+  private static Supplier<List<Map.Entry<String, String>>> digests(Snapshot view) {
+    return view.listLater(DIGESTS, row -> Map.entry(row.text(1), row.text(2)));
+  }
+
+  private static List<Map.Entry<String, String>> missingTypes(
+      List<Map.Entry<String, String>> digests, Fetch request) {
+    return digests.stream()
         .filter(type ->
             request.filter().matches(type.getKey())
                 && !request.definitions().contains(type.getValue()))

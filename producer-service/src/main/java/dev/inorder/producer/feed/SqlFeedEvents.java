@@ -25,17 +25,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Collects the events of one page from the outbox and its archive, within the page's limits. */
 final class SqlFeedEvents {
-  /** Longer bodies are read once it is known that they fit into the page. */
+  /** How much of the bodies is read before it is known which of them fit into the page. */
+  private static final int READ_AHEAD_BYTES = 2 * FeedLimits.PAGE_BYTES;
+
+  /** Bodies of more than ?2 bytes are read once it is known that they fit into the page. */
   private static final String ROWS =
       """
-      SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= 1024 THEN body END,
+      SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= ?2 THEN body END,
         history, committed_at, traceparent, (SELECT coalesce(type, '') FROM flow WHERE flow.flow_id = outbox.flow_id)
       FROM outbox WHERE %1$s
       UNION ALL
-      SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= 1024 THEN body END,
+      SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= ?2 THEN body END,
         history, committed_at, NULL, (SELECT type FROM flow WHERE flow.flow_id = typed_archive.flow_id)
       FROM typed_archive WHERE %1$s\
       """;
@@ -47,7 +51,7 @@ final class SqlFeedEvents {
 
   private static final Sql ROWS_AT = Sql.on(ROWS, AT.sqlite(), AT.postgres());
   private static final String ROWS_OF_FLOW =
-      ROWS.formatted("flow_id = ?1 AND seq BETWEEN ?2 AND ?3");
+      ROWS.formatted("flow_id = ?1 AND seq BETWEEN ?3 AND ?4");
 
   private static final Sql BODIES =
       Sql.on(
@@ -63,16 +67,21 @@ final class SqlFeedEvents {
       ORDER BY 4\
       """;
 
+  private static final String ANY_VOID =
+      "SELECT 1 WHERE EXISTS (SELECT 1 FROM voided) OR EXISTS (SELECT 1 FROM reader_decision)";
+
   private static final String FLOW_OF_HISTORY =
       "SELECT flow_id, coalesce(type, '') FROM flow WHERE history = ? LIMIT 1";
 
   private final Snapshot view;
   private final Fetch request;
+  private final Supplier<List<Boolean>> anyVoid;
   private final List<Stored> taken = new ArrayList<>();
   private final Map<FlowId, Long> ends = new LinkedHashMap<>();
   private long bytes;
 
   SqlFeedEvents(Snapshot view, Fetch request) {
+    this.anyVoid = view.listLater(ANY_VOID, _ -> true);
     this.view = view;
     this.request = request;
   }
@@ -130,9 +139,7 @@ final class SqlFeedEvents {
   /**
    * Adds the feed's events and bases after a number, and returns the last number that is covered.
    */
-  long addAfter(long after) {
-    long first = FeedRunTable.nextStored(view, after);
-    var slots = FeedRunTable.slots(view, first, first + request.limit() - 1);
+  long addAfter(long after, List<FeedRunTable.Slot> slots) {
     if (slots.isEmpty()) {
       return after;
     }
@@ -141,7 +148,8 @@ final class SqlFeedEvents {
             ROWS_AT.in(view),
             row -> row.integer(1),
             Stored::read,
-            slots.stream().map(FeedRunTable.Slot::position).toList());
+            slots.stream().map(FeedRunTable.Slot::position).toList(),
+            READ_AHEAD_BYTES / slots.size());
     var found = new TreeMap<Long, Optional<Stored>>();
     slots.forEach(slot -> found.put(slot.number(), Optional.ofNullable(rows.get(slot.position()))));
     // A base that a refill has put into the outbox is a row like any other.
@@ -178,7 +186,15 @@ final class SqlFeedEvents {
       long next = base.map(stored -> stored.base().seq()).orElse(afterSeq) + 1;
       long first = FlowBaseTable.covering(view, id, next).orElse(next);
       long last = Math.min(end, first - 1 + Math.max(1, request.limit() / request.flows().size()));
-      view.list(ROWS_OF_FLOW, Stored::read, id.value(), first, last).stream()
+      view
+          .list(
+              ROWS_OF_FLOW,
+              Stored::read,
+              id.value(),
+              READ_AHEAD_BYTES / request.limit(),
+              first,
+              last)
+          .stream()
           .sorted(comparingLong(Stored::seq))
           .takeWhile(_ -> !isFull())
           .forEachOrdered(this::add);
@@ -198,13 +214,15 @@ final class SqlFeedEvents {
         large.isEmpty()
             ? Map.of()
             : view.map(BODIES.in(view), row -> row.integer(1), row -> row.text(2), large);
-    var voids =
-        view.map(
-            VOIDS,
-            row -> row.text(1),
-            row -> new Signature(row.text(2), row.text(3)),
-            taken.stream().map(Stored::flow).distinct().toList(),
-            request.caller().name());
+    Map<String, Signature> voids =
+        anyVoid.get().isEmpty()
+            ? Map.of()
+            : view.map(
+                VOIDS,
+                row -> row.text(1),
+                row -> new Signature(row.text(2), row.text(3)),
+                taken.stream().map(Stored::flow).distinct().toList(),
+                request.caller().name());
     return taken.stream()
         .flatMap(row ->
             entry(row, row.body.orElseGet(() -> bodies.getOrDefault(row.position, "")), voids)

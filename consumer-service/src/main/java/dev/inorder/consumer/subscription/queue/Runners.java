@@ -6,10 +6,12 @@ import dev.inorder.consumer.subscription.Subscription;
 import dev.inorder.consumer.subscription.SubscriptionEvent;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Keeps one {@link Runner} for each stored subscription, and removes the rows of deleted ones. */
 public final class Runners implements AutoCloseable {
@@ -21,9 +23,15 @@ public final class Runners implements AutoCloseable {
   private final Map<Long, Runner> runners = new ConcurrentHashMap<>();
   private volatile Optional<Loop> loop = Optional.empty();
   private volatile Optional<Sources> started = Optional.empty();
+  private volatile Consumer<String> workers = _ -> {};
 
-  /** Starts the background work. Until then, notifications are ignored. */
-  public void start(Runner.Context context) {
+  /**
+   * Starts the background work. Until then, notifications are ignored.
+   *
+   * @param workers wakes the SQL workers of the named subscription
+   */
+  public void start(Runner.Context context, Consumer<String> workers) {
+    this.workers = workers;
     started = Optional.of(context.sources());
     loop =
         Optional.of(
@@ -39,9 +47,25 @@ public final class Runners implements AutoCloseable {
     return started.map(all -> all.queues().size()).orElse(0);
   }
 
-  /** Events were applied. */
-  public void applied() {
-    runners.values().forEach(Runner::wake);
+  /** Events were applied, and already queued for some subscriptions. */
+  public void applied(List<SourceQueue.CaughtUp> caughtUp) {
+    var waiting = new HashMap<>(runners);
+    for (var each : caughtUp) {
+      if (each.hasNews()) {
+        queued(each.subscription());
+      }
+      if (!each.hasNews() || each.subscription().definition().webhook().isEmpty()) {
+        waiting.remove(each.subscription().id());
+      }
+    }
+    waiting.values().forEach(Runner::wake);
+  }
+
+  /** A subscription has new events to handle. */
+  public void queued(Subscription subscription) {
+    if (subscription.definition().webhook().isEmpty()) {
+      workers.accept(subscription.name());
+    }
   }
 
   /** A subscription may have been created, changed or deleted, here or by another consumer. */

@@ -37,6 +37,9 @@ public interface SourceQueue {
   Feed advance(
       Subscription subscription, List<Attempt> attempts, Supplier<Optional<Definition>> stored);
 
+  /** A subscription for which nothing is left to queue, and whether it has got new events. */
+  record CaughtUp(Subscription subscription, boolean hasNews) {}
+
   /** Makes {@link #advance} report that the source is about to resend what was lost. */
   void markRewound(Subscription subscription);
 

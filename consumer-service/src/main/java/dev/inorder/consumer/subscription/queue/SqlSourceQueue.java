@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.apply.Effect;
 import dev.inorder.consumer.inbox.Step;
 import dev.inorder.consumer.recovery.OperatorActionTable;
 import dev.inorder.consumer.recovery.OperatorActions.What;
@@ -19,7 +20,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The subscriptions' queues in one source's database. The apply loop never touches them. */
+/** The subscriptions' queues in one source's database. */
 public final class SqlSourceQueue implements SourceQueue {
   private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
 
@@ -31,9 +32,17 @@ public final class SqlSourceQueue implements SourceQueue {
   private final Origin origin;
   private final InstantSource clock;
   private final String identity;
+  private final Consumer<Subscription> queued;
   private final Supplier<String> incarnation;
 
-  public SqlSourceQueue(Database database, Origin origin, InstantSource clock) {
+  /**
+   * Opens the queues.
+   *
+   * @param queued told when {@link #advance} has committed new events for a subscription
+   */
+  public SqlSourceQueue(
+      Database database, Origin origin, InstantSource clock, Consumer<Subscription> queued) {
+    this.queued = queued;
     this.database = database;
     this.origin = origin;
     this.clock = clock;
@@ -67,25 +76,41 @@ public final class SqlSourceQueue implements SourceQueue {
     }
     long end = seen.map(SubscriptionFeedTable.Feed::end).orElseGet(this::position);
     var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
-    return database.writeReadCommitted(tx -> {
-      tx.reusePlans();
-      var feed = lock(tx, subscription);
-      SubscriptionEventTable.record(tx, id, attempts);
-      if (isRewound(feed)) {
-        return Feed.REWOUND;
-      }
-      if (definition.isEmpty()) {
-        return Feed.CAUGHT_UP;
-      }
-      var page = SubscriptionFeedTable.next(tx, id, feed.position(), end);
-      SubscriptionEventTable.add(
-          tx,
-          id,
-          page.stream()
-              .filter(each -> each.kind().filter(definition.get()::matches).isPresent())
-              .toList());
-      return SubscriptionFeedTable.isFull(page) ? Feed.BEHIND : Feed.CAUGHT_UP;
-    });
+    record Advanced(Feed feed, int added) {}
+    var advanced =
+        database.writeReadCommitted(tx -> {
+          tx.reusePlans();
+          var feed = lock(tx, subscription);
+          SubscriptionEventTable.record(tx, id, attempts);
+          if (isRewound(feed) || definition.isEmpty()) {
+            return new Advanced(isRewound(feed) ? Feed.REWOUND : Feed.CAUGHT_UP, 0);
+          }
+          var page = SubscriptionFeedTable.next(tx, id, feed.position(), end);
+          var wanted =
+              page.stream()
+                  .filter(each -> each.kind().filter(definition.get()::matches).isPresent())
+                  .toList();
+          SubscriptionEventTable.add(tx, id, wanted);
+          return new Advanced(
+              SubscriptionFeedTable.isFull(page) ? Feed.BEHIND : Feed.CAUGHT_UP, wanted.size());
+        });
+    if (advanced.added > 0) {
+      queued.accept(subscription);
+    }
+    return advanced.feed;
+  }
+
+  /**
+   * Queues the effects that a PostgreSQL transaction has just written, for each subscription that
+   * has caught up. Asking for the result after the commit costs no round trip.
+   */
+  public Supplier<List<CaughtUp>> follow(
+      Transaction tx, List<Subscription> subscriptions, List<Effect> effects) {
+    var results =
+        subscriptions.stream()
+            .map(each -> SubscriptionFeedTable.follow(tx, each, incarnation.get(), effects))
+            .toList();
+    return () -> results.stream().flatMap(result -> result.get().stream()).toList();
   }
 
   @Override
@@ -169,6 +194,7 @@ public final class SqlSourceQueue implements SourceQueue {
   @Override
   public boolean purge(long id) {
     return database.writeReadCommitted(tx -> {
+      SubscriptionFeedTable.lockIfPresent(tx, id);
       if (!SubscriptionEventTable.isEmpty(tx, id)) {
         return SubscriptionEventTable.purgeEvents(tx, id);
       }

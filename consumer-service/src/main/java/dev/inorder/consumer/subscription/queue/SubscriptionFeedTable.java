@@ -1,12 +1,20 @@
 package dev.inorder.consumer.subscription.queue;
 
+import static java.util.stream.Collectors.toSet;
+
+import dev.inorder.consumer.apply.Effect;
+import dev.inorder.consumer.subscription.Subscription;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Kind;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The table {@code subscription_feed}: how far each subscription has read the effects. */
 final class SubscriptionFeedTable {
@@ -45,6 +53,35 @@ final class SubscriptionFeedTable {
       WHERE position > ? AND position <= ? ORDER BY position LIMIT (SELECT ?)\
       """
           .formatted(IS_HANDED_ON);
+
+  /**
+   * Queues this transaction's ?3 effects if they follow the feed's position without a hole, which
+   * could be an effect that its snapshot lacks. A flow that has a queued row is left to the runner,
+   * because a worker that removed the row meanwhile would make this transaction start again.
+   */
+  private static final String FOLLOW =
+      """
+      WITH moved AS (
+        UPDATE subscription_feed SET position = position + ?3 WHERE subscription = (
+          SELECT subscription FROM subscription_feed
+          WHERE subscription = ?1 AND incarnation = ?2 AND position + ?3 = (SELECT max(position) FROM effect)
+          AND NOT EXISTS (SELECT FROM unnest(?5::text[]) AS id WHERE (
+            SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = id AND seq > coalesce((
+              SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = id ORDER BY seq DESC LIMIT 1), 0)
+            ORDER BY seq DESC LIMIT 1) > 0)
+          FOR UPDATE SKIP LOCKED
+        ) RETURNING position - ?3 AS after
+      ), added AS (
+        INSERT INTO subscription_event (subscription, flow_id, seq, position, ready)
+        SELECT ?1, flow_id, seq, position, CAST(seq = min(seq) OVER (PARTITION BY flow_id) AS integer)
+        FROM (SELECT * FROM effect WHERE position > (SELECT after FROM moved) ORDER BY position OFFSET 0) AS effect
+        WHERE kind = ANY (?4::text[]) AND %s
+        RETURNING 1
+      )
+      SELECT EXISTS (SELECT FROM added) FROM moved\
+      """
+          .formatted(IS_HANDED_ON);
+
   private static final String IDS = "SELECT subscription FROM subscription_feed";
   private static final Sql DELETE =
       new Sql(
@@ -103,6 +140,39 @@ final class SubscriptionFeedTable {
       tx.defer(MOVE, page.getLast().position, id);
     }
     return page;
+  }
+
+  /** The result has a row if the subscription had caught up. */
+  static Supplier<List<SourceQueue.CaughtUp>> follow(
+      Transaction tx, Subscription subscription, String incarnation, List<Effect> effects) {
+    var kinds =
+        effects.stream()
+            .map(Effect::kind)
+            .distinct()
+            .filter(kind -> subscription.definition().matches(kind.value()))
+            .toList();
+    // A flow's first event has no predecessor in the queue.
+    var begun =
+        effects.stream().filter(each -> each.seq() == 1).map(Effect::flowId).collect(toSet());
+    var flows =
+        effects.stream()
+            .filter(each -> kinds.contains(each.kind()) && !begun.contains(each.flowId()))
+            .map(Effect::flowId)
+            .distinct()
+            .toList();
+    return tx.listLater(
+        FOLLOW,
+        row -> new SourceQueue.CaughtUp(subscription, row.flag(1)),
+        subscription.id(),
+        incarnation,
+        effects.size(),
+        TextArray.of(kinds, Kind::value),
+        TextArray.of(flows, FlowId::value));
+  }
+
+  /** Waits for whoever is queueing, and keeps others from it. */
+  static void lockIfPresent(Transaction tx, long id) {
+    var _ = tx.exists(LOCK.in(tx), id);
   }
 
   static boolean isFull(List<Applied> page) {

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The table {@code parked}. */
 public final class ParkedTable {
@@ -41,6 +42,11 @@ public final class ParkedTable {
 
   public static Map<FlowId, Parked> findAll(Snapshot view, Collection<FlowId> flows) {
     return view.map(FIND_ALL, row -> new FlowId(row.text(1)), ParkedTable::parked, ids(flows));
+  }
+
+  /** Those of the flows that are parked. */
+  public static Supplier<List<FlowId>> among(Snapshot view, Collection<FlowId> flows) {
+    return view.listLater(FIND_ALL, row -> new FlowId(row.text(1)), ids(flows));
   }
 
   public static List<Parked> list(Snapshot view, Optional<FlowId> after, int limit) {

@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** Queues deferred statements and sends them with the next one whose result is needed. */
 final class Pipeline implements Transaction {
   private final Statements statements;
   private final List<Call> queued = new ArrayList<>();
+  private int roundTrips;
+  private boolean reusesPlans;
 
   Pipeline(Statements statements) {
     this.statements = statements;
@@ -27,6 +30,7 @@ final class Pipeline implements Transaction {
     if (!queued.isEmpty()) {
       var calls = List.copyOf(queued);
       queued.clear();
+      roundTrips++;
       statements.send(calls);
     }
   }
@@ -34,6 +38,14 @@ final class Pipeline implements Transaction {
   @Override
   public Dialect dialect() {
     return Dialect.POSTGRES;
+  }
+
+  @Override
+  public void reusePlans() {
+    if (!reusesPlans) {
+      reusesPlans = true;
+      Transaction.super.reusePlans();
+    }
   }
 
   @Override
@@ -48,10 +60,20 @@ final class Pipeline implements Transaction {
 
   @Override
   public <T> List<T> list(String sql, Row.Reader<T> reader, Object... arguments) {
+    return listLater(sql, reader, arguments).get();
+  }
+
+  @Override
+  public <T> Supplier<List<T>> listLater(String sql, Row.Reader<T> reader, Object... arguments) {
     List<T> rows = new ArrayList<>();
     add(Call.query(sql, row -> rows.add(reader.read(row)), arguments));
-    flush();
-    return rows;
+    int queuedAt = roundTrips;
+    return () -> {
+      if (roundTrips == queuedAt) {
+        flush();
+      }
+      return rows;
+    };
   }
 
   @Override

@@ -30,6 +30,8 @@ final class Pool {
 
   private static final Duration LONGEST_CHECK = Duration.ofSeconds(1);
 
+  private static final int SMALLEST_WITH_HELD = 6;
+
   private final Connector connector;
   private final int size;
   private final Admission admission;
@@ -85,8 +87,12 @@ final class Pool {
      * @throws StorageUnavailable if there is none
      */
     <T> T use(Function<Connection, T> work) {
+      return use(tenant, work);
+    }
+
+    private <T> T use(Admission.Tenant tenant, Function<Connection, T> work) {
       long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
-      var release = admit();
+      var release = admit(tenant);
       try {
         return lend(take(deadline), work);
       } finally {
@@ -94,7 +100,23 @@ final class Pool {
       }
     }
 
-    private Runnable admit() {
+    /**
+     * Lends a connection for long, which does not count against this schema's part of the pool.
+     * Nothing if the pool is too small to spare one.
+     */
+    <T> Optional<T> hold(Function<Connection, T> work) {
+      if (size < SMALLEST_WITH_HELD) {
+        return Optional.empty();
+      }
+      var holder = admission.join();
+      try {
+        return Optional.of(use(holder, work));
+      } finally {
+        holder.leave();
+      }
+    }
+
+    private Runnable admit(Admission.Tenant tenant) {
       if (isClosed) {
         throw new StorageUnavailable("cannot get a database connection: the pool is closed");
       }

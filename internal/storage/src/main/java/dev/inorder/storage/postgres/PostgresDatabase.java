@@ -56,6 +56,7 @@ public final class PostgresDatabase implements Database {
   private final Continuity continuity;
   private final Monitor monitor;
   private final Transactions transactions;
+  private final Notifications notifications;
   private final Consumer<DatabaseEvent> events;
   private volatile @Nullable Throwable fault;
 
@@ -72,6 +73,7 @@ public final class PostgresDatabase implements Database {
     this.pool = pools.join(url, continuity.verified().stamp());
     this.monitor = new Monitor(home, continuity, pool);
     this.transactions = new Transactions(pool, home, continuity, monitor);
+    this.notifications = new Notifications(pool);
     monitor.start();
   }
 
@@ -207,6 +209,16 @@ public final class PostgresDatabase implements Database {
   }
 
   @Override
+  public void announce(String channel, String text) {
+    notifications.send(channel, text);
+  }
+
+  @Override
+  public void listen(String channel, Consumer<String> listener) {
+    notifications.listen(channel, listener);
+  }
+
+  @Override
   public String identity() {
     return continuity.identity().id();
   }
@@ -253,6 +265,7 @@ public final class PostgresDatabase implements Database {
   public void close() {
     monitor.close();
     pool.close();
+    notifications.close();
   }
 
   private void fail(Throwable cause) {

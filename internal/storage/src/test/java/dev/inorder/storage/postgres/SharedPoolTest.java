@@ -170,6 +170,24 @@ class SharedPoolTest {
     assertThat(count(open("second"))).isOne();
   }
 
+  @Test
+  void listenerHearsAnotherSchemaAlsoAfterItsConnectionWasEnded() {
+    List<String> heard = new CopyOnWriteArrayList<>();
+    open("listening").listen(name, heard::add);
+    var sender = open("sending");
+    await().until(() -> heard.contains(""));
+    sender.announce(name, "it's first");
+    await().until(() -> heard.contains("it's first"));
+
+    heard.clear();
+    SERVER.query(
+        "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE query LIKE 'LISTEN%'");
+
+    await().until(() -> heard.contains(""));
+    sender.announce(name, "second");
+    await().until(() -> heard.contains("second"));
+  }
+
   private Database open(String schema) {
     var url =
         "%1$s&ApplicationName=%2$s&currentSchema=%2$s_%3$s".formatted(SERVER.url(), name, schema);

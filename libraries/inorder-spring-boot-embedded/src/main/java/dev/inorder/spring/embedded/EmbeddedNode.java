@@ -3,6 +3,7 @@ package dev.inorder.spring.embedded;
 import dev.inorder.bundle.IsolatedNode;
 import dev.inorder.spring.internal.Declarations;
 import dev.inorder.spring.internal.NodeHealth;
+import dev.inorder.spring.internal.Wakeups;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +19,11 @@ import org.springframework.context.SmartLifecycle;
 public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   private final NodeConfiguration configuration;
   private final Declarations declarations;
+  private final Wakeups wakeups;
   private volatile @Nullable IsolatedNode node;
 
-  EmbeddedNode(NodeConfiguration configuration, Declarations declarations) {
+  EmbeddedNode(NodeConfiguration configuration, Declarations declarations, Wakeups wakeups) {
+    this.wakeups = wakeups;
     this.declarations = declarations;
     this.configuration = configuration;
   }
@@ -58,6 +61,7 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
       // Before the node applies an event of a new kind, and again in case it creates the schema.
       declarations.declare();
       node = configuration.start();
+      wakeups.setEmbeddedNode(running().connect(wakeups::wake));
       try {
         declarations.declare();
       } catch (RuntimeException e) {
@@ -72,6 +76,7 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   public synchronized void stop() {
     var current = node;
     node = null;
+    wakeups.setEmbeddedNode(null);
     if (current != null) {
       current.close();
     }

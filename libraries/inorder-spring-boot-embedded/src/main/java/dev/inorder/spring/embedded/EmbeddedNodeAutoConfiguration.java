@@ -3,6 +3,7 @@ package dev.inorder.spring.embedded;
 import dev.inorder.bundle.IsolatedNode;
 import dev.inorder.spring.InorderAutoConfiguration;
 import dev.inorder.spring.internal.Declarations;
+import dev.inorder.spring.internal.Wakeups;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -27,7 +28,10 @@ public final class EmbeddedNodeAutoConfiguration {
   @Bean
   @DependsOnDatabaseInitialization
   EmbeddedNode inorderNode(
-      ApplicationContext context, PlatformTransactionManager manager, Declarations declarations) {
-    return new EmbeddedNode(new NodeConfiguration(context, manager), declarations);
+      ApplicationContext context,
+      PlatformTransactionManager manager,
+      Declarations declarations,
+      Wakeups wakeups) {
+    return new EmbeddedNode(new NodeConfiguration(context, manager), declarations, wakeups);
   }
 }

@@ -25,7 +25,7 @@ import org.springframework.core.env.PropertySource;
 final class PropertyTree {
   private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("inorder");
   private static final Set<String> OF_LIBRARIES =
-      Set.of("outbox", "inbox", "handlers", "embedded", "test");
+      Set.of("outbox", "inbox", "handlers", "notifications", "embedded", "test");
 
   /** Other names, such as those of the command line's variables, are ignored in the environment. */
   private static final String OF_NODE =

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.storage.Visibility;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -46,9 +47,13 @@ record OpenSpans(long top, List<Span> spans) {
    * there are never more spans than open transactions.
    *
    * @param runs the positions after {@code top} that it numbered, ascending
-   * @param own its transaction ID, taken after its snapshot
+   * @param ownId takes its transaction ID, after its snapshot
    */
-  OpenSpans after(List<Run> runs, Visibility seen, long own) {
+  OpenSpans after(List<Run> runs, Visibility seen, LongSupplier ownId) {
+    if (spans.isEmpty() && runs.size() == 1 && runs.getFirst().first() == top + 1) {
+      return new OpenSpans(runs.getFirst().last(), spans);
+    }
+    long own = ownId.getAsLong();
     List<Span> all = new ArrayList<>(spans);
     long end = top;
     for (var run : runs) {

@@ -8,6 +8,7 @@ import dev.inorder.storage.Transaction;
 import dev.inorder.storage.Visibility;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -85,6 +86,10 @@ public final class SharedNumbering implements Numbering {
         AND (SELECT max(position) FROM typed_archive WHERE position >= run.first_position AND position < run.first_position + run.length) IS NULL\
       """;
 
+  /** Applications may notify it too (append.md). */
+  private static final String CHANNEL = "inorder_outbox";
+
+  private final String replica = UUID.randomUUID().toString();
   private final Database database;
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -130,6 +135,11 @@ public final class SharedNumbering implements Numbering {
     if (!state.mayHaveNews() || state.fingerprint().equals(searched)) {
       return state.head;
     }
+    return numberNew();
+  }
+
+  @Override
+  public long numberNew() {
     lock.lock();
     try {
       Pass pass;
@@ -141,6 +151,22 @@ public final class SharedNumbering implements Numbering {
     } finally {
       lock.unlock();
     }
+  }
+
+  @Override
+  public void announce() {
+    database.announce(CHANNEL, replica);
+  }
+
+  @Override
+  public void listen(Runnable listener) {
+    database.listen(
+        CHANNEL,
+        sender -> {
+          if (!sender.equals(replica)) {
+            listener.run();
+          }
+        });
   }
 
   /** Deletes the runs of some deleted positions, unless they have other events. */
@@ -159,12 +185,12 @@ public final class SharedNumbering implements Numbering {
     state.open.spans().stream()
         .filter(span -> span.mayHaveGrown(state.seen))
         .forEach(span -> runs.addAll(search(tx, span)));
-    var tail = tx.list(AFTER_TOP, SharedNumbering::run, state.open.top(), POSITIONS);
+    var tail = tail(tx, state);
     runs.addAll(tail);
     if (runs.isEmpty()) {
       return new Pass(state, state.head, false);
     }
-    var open = state.open.after(tail, state.seen, tx.one(OWN_ID, row -> row.integer(1)));
+    var open = state.open.after(tail, state.seen, () -> tx.one(OWN_ID, row -> row.integer(1)));
     var token = Long.toHexString(ThreadLocalRandom.current().nextLong());
     List<List<?>> rows = new ArrayList<>();
     long head = state.head;
@@ -181,6 +207,15 @@ public final class SharedNumbering implements Numbering {
     }
     tx.deferAll(ADD, rows);
     return new Pass(state, head, open.top() < state.lastPosition);
+  }
+
+  /** The runs after the top. The state alone shows whether there is at most one position. */
+  private static List<Run> tail(Transaction tx, State state) {
+    long next = state.open.top() + 1;
+    if (state.lastPosition > next) {
+      return tx.list(AFTER_TOP, SharedNumbering::run, state.open.top(), POSITIONS);
+    }
+    return state.lastPosition == next ? List.of(new Run(next, next)) : List.of();
   }
 
   /** In parts, because the span of a transaction that was open for hours has millions of runs. */

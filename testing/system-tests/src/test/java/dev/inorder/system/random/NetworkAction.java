@@ -24,6 +24,7 @@ enum NetworkAction {
           .await("a fetch hangs")
           .until(network.anyOf(network.edges).link().hang(network.random))),
   HOLD_TRANSACTIONS(NetworkAction::holdTransactions),
+  CUT_LISTENERS(NetworkAction::cutListeners),
   CHANGE_TYPE(NetworkAction::changeType),
   RESTORE_PRODUCER(NetworkAction::restoreProducer),
   RESTORE_SAGA_NODE(NetworkAction::restoreSagaNode),
@@ -72,6 +73,13 @@ enum NetworkAction {
       network.awaitTraffic();
       committed.commit();
     }
+  }
+
+  /** Events must flow while wake-ups are lost. */
+  private static void cutListeners(Network network) {
+    var cut =
+        "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE query LIKE 'LISTEN%'";
+    network.await("a node listens").until(() -> !network.server.query(cut).equals("0"));
   }
 
   private static void changeType(Network network) {

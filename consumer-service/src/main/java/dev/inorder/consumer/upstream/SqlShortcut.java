@@ -1,0 +1,37 @@
+package dev.inorder.consumer.upstream;
+
+import dev.inorder.consumer.apply.SqlApplier;
+import dev.inorder.consumer.apply.SqlArrivals;
+import dev.inorder.consumer.subscription.Subscription;
+import dev.inorder.consumer.subscription.queue.SqlSourceQueue;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Applies and queues a page's events in the transaction that accepts them (decision 0046). The
+ * apply loop and the subscriptions' runners do whatever it leaves.
+ *
+ * @param subscriptions reads those to queue for; none on SQLite
+ */
+public record SqlShortcut(
+    SqlApplier applier, SqlSourceQueue queue, Supplier<List<Subscription>> subscriptions) {
+  /**
+   * For one page, after it was fetched. So a kind that was added before an event was appended is
+   * always known.
+   */
+  SqlShortcut forPage() {
+    var current = subscriptions.get();
+    return new SqlShortcut(applier, queue, () -> current);
+  }
+
+  /** The result is for after the commit. */
+  Supplier<UpstreamInbox.Applied> write(Transaction tx, SqlArrivals arrivals, Instant now) {
+    var round = arrivals.write(now);
+    var caughtUp =
+        queue.follow(
+            tx, round.applied().isEmpty() ? List.of() : subscriptions.get(), arrivals.effects());
+    return () -> new UpstreamInbox.Applied(round, caughtUp.get());
+  }
+}

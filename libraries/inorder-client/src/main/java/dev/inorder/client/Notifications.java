@@ -1,0 +1,125 @@
+package dev.inorder.client;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
+
+/**
+ * Lowers the latency beside a separate node, with PostgreSQL's NOTIFY and LISTEN. Node and workers
+ * still poll, so a lost notification only delays an event.
+ *
+ * <pre>{@code
+ * Notifications notifications = Notifications.start(dataSource, List.of(worker));
+ * outbox.append(connection, "order:42", "order.paid", "{}");
+ * connection.commit();
+ * notifications.committed();
+ * }</pre>
+ *
+ * <p>If there are workers, it keeps one of the data source's connections to listen on, except
+ * behind a pooler such as PgBouncer.
+ */
+public final class Notifications implements AutoCloseable {
+  private static final long UNTIL_WOKEN = Duration.ofHours(1).toNanos();
+  private static final long BACKOFF = Duration.ofSeconds(1).toNanos();
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+  /** Under load, one notification stands for many commits. */
+  private static final long LINGER_PER_COMMIT = Duration.ofMillis(1).toNanos();
+
+  private static final int LINGER_COMMITS = 20;
+
+  private final DataSource dataSource;
+  private final Shutdown shutdown = new Shutdown(CLOSE_TIMEOUT);
+  private final Wakeup wakeup = new Wakeup();
+  private final AtomicLong commits = new AtomicLong();
+  private final List<Thread> threads = new ArrayList<>();
+
+  private Notifications(DataSource dataSource) {
+    this.dataSource = requireNonNull(dataSource, "dataSource");
+  }
+
+  /** Returns how many nanoseconds to wait before the next one. */
+  private interface Step {
+    long run() throws Exception;
+  }
+
+  /** Starts to wake these workers, which may be none. It does not wait for the database. */
+  public static Notifications start(DataSource dataSource, Collection<Worker> workers) {
+    var started = new Notifications(dataSource);
+    started.spawn("notify", started::send);
+    if (!workers.isEmpty()) {
+      var listener = new InboxListener(dataSource, List.copyOf(workers), started.shutdown);
+      started.spawn("listen", () -> listener.listen() ? 0 : UNTIL_WOKEN);
+    }
+    return started;
+  }
+
+  /** Wakes the node. Call it after a transaction with appends has committed; it returns at once. */
+  public void committed() {
+    if (commits.getAndIncrement() == 0) {
+      wakeup.signal();
+    }
+  }
+
+  /** Stops, and waits up to a second for its connections to return to the pool. */
+  @Override
+  public void close() {
+    shutdown.begin();
+    wakeup.close();
+    try {
+      for (var thread : threads) {
+        NANOSECONDS.timedJoin(thread, shutdown.timeLeft());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private long send() throws Exception {
+    wakeup.await(UNTIL_WOKEN);
+    long count = commits.getAndSet(0);
+    if (count > 0) {
+      new JdbcTransactions(dataSource)
+          .run(connection -> {
+            try (var statement = connection.createStatement()) {
+              statement.execute("NOTIFY inorder_outbox");
+            }
+          });
+    }
+    return Math.min(count - 1, LINGER_COMMITS) * LINGER_PER_COMMIT;
+  }
+
+  private void spawn(String verb, Step step) {
+    var thread = new Thread(() -> repeat(verb, step), "inorder-" + verb);
+    thread.setDaemon(true);
+    threads.add(thread);
+    thread.start();
+  }
+
+  private void repeat(String verb, Step step) {
+    boolean isFailing = false;
+    for (long wait = 0; !shutdown.beginsWithin(wait); ) {
+      try {
+        wait = step.run();
+        isFailing = false;
+      } catch (Exception e) {
+        if (!isFailing && !shutdown.hasBegun()) {
+          WorkerLog.DEFAULT.log(
+              System.Logger.Level.WARNING,
+              "Cannot "
+                  + verb
+                  + ", so events wait for the next poll; will retry: "
+                  + SqlErrors.describe(e));
+        }
+        isFailing = true;
+        wait = BACKOFF;
+      }
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package dev.inorder.node.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.PostgresServer;
+import java.sql.DriverManager;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A reader accepts, applies and queues in one transaction, or falls back to separate ones. */
+class ShortcutTest extends Network {
+  private static final String POSTGRES = "dev.inorder.fixtures.PostgresServer#isInstalled";
+  private static final String TAKE = "SELECT event_id FROM inbox.take('stock')";
+  private static final String WRITERS =
+      """
+      SELECT count(*) || ' rows by ' || count(DISTINCT xmin::text) FROM (
+        SELECT xmin, flow_id FROM %1$s.inbox_log UNION ALL SELECT xmin, flow_id FROM %1$s.inbox_pending
+        UNION ALL SELECT xmin, flow_id FROM %1$s.effect UNION ALL SELECT xmin, flow_id FROM %1$s.subscription_event
+        WHERE subscription = (SELECT id FROM inbox.subscription WHERE name = 'stock')
+      ) AS written WHERE flow_id = '%2$s'
+      """;
+
+  private int probes;
+
+  @Test
+  @EnabledIf(POSTGRES)
+  void oneTransactionWritesAllRowsInEachSourceAlsoAfterARestore() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var shop = node(Engine.SQLITE, "shop").define("order", "").start("");
+    var mail =
+        node(Engine.POSTGRES, "mail")
+            .start(upstreams(orders.asUpstream(BEGINNING), shop.asUpstream(BEGINNING)));
+    subscribe(mail, "'order.*'");
+    var restore = backUp(mail);
+    awaitShortcut(orders, mail);
+    awaitShortcut(shop, mail);
+
+    restore.call();
+
+    assertThat(take(mail, probes)).doesNotHaveDuplicates();
+    awaitShortcut(orders, mail);
+    assertThat(mail.rows("SELECT name FROM inbox.subscription WHERE paused_at IS NOT NULL"))
+        .doesNotContain("stock");
+  }
+
+  @Test
+  @EnabledIf(POSTGRES)
+  void kindsThatAnotherReplicaChangesApplyToTheNextEvent() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var idle = node(Engine.POSTGRES, "mail").start("");
+    var mail = node("mail", idle.database()).start(upstreams(orders.asUpstream(BEGINNING)));
+    subscribe(idle, "'order.placed'");
+    awaitShortcut(orders, mail);
+
+    for (int i = 0; i < 10; i++) {
+      subscribe(idle, "'order.k%d'".formatted(i));
+      orders.append("order.k" + (i - 1), "A", "unwanted" + i);
+      orders.append("order.k" + i, "A", i);
+      assertThat(take(mail, 1)).containsExactly("A-" + i);
+    }
+  }
+
+  @Test
+  @EnabledIf(POSTGRES)
+  void workerThatHoldsAFlowDelaysNeitherTheReaderNorOtherFlows() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var mail = reader(Engine.POSTGRES, "mail", orders, BEGINNING);
+    subscribe(mail, "'order.*'");
+    awaitShortcut(orders, mail);
+    orders.append("order.placed", "A", 1);
+    try (var worker = DriverManager.getConnection(mail.database().orElseThrow());
+        var take = worker.prepareStatement(TAKE)) {
+      worker.setAutoCommit(false);
+      eventually(() -> assertThat(take.executeQuery().next()).isTrue());
+      orders.append("order.noted", "A", 2, 3);
+      orders.append("order.placed", "B", 1);
+
+      assertThat(take(mail, 1)).containsExactly("B-1");
+      worker.rollback();
+    }
+    assertThat(take(mail, 3)).containsExactly("A-1", "A-2", "A-3");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void flowThatCannotBeWrittenStopsNoOther(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    mail.inSource("orders", "CREATE UNIQUE INDEX obstacle ON effect (flow_id)");
+
+    orders.append("order.noted", "A", 1, 2);
+    orders.append("order.noted", "B", 1);
+
+    eventually(() -> assertThat(mail.handled("orders", "B")).containsExactly("B-1"));
+    assertThat(orders.producer("/flows/A").at("/ledgers/applied").asInt(2)).isLessThan(2);
+    mail.inSource("orders", "DROP INDEX obstacle");
+    eventually(() -> assertThat(mail.handled("orders", "A")).containsExactly("A-1", "A-2"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void eventThatFillsAGapReleasesThoseBehindIt(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    mail.consumer(
+        "POST",
+        "/inbox?source=orders",
+        "{'event_id':'A-2','flow_id':'A','seq':2,'kind':'order.noted','schema':1,'payload':{}}");
+    eventually(() ->
+        assertThat(mail.consumer("/projection/A?source=orders").path("progress").asText())
+            .isEqualTo("gap"));
+
+    orders.append("order.noted", "A", 1);
+
+    eventually(() -> assertThat(mail.handled("orders", "A")).containsExactly("A-1", "A-2"));
+  }
+
+  @Test
+  @EnabledIf(POSTGRES)
+  void pageCountsAsAppliedOnlyOnceTheStandbyHasIt() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    try (var primary = PostgresServer.with();
+        var standby = primary.synchronousStandby()) {
+      var mail =
+          node("mail", Optional.of(primary.url())).start(upstreams(orders.asUpstream(BEGINNING)));
+      subscribe(mail, "'order.*'");
+      awaitShortcut(orders, mail);
+      orders.append("order.noted", "A", 1);
+      eventually(
+          () -> assertThat(orders.producer("/flows/A").at("/ledgers/applied").asInt()).isOne());
+      standby.crash();
+      orders.append("order.noted", "A", 2);
+      // A cancelled wait makes the commit visible on the primary alone.
+      eventually(() -> {
+        primary.query(
+            "SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+        assertThat(mail.upstream().path("state").asText()).isEqualTo("failing");
+      });
+      assertThat(orders.producer("/flows/A").at("/ledgers/applied").asInt()).isOne();
+
+      primary.crash();
+      mail.stop();
+      standby.start();
+      standby.promote();
+      mail.useDatabase(standby.url());
+      assertThat(mail.rows("SELECT event_id FROM inbox_orders.effect WHERE flow_id = 'A'"))
+          .containsExactly("A-1");
+      assertThat(take(mail.restart(), 2)).containsExactly("A-1", "A-2");
+      mail.stop();
+    }
+  }
+
+  private static void subscribe(TestNode node, String kinds) {
+    var reply =
+        node.consumer(
+            "PUT", "/subscriptions/stock", "{'from':'beginning','kinds':[%s]}".formatted(kinds));
+    assertThat(reply.status()).as("%s", reply).isIn(200, 201);
+  }
+
+  /** Appends and handles flows until one takes the shortcut, for which the runner must be idle. */
+  private void awaitShortcut(TestNode source, TestNode reader) {
+    eventually(() -> {
+      var flow = "probe" + probes++;
+      source.append("order.placed", flow, 1);
+      eventually(() ->
+          assertThat(reader.rows("SELECT flow_id FROM inbox.peek('stock')")).containsExactly(flow));
+      var writers = reader.rows(WRITERS.formatted("inbox_" + source.name, flow));
+      take(reader, 1);
+      assertThat(writers).containsExactly("3 rows by 1");
+    });
+  }
+
+  private static List<String> take(TestNode node, int events) {
+    List<String> taken = new ArrayList<>();
+    eventually(() -> {
+      taken.addAll(node.rows(TAKE));
+      assertThat(taken).hasSizeGreaterThanOrEqualTo(events);
+    });
+    return taken;
+  }
+}

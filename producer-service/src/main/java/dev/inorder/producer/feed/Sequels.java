@@ -1,0 +1,49 @@
+package dev.inorder.producer.feed;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Remembers where each reader stands after its last page, so that a fetch that follows at once
+ * needs no transaction to find that out. Reading and recording still check the place's anchor.
+ */
+public final class Sequels {
+  private static final Duration TRUSTED = Duration.ofMillis(100);
+
+  private final Map<String, Sequel> byReader = new ConcurrentHashMap<>();
+
+  /**
+   * A served fetch.
+   *
+   * @param seen from {@link FeedHead#seen}, before the page was read
+   */
+  record Sequel(Fetch request, String cursor, Feed.Place place, long seen, long at) {
+    private boolean isFresh() {
+      return System.nanoTime() - at < TRUSTED.toNanos();
+    }
+
+    private boolean isContinuedBy(Fetch next) {
+      return next.cursor().equals(cursor)
+          && next.filter().equals(request.filter())
+          && next.definitions().equals(request.definitions())
+          && next.flows().isEmpty()
+          && next.longestWait().isPositive();
+    }
+  }
+
+  void remember(Fetch request, Feed.Read read, long seen) {
+    byReader.values().removeIf(each -> !each.isFresh());
+    if (request.flows().isEmpty()) {
+      byReader.put(
+          request.caller().name(),
+          new Sequel(request, read.page().cursor(), read.next(), seen, System.nanoTime()));
+    }
+  }
+
+  Optional<Sequel> take(Fetch request) {
+    return Optional.ofNullable(byReader.remove(request.caller().name()))
+        .filter(each -> each.isFresh() && each.isContinuedBy(request));
+  }
+}
