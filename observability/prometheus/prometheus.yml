@@ -5,6 +5,10 @@ global:
 
 rule_files: [alerts.yml]
 
+# For a node, scrape its producer's port as producer-service and its consumer's as consumer-service.
+# Give both targets the label `service`, so that alerts and panels name the node:
+#   static_configs:
+#     - {targets: ["orders:8081"], labels: {service: orders}}
 scrape_configs:
   - job_name: producer-service
     static_configs:
