@@ -42,7 +42,7 @@
     <dependency>
       <!-- Installed by `make peers`. -->
       <groupId>dev.inorder</groupId>
-      <artifactId>inorder-client</artifactId>
+      <artifactId>inorder-spring-boot-embedded</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -1,6 +1,8 @@
 package dev.inorder.peers;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -8,6 +10,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The second database: an event takes effect there once, in a transaction of its own. */
 final class Consumer {
+  /** One for each consuming service, separated by spaces. Without any, a peer only commits. */
+  static final List<String> URLS =
+      Stream.of(System.getenv("PEERS_CONSUMER_URL").split(" "))
+          .filter(url -> !url.isEmpty())
+          .toList();
+
   private static final String SCHEMA =
       """
       CREATE TABLE inbox (event_id TEXT PRIMARY KEY);

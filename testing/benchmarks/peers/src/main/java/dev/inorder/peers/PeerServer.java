@@ -39,6 +39,7 @@ public final class PeerServer {
           switch (arguments[0]) {
             case "namastack-tuned" -> Namastack.start("tuned");
             case "namastack-recommended" -> Namastack.start("recommended");
+            case "embedded" -> Embedded.start();
             case "inorder" -> Inorder.withWorker();
             case "library-append" -> Inorder.withLibrary();
             case "sql-append" -> Inorder.withSql();

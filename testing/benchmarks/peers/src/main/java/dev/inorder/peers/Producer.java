@@ -7,9 +7,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The application's own table, which it writes in the same transaction as the outbox. */
 final class Producer {
+  static final String URL = System.getenv("PEERS_PRODUCER_URL");
+
   private static final String SCHEMA =
       """
-      CREATE TABLE flow (
+      CREATE TABLE IF NOT EXISTS flow (
         flow_id TEXT PRIMARY KEY,
         seq INTEGER NOT NULL,
         state TEXT NOT NULL,
