@@ -16,6 +16,7 @@
   <properties>
     <!-- The peer runs with the versions that it chose. -->
     <enforcer.skip>true</enforcer.skip>
+    <debezium.version>3.7.1.Final</debezium.version>
     <namastack.version>1.6.0</namastack.version>
     <!-- Ordered topics need 5.5.444 or newer, which `make peers` asks for. Not every Maven mirror
          has one; with this version the adapter compiles, but is not measured. -->
@@ -24,6 +25,8 @@
     <spring-boot.version>4.0.6</spring-boot.version>
     <kotlin.version>2.3.21</kotlin.version>
     <logback.version>1.5.32</logback.version>
+    <!-- The one that Debezium was built with. -->
+    <kafka.version>4.3.1</kafka.version>
   </properties>
 
   <dependencyManagement>
@@ -34,6 +37,26 @@
         <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-api</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-json</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-runtime</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-transforms</artifactId>
+        <version>${kafka.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -49,6 +72,16 @@
       <groupId>io.namastack</groupId>
       <artifactId>namastack-outbox-starter-jdbc</artifactId>
       <version>${namastack.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.debezium</groupId>
+      <artifactId>debezium-embedded</artifactId>
+      <version>${debezium.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.debezium</groupId>
+      <artifactId>debezium-connector-postgres</artifactId>
+      <version>${debezium.version}</version>
     </dependency>
     <dependency>
       <groupId>com.gruelbox</groupId>

@@ -6,5 +6,7 @@
   </appender>
   <!-- It reports every suspension between turns as a clock leap. -->
   <logger name="com.zaxxer.hikari.pool.HikariPool" level="ERROR" />
+  <!-- It warns of each new database, and of the timeouts that a suspension causes. -->
+  <logger name="dev.inorder.node" level="ERROR" />
   <root level="WARN"><appender-ref ref="stderr" /></root>
 </configuration>

@@ -1,6 +1,7 @@
 package dev.inorder.bench;
 
 import dev.inorder.bench.network.NetworkCosts;
+import dev.inorder.bench.postgres.PeerBuild;
 import dev.inorder.bench.postgres.PeerComparison;
 import dev.inorder.bench.postgres.PostgresCosts;
 import dev.inorder.bench.retention.RetentionCosts;
@@ -54,7 +55,7 @@ public final class BenchCommand {
                 "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
                 "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up and idle.",
                 "retention: deletion against its targets, on both engines: soak, backlog and bytes.",
-                "peers: the cost of append, and end to end against other outbox libraries; make peers compiles them first."
+                "peers: against other outbox libraries, which make peers compiles: append, throughput, latency, idle, flush, costs, backlog and fan-out."
               })
           Optional<String> suite,
       @Option(names = "--quick", description = "Run a few short workloads (about a minute).")
@@ -64,6 +65,12 @@ public final class BenchCommand {
               paramLabel = "PATTERN",
               description = "Run only workloads whose name contains a match of this regex.")
           Optional<Pattern> only,
+      @Option(
+              names = "--contenders",
+              paramLabel = "PATTERN",
+              description =
+                  "With peers, run only those that contain a match of this regex: embedded, node, relay, namastack-tuned, namastack-recommended, gruelbox and debezium.")
+          Optional<Pattern> contenders,
       @Option(names = "--json", paramLabel = "FILE", description = "Save all results as JSON.")
           Optional<Path> json,
       @Option(
@@ -75,7 +82,7 @@ public final class BenchCommand {
               names = "--against",
               paramLabel = "FOLDER",
               description =
-                  "Only compare throughput with another built checkout, in turns. With a SUITE, measure that checkout instead of this one.")
+                  "Only compare throughput with another built checkout, in turns. With a SUITE, measure that checkout instead of this one. With peers, compare append and the relay with it.")
           Optional<Path> baseline,
       @Option(
               names = "--scale",
@@ -94,6 +101,9 @@ public final class BenchCommand {
       throw wrongUse("--scale must be 0.001 to 10, but is " + scale);
     }
     Predicate<String> isSelected = only.map(Pattern::asPredicate).orElse(_ -> true);
+    if (contenders.isPresent() && !suite.equals(Optional.of("peers"))) {
+      throw wrongUse("--contenders applies only to peers");
+    }
     if (suite.isPresent()) {
       if (json.isPresent() || isProfiled) {
         throw wrongUse("--json and --profile do not apply to " + suite.get());
@@ -104,7 +114,9 @@ public final class BenchCommand {
         case "subscriptions" -> SubscriptionCosts.run(checkout, scale, isSelected, System.out);
         case "network" -> NetworkCosts.run(checkout, scale, isSelected, System.out);
         case "retention" -> RetentionCosts.run(checkout, scale, isSelected, System.out);
-        case "peers" -> PeerComparison.run(home, checkout, scale, isSelected, System.out);
+        case "peers" ->
+            new PeerComparison(PeerBuild.of(home, baseline), scale, System.out)
+                .run(isSelected, contenders.map(Pattern::asPredicate).orElse(_ -> true));
         default ->
             throw wrongUse(
                 "SUITE must be postgres, subscriptions, network, retention or peers, but is "

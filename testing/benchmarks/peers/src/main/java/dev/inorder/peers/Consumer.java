@@ -1,6 +1,7 @@
 package dev.inorder.peers;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -8,7 +9,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The second database: an event takes effect there once, in a transaction of its own. */
+/** A consuming service's database, in which each event takes effect once. */
 final class Consumer {
   /** One for each consuming service, separated by spaces. Without any, a peer only commits. */
   static final List<String> URLS =
@@ -32,6 +33,8 @@ final class Consumer {
       """;
   private static final String RECEIVE =
       "INSERT INTO inbox (event_id) VALUES (?) ON CONFLICT DO NOTHING";
+  private static final String RECEIVE_ALL =
+      "INSERT INTO inbox (event_id) SELECT unnest(?) ON CONFLICT DO NOTHING RETURNING event_id";
   private static final String PROJECT =
       """
       INSERT INTO projection (flow_id, last_seq, state, held) VALUES (?, ?, ?, ?)
@@ -46,8 +49,8 @@ final class Consumer {
   private final TransactionTemplate transaction =
       new TransactionTemplate(new JdbcTransactionManager(connections));
 
-  Consumer(int pool) {
-    connections.setJdbcUrl(System.getenv("PEERS_CONSUMER_URL"));
+  Consumer(String url, int pool) {
+    connections.setJdbcUrl(url);
     connections.setMaximumPoolSize(pool);
     createTables(connections);
   }
@@ -64,11 +67,25 @@ final class Consumer {
     });
   }
 
-  /** The handler's work, for an event that is known to be no duplicate. */
+  /** Handles a batch in one transaction, and deduplicates it in one statement. */
+  void handleAll(List<Step> steps) {
+    Object ids = steps.stream().map(Step::eventId).toArray(String[]::new);
+    transaction.executeWithoutResult(_ -> {
+      var fresh = new HashSet<>(database.queryForList(RECEIVE_ALL, String.class, ids));
+      for (var step : steps) {
+        if (fresh.remove(step.eventId())) {
+          apply(database, step);
+        }
+      }
+    });
+  }
+
+  /**
+   * The handler's work. It records a repeated or reordered event too, so that the run fails; an
+   * exception would let a retry hide it.
+   */
   static void apply(JdbcTemplate database, Step step) {
-    if (database.update(PROJECT, step.flow(), step.seq(), step.kind(), step.held()) == 0) {
-      throw new IllegalStateException(step + " is out of order in its flow");
-    }
+    database.update(PROJECT, step.flow(), step.seq(), step.kind(), step.held());
     database.update(RECORD, step.flow(), step.seq(), step.kind());
   }
 }

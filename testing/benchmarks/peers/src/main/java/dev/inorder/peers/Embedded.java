@@ -18,6 +18,9 @@ final class Embedded {
   private Embedded() {}
 
   static Peer start() {
+    if (Consumer.URLS.isEmpty()) {
+      return Inorder.withLibrary(); // A node would do more than commit.
+    }
     var orders =
         SpringApplication.run(
             Orders.class,

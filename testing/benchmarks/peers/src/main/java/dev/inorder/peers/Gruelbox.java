@@ -38,10 +38,10 @@ final class Gruelbox implements Peer {
 
   Gruelbox() throws NoSuchMethodException {
     var connections = new HikariDataSource();
-    connections.setJdbcUrl(System.getenv("PEERS_PRODUCER_URL"));
+    connections.setJdbcUrl(Producer.URL);
     connections.setMaximumPoolSize(POOL);
-    var consumer = new Consumer(WORKERS);
-    Delivery delivery = json -> consumer.handle(Step.parse(json));
+    var consumers = Consumer.URLS.stream().map(url -> new Consumer(url, WORKERS)).toList();
+    Delivery delivery = json -> consumers.getFirst().handle(Step.parse(json));
     producer = new Producer(connections);
     transactions = TransactionManager.fromDataSource(connections);
     outbox =
@@ -52,7 +52,9 @@ final class Gruelbox implements Peer {
             .submitter(Submitter.withExecutor(Executors.newFixedThreadPool(WORKERS)))
             .serializeMdc(false)
             .build();
-    Thread.ofPlatform().name("flush").start(this::flush);
+    if (!consumers.isEmpty()) {
+      Thread.ofPlatform().name("flush").start(this::flush);
+    }
   }
 
   private void flush() {

@@ -17,7 +17,7 @@ final class Inorder implements Peer {
   /** The table of Debezium's outbox event router, with an ascending key. */
   private static final String PLAIN_TABLE =
       """
-      CREATE TABLE plain_outbox (
+      CREATE TABLE IF NOT EXISTS plain_outbox (
         id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
         aggregatetype TEXT NOT NULL, aggregateid TEXT NOT NULL, type TEXT NOT NULL, payload JSONB)
       """;
@@ -25,7 +25,7 @@ final class Inorder implements Peer {
   private static final String PLAIN_INSERT =
       "INSERT INTO plain_outbox (aggregatetype, aggregateid, type, payload) VALUES ('step', ?, ?, ?::jsonb)";
 
-  private final HikariDataSource connections = pool("PEERS_PRODUCER_URL");
+  private final HikariDataSource connections = pool(Producer.URL);
   private final JdbcTemplate database = new JdbcTemplate(connections);
   private final TransactionTemplate transaction =
       new TransactionTemplate(new JdbcTransactionManager(connections));
@@ -56,7 +56,12 @@ final class Inorder implements Peer {
 
   /** Also handles the events, on one thread per core. */
   static Peer withWorker() {
-    var stock = pool("PEERS_CONSUMER_URL");
+    Consumer.URLS.forEach(Inorder::startWorker);
+    return withLibrary();
+  }
+
+  private static void startWorker(String url) {
+    var stock = pool(url);
     Consumer.createTables(stock);
     var _ =
         Worker.builder(
@@ -68,7 +73,6 @@ final class Inorder implements Peer {
                         Step.parse(event.payload())))
             .concurrency(2)
             .start();
-    return withLibrary();
   }
 
   @Override
@@ -92,9 +96,9 @@ final class Inorder implements Peer {
     };
   }
 
-  private static HikariDataSource pool(String variable) {
+  private static HikariDataSource pool(String url) {
     var pool = new HikariDataSource();
-    pool.setJdbcUrl(System.getenv(variable));
+    pool.setJdbcUrl(url);
     pool.setMaximumPoolSize(POOL);
     return pool;
   }

@@ -4,16 +4,18 @@ import io.namastack.outbox.Outbox;
 import io.namastack.outbox.handler.OutboxRecordMetadata;
 import io.namastack.outbox.handler.OutboxTypedHandler;
 import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Namastack Outbox, with the flow as the record key. */
-@SpringBootApplication
+@EnableAutoConfiguration
 class Namastack implements Peer {
   private final Producer producer;
   private final JdbcTemplate database;
@@ -29,8 +31,14 @@ class Namastack implements Peer {
 
   /** The profile selects the settings in application.properties. */
   static Peer start(String profile) {
-    return SpringApplication.run(Namastack.class, "--spring.profiles.active=" + profile)
-        .getBean(Peer.class);
+    var application = new SpringApplication(Namastack.class);
+    List<Class<?>> handlers = List.of(First.class, Second.class, Third.class);
+    application.addPrimarySources(handlers.subList(0, Math.max(1, Consumer.URLS.size())));
+    if (Consumer.URLS.isEmpty()) {
+      application.addInitializers(context ->
+          context.getBeanFactory().registerSingleton("lifecycleProcessor", new NoDelivery()));
+    }
+    return application.run("--spring.profiles.active=" + profile).getBean(Peer.class);
   }
 
   @Override
@@ -41,17 +49,41 @@ class Namastack implements Peer {
     });
   }
 
-  @Component
-  static class Handler implements OutboxTypedHandler<Step> {
-    private final Consumer consumer;
+  /** Keeps the instance from registering and polling. */
+  private static final class NoDelivery extends DefaultLifecycleProcessor {
+    @Override
+    public void onRefresh() {}
+  }
 
-    Handler(@Value("${peers.consumer.pool}") int pool) {
-      consumer = new Consumer(pool);
+  /** Namastack tells handlers apart by their class, and stores a record for each. */
+  abstract static class Handler implements OutboxTypedHandler<Step> {
+    private final Optional<Consumer> consumer;
+
+    Handler(int index, int pool) {
+      consumer = Consumer.URLS.stream().skip(index).findFirst().map(url -> new Consumer(url, pool));
     }
 
     @Override
     public void handle(Step step, OutboxRecordMetadata metadata) {
-      consumer.handle(step);
+      consumer.orElseThrow().handle(step);
+    }
+  }
+
+  static class First extends Handler {
+    First(@Value("${peers.consumer.pool}") int pool) {
+      super(0, pool);
+    }
+  }
+
+  static class Second extends Handler {
+    Second(@Value("${peers.consumer.pool}") int pool) {
+      super(1, pool);
+    }
+  }
+
+  static class Third extends Handler {
+    Third(@Value("${peers.consumer.pool}") int pool) {
+      super(2, pool);
     }
   }
 }

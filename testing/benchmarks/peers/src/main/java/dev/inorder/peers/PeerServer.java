@@ -26,7 +26,9 @@ public final class PeerServer {
   private static final Pattern EXPECTED_SEQ = Pattern.compile("\"expected_seq\":(\\d+)");
 
   private final Peer peer;
-  private final AtomicLong lastFlow = new AtomicLong();
+
+  /** Starts above the flows of any earlier process in the same database. */
+  private final AtomicLong lastFlow = new AtomicLong(System.currentTimeMillis() * 1_000);
 
   private PeerServer(Peer peer) {
     this.peer = peer;
@@ -40,7 +42,8 @@ public final class PeerServer {
             case "namastack-tuned" -> Namastack.start("tuned");
             case "namastack-recommended" -> Namastack.start("recommended");
             case "embedded" -> Embedded.start();
-            case "inorder" -> Inorder.withWorker();
+            case "debezium" -> Debezium.start();
+            case "node", "relay" -> Inorder.withWorker();
             case "library-append" -> Inorder.withLibrary();
             case "sql-append" -> Inorder.withSql();
             case "plain-insert" -> Inorder.withPlainInsert();

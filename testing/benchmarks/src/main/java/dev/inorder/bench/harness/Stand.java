@@ -245,14 +245,14 @@ public final class Stand implements AutoCloseable {
   }
 
   /** Not under the lock of {@link #close}, which waits for the last line of each program. */
-  private void keep(String line) {
+  public void keep(String line) {
     log.add(line);
     if (log.size() > LINES_KEPT) {
       log.remove();
     }
   }
 
-  private String log() {
+  public String log() {
     return "last log lines of the services:\n" + String.join("\n", log);
   }
 }

@@ -1,22 +1,22 @@
 package dev.inorder.bench.postgres;
 
 import dev.inorder.bench.harness.Clients;
-import dev.inorder.bench.harness.Databases;
 import dev.inorder.bench.harness.Rounds;
-import dev.inorder.launcher.stack.Service;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Compares a business transaction that appends an event with one that only inserts a row into an
- * outbox table. Nothing is delivered meanwhile.
+ * outbox table, and with another build's append. Nothing is delivered meanwhile.
  */
 final class AppendCosts {
-  private static final int WARM_UP_FLOWS = 40_000;
-  private static final int TURN_FLOWS = 4_000;
+  private static final int WARM_UP_FLOWS = 25_000;
+  private static final int TURN_FLOWS = 2_500;
   private static final int ROUNDS = 9;
+  private static final List<String> WRITERS = List.of("library-append", "sql-append");
 
   private AppendCosts() {}
 
@@ -26,39 +26,46 @@ final class AppendCosts {
     writer.advance(callers, count);
     double rate = count * Clients.STEPS_OF_A_FLOW * 1e9 / (System.nanoTime() - start);
     // Otherwise autovacuum would run in another writer's turn.
-    writer.databases().executeInBoth("VACUUM ANALYZE");
+    writer.databases().executeInAll("VACUUM ANALYZE");
     return rate;
   }
 
-  static void run(Path checkout, String classPath, double scale, PrintStream out) {
-    try (var cluster = new Cluster();
-        var plain = new PeerContender(classPath, "plain-insert", cluster.createDatabases());
-        var library =
-            new PeerContender(classPath, "library-append", withOutbox(checkout, cluster));
-        var sql = new PeerContender(classPath, "sql-append", withOutbox(checkout, cluster))) {
-      out.println(cluster.describe());
-      var all = List.of(plain, library, sql);
-      all.forEach(each -> transactionsPerSecond(each, 4, WARM_UP_FLOWS * scale));
-      for (int callers : PeerComparison.CALLERS) {
-        out.printf("%n%d callers, committing only%n", callers);
-        compare(all, callers, TURN_FLOWS * scale, out);
+  static void run(List<PeerBuild> builds, double scale, Summary summary, PrintStream out) {
+    List<PeerContender> all = new ArrayList<>();
+    try (var cluster = new Cluster()) {
+      try {
+        all.add(new PeerContender(builds.getFirst(), "plain-insert", cluster.createDatabases(0)));
+        for (var build : builds) {
+          for (var writer : WRITERS) {
+            all.add(new PeerContender(build, writer, cluster.createDatabases(0)));
+          }
+        }
+        all.forEach(each -> transactionsPerSecond(each, 4, WARM_UP_FLOWS * scale));
+        for (int callers : PeerComparison.CALLERS) {
+          summary.begin("append, %d callers".formatted(callers));
+          compare(
+              all, each -> transactionsPerSecond(each, callers, TURN_FLOWS * scale), summary, out);
+        }
+        summary.begin("append, 4 callers" + PeerComparison.SLOW_FLUSH);
+        cluster.delayFlushes(Duration.ofMillis(1));
+        compare(all, each -> transactionsPerSecond(each, 4, TURN_FLOWS * scale / 6), summary, out);
+      } finally {
+        all.forEach(PeerContender::close);
       }
-      out.printf("%n4 callers, with 1 ms added to each WAL flush%n");
-      cluster.delayFlushes(Duration.ofMillis(1));
-      compare(all, 4, TURN_FLOWS * scale / 3, out);
     }
   }
 
-  /** Prints each writer's ratio to the first. */
-  private static void compare(List<PeerContender> all, int callers, double flows, PrintStream out) {
-    var rounds =
-        new Rounds<>(all, ROUNDS, each -> transactionsPerSecond(each, callers, flows), out);
-    all.stream().skip(1).forEach(each -> out.println(rounds.ratio(each, all.getFirst())));
-  }
-
-  private static Databases withOutbox(Path checkout, Cluster cluster) {
-    var databases = cluster.createDatabases();
-    PeerContender.startServices(checkout, databases, Service.PRODUCER).close();
-    return databases;
+  private static void compare(
+      List<PeerContender> all,
+      ToDoubleFunction<PeerContender> turn,
+      Summary summary,
+      PrintStream out) {
+    var rounds = new Rounds<>(all, ROUNDS, turn, out);
+    for (var ours : all.subList(1, 1 + WRITERS.size())) {
+      summary.ratio(rounds, ours, all.getFirst());
+      all.stream()
+          .filter(other -> other.toString().equals(PeerBuild.BASELINE + ours))
+          .forEach(other -> summary.ratio(rounds, ours, other));
+    }
   }
 }

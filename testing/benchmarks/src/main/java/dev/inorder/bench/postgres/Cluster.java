@@ -17,7 +17,7 @@ public final class Cluster implements AutoCloseable {
 
   private final PostgresServer server;
   private final Session session;
-  private int pairs;
+  private int created;
   private boolean isClosed;
 
   /** Commit timestamps give the time of each effect without a poller that competes for CPU. */
@@ -49,8 +49,18 @@ public final class Cluster implements AutoCloseable {
   }
 
   Databases createDatabases() {
-    pairs++;
-    return new Databases(create("producer" + pairs), create("consumer" + pairs));
+    return createDatabases(1);
+  }
+
+  Databases createDatabases(int consumers) {
+    return new Databases(
+        create("producer" + ++created),
+        Stream.generate(() -> create("consumer" + ++created)).limit(consumers).toList());
+  }
+
+  /** In a database that no contender uses. */
+  Session session() {
+    return session;
   }
 
   /** Returns the new database's URL. */

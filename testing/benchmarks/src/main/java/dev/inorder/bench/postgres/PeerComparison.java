@@ -1,117 +1,271 @@
 package dev.inorder.bench.postgres;
 
+import dev.inorder.bench.harness.Clients;
+import dev.inorder.bench.harness.Databases;
+import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Rounds;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
-/** Compares Inorder's throughput and latency with other outbox libraries on one server. */
+/**
+ * Compares Inorder with other outbox libraries, from the application's call to the handler's
+ * commit.
+ */
 public final class PeerComparison {
   static final List<Integer> CALLERS = List.of(4, 64);
+  static final String SLOW_FLUSH = ", 1 ms added to each WAL flush";
+
+  private static final List<String> PEERS =
+      List.of(
+          "embedded",
+          "node",
+          "relay",
+          "namastack-tuned",
+          "namastack-recommended",
+          "gruelbox",
+          "debezium");
+  private static final String INORDER = "embedded|node|relay";
+  private static final String WITHOUT_RELAY = "(?!.*relay).*";
+  private static final int WARM_UP_SECONDS = 50;
+  private static final int FEW_ROUNDS = 3;
   private static final int PACED_PER_SECOND = 200;
-  private static final int PACED_SECONDS = 15;
+  private static final int PACED_SECONDS = 6;
+  private static final int IDLE_SECONDS = 10;
+  private static final int BACKLOG = 100_000;
+  private static final int COSTED_EVENTS = 30_000;
 
-  private PeerComparison() {}
+  private final List<PeerBuild> builds;
+  private final double scale;
+  private final PrintStream out;
+  private final Summary summary;
+  private final Map<Entrant, Double> pacedP50 = new HashMap<>();
+  private final List<Row> rows =
+      List.of(
+          new Row("throughput", 1, ".*", this::throughput),
+          new Row("latency", 1, ".*", this::latency),
+          new Row("idle", 1, WITHOUT_RELAY, this::idle),
+          new Row("flush", 1, WITHOUT_RELAY, this::slowFlush),
+          new Row("costs", 1, INORDER, all -> all.forEach(this::costs)),
+          new Row("backlog", 1, WITHOUT_RELAY, this::backlog),
+          new Row(
+              "fan-out",
+              3,
+              "embedded|node|namastack.*",
+              all -> throughput("fan-out, 64 callers", all, 64, FEW_ROUNDS)));
 
-  public static void run(
-      Path home, Path checkout, double scale, Predicate<String> isSelected, PrintStream out)
-      throws IOException {
-    var classPath = classPath(home.resolve("testing/benchmarks/peers/target"));
+  public PeerComparison(List<PeerBuild> builds, double scale, PrintStream out) {
+    this.builds = builds;
+    this.scale = scale;
+    this.out = out;
+    this.summary = new Summary(out);
+  }
+
+  /** A measurement of the peers that match a regex, each with a number of consuming services. */
+  private record Row(String name, int consumers, String peers, Consumer<List<Entrant>> measure) {}
+
+  public void run(Predicate<String> isSelected, Predicate<String> isContender) {
+    var peers = availablePeers().stream().filter(isContender).toList();
+    var selected =
+        rows.stream()
+            .filter(row ->
+                isSelected.test(row.name)
+                    && peers.stream().anyMatch(peer -> peer.matches(row.peers)))
+            .toList();
+    if (peers.isEmpty() || (selected.isEmpty() && !isSelected.test("append"))) {
+      throw new IllegalStateException(
+          "nothing to measure; --only selects append or among %s, and --contenders among %s"
+              .formatted(rows.stream().map(Row::name).toList(), PEERS));
+    }
     if (isSelected.test("append")) {
-      AppendCosts.run(checkout, classPath, scale, out);
+      AppendCosts.run(builds, scale, summary, out);
     }
-    if (isSelected.test("end to end")) {
-      endToEnd(checkout, classPath, scale, out);
-    }
+    selected.stream()
+        .collect(Collectors.groupingBy(Row::consumers, TreeMap::new, Collectors.toList()))
+        .values()
+        .forEach(group -> measure(group, peers));
+    summary.print();
   }
 
-  private static void endToEnd(Path checkout, String classPath, double scale, PrintStream out) {
-    var gruelbox = version(classPath, "transactionoutbox-core");
+  private List<String> availablePeers() {
+    var build = builds.getFirst();
+    var gruelbox = build.version("transactionoutbox-core");
     out.printf(
-        "Namastack %s, gruelbox %s%n", version(classPath, "namastack-outbox-core"), gruelbox);
-    // Each library's settings; it is compared by whichever is faster at a caller count.
-    List<List<String>> libraries = new ArrayList<>();
-    libraries.add(List.of("namastack-tuned", "namastack-recommended"));
-    if (gruelbox.startsWith("4.")) {
-      out.println(
-          "Skipping gruelbox: ordered topics need 5.5.444 or newer; set GRUELBOX to such a version");
-    } else {
-      libraries.add(List.of("gruelbox"));
+        "Namastack %s, gruelbox %s, Debezium %s%n",
+        build.version("namastack-outbox-core"), gruelbox, build.version("debezium-embedded"));
+    if (!gruelbox.startsWith("4.")) {
+      return PEERS;
     }
-    try (var cluster = new Cluster();
-        var inorder =
-            new Turns(
-                "inorder",
-                PeerContender.inorder(checkout, classPath, cluster.createDatabases()),
-                scale)) {
-      out.println(cluster.describe());
-      List<List<Turns>> peers = new ArrayList<>();
-      try {
-        for (var names : libraries) {
-          peers.add(
-              names.stream()
-                  .map(name -> new PeerContender(classPath, name, cluster.createDatabases()))
-                  .map(peer -> new Turns(peer.toString(), peer, scale))
-                  .toList());
-        }
-        compare(inorder, peers, scale, out);
-      } finally {
-        peers.forEach(settings -> settings.forEach(Turns::close));
+    out.println(
+        "Skipping gruelbox: ordered topics need 5.5.444 or newer; set GRUELBOX to such a version");
+    return PEERS.stream().filter(peer -> !peer.equals("gruelbox")).toList();
+  }
+
+  private void measure(List<Row> group, List<String> peers) {
+    List<Entrant> all = new ArrayList<>();
+    try {
+      for (var peer : peers) {
+        (peer.equals("relay") ? builds : builds.subList(0, 1))
+            .stream()
+                .filter(build ->
+                    group.stream().anyMatch(row -> (build.prefix() + peer).matches(row.peers)))
+                .forEach(build ->
+                    all.add(Entrant.start(build, peer, group.getFirst().consumers, scale)));
+      }
+      out.println(all.getFirst().cluster().describe());
+      for (var each : all) {
+        out.println("Warming up " + each);
+        each.turns().warmUp(CALLERS, WARM_UP_SECONDS * scale);
+      }
+      group.forEach(row -> row.measure.accept(named(all, row.peers)));
+      all.forEach(each -> each.turns().verify());
+      out.printf("%nEvery contender applied each event exactly once and in order.%n");
+    } finally {
+      all.forEach(Entrant::close);
+    }
+  }
+
+  private void throughput(List<Entrant> all) {
+    throughput("throughput, 4 callers", all, 4, FEW_ROUNDS);
+    throughput("throughput, 64 callers", all, 64, Turns.rounds(scale));
+  }
+
+  private void throughput(String title, List<Entrant> all, int callers, int count) {
+    summary.begin(title);
+    compare(
+        all,
+        new Rounds<>(all, count, each -> each.turns().throughput(callers), out),
+        Comparator.naturalOrder());
+  }
+
+  private void latency(List<Entrant> all) {
+    all.forEach(each -> each.turns().latency(3 * PACED_PER_SECOND, 1)); // warms up small batches
+    var p50 = latency("", all, Turns.rounds(scale));
+    all.forEach(each -> pacedP50.put(each, p50.medianRate(each)));
+  }
+
+  /** Both percentiles are of the same turns. Returns p50. */
+  private Rounds<Entrant> latency(String condition, List<Entrant> all, int count) {
+    Queue<Double> p99 = new ArrayDeque<>();
+    var p50 =
+        latencies(
+            "p50" + condition,
+            all,
+            count,
+            each -> {
+              var nanos = each.turns().latency(PACED_PER_SECOND, PACED_SECONDS * scale);
+              p99.add(nanos.getValueAtPercentile(99) / 1e3);
+              return nanos.getValueAtPercentile(50) / 1e3;
+            });
+    var _ = latencies("p99" + condition, all, count, _ -> p99.remove());
+    return p50;
+  }
+
+  private Rounds<Entrant> latencies(
+      String title, List<Entrant> all, int count, ToDoubleFunction<Entrant> micros) {
+    summary.begin(title);
+    var rounds = new Rounds<>(all, count, "microseconds", micros, out);
+    compare(all, rounds, Comparator.reverseOrder());
+    return rounds;
+  }
+
+  /** All are idle together. A random extra wait keeps the calls out of step with their polls. */
+  private void idle(List<Entrant> all) {
+    if (pacedP50.isEmpty()) {
+      latency(all);
+    }
+    all.forEach(each -> each.turns().begin());
+    var calls = new AtomicInteger();
+    var rounds =
+        latencies(
+            "idle",
+            all,
+            Clients.STEPS_OF_A_FLOW * (scale < 1 ? 1 : 3),
+            each -> {
+              if (calls.getAndIncrement() % all.size() == 0) {
+                FixedRate.sleep(IDLE_SECONDS + Math.random());
+              }
+              return (double) each.turns().driver().singleLatency();
+            });
+    for (var each : all) {
+      each.turns().end();
+      summary.figure(
+          "%s p50 / its p50 at %d events/s".formatted(each, PACED_PER_SECOND),
+          rounds.medianRate(each) / Objects.requireNonNull(pacedP50.get(each)));
+    }
+  }
+
+  private void slowFlush(List<Entrant> all) {
+    all.forEach(each -> each.cluster().delayFlushes(Duration.ofMillis(1)));
+    throughput("throughput, 64 callers" + SLOW_FLUSH, all, 64, FEW_ROUNDS);
+    var _ = latency(SLOW_FLUSH, all, FEW_ROUNDS);
+    all.forEach(each -> each.cluster().delayFlushes(Duration.ZERO));
+  }
+
+  private void costs(Entrant entrant) {
+    BiConsumer<String, Double> print =
+        (name, value) -> summary.figure(entrant + " " + name + " per event", value);
+    entrant.turns().begin();
+    var costs = new EventCosts(entrant);
+    summary.begin("costs, 64 callers");
+    costs
+        .perEvent(driver -> driver.throughput(64, Clients.flows(COSTED_EVENTS * scale)))
+        .values()
+        .forEach(print);
+    summary.begin("costs, %d events/s".formatted(PACED_PER_SECOND));
+    costs
+        .perEvent(driver -> driver.latency(PACED_PER_SECOND, PACED_SECONDS * scale))
+        .values()
+        .forEach(print);
+    entrant.turns().end();
+  }
+
+  private void backlog(List<Entrant> all) {
+    summary.begin("backlog");
+    Queue<Double> rates = new ArrayDeque<>(all.stream().map(this::drain).toList());
+    compare(all, new Rounds<>(all, 1, _ -> rates.remove(), out), Comparator.naturalOrder());
+  }
+
+  /**
+   * A second instance, which delivers nothing, commits the backlog while the warm one is suspended.
+   */
+  private double drain(Entrant entrant) {
+    long flows = Clients.flows(BACKLOG * scale);
+    var outbox = new Databases(entrant.databases().producer(), List.of());
+    try (var writer = new PeerContender(builds.getFirst(), entrant.toString(), outbox)) {
+      writer.advance(8, flows);
+    }
+    var figures = entrant.turns().drain(flows * Clients.STEPS_OF_A_FLOW);
+    figures.values().forEach((name, value) -> summary.figure(entrant + " " + name, value));
+    return figures.get("events_per_s");
+  }
+
+  /** Each of Inorder's setups over each rival, with the rival's best settings for this figure. */
+  private void compare(List<Entrant> all, Rounds<Entrant> rounds, Comparator<Double> worstFirst) {
+    for (var ours : named(all, INORDER)) {
+      for (var rival : List.of("namastack.*", "gruelbox", "debezium", PeerBuild.BASELINE + ours)) {
+        named(all, rival).stream()
+            .max(Comparator.comparing(rounds::medianRate, worstFirst))
+            .ifPresent(best -> summary.ratio(rounds, ours, best));
       }
     }
   }
 
-  private static void compare(
-      Turns inorder, List<List<Turns>> peers, double scale, PrintStream out) {
-    var all = new ArrayList<>(List.of(inorder));
-    peers.forEach(all::addAll);
-    for (var contender : all) {
-      out.println("Warming up " + contender);
-      contender.warmUp(CALLERS, Turns.WARM_UP_SECONDS * scale);
-    }
-    for (int callers : CALLERS) {
-      out.printf("%n%d callers%n", callers);
-      var rounds = new Rounds<>(all, Turns.rounds(scale), each -> each.throughput(callers), out);
-      for (var settings : peers) {
-        var best = settings.stream().max(Comparator.comparingDouble(rounds::medianRate));
-        out.println(rounds.ratio(inorder, best.orElseThrow()));
-      }
-    }
-    out.printf("%nLatency from call to effect at %d events/s%n", PACED_PER_SECOND);
-    for (var contender : all) {
-      var nanos = contender.latency(PACED_PER_SECOND, PACED_SECONDS * scale);
-      out.printf(
-          Locale.ROOT,
-          "%24s  p50 %.1f ms, p99 %.1f ms%n",
-          contender,
-          nanos.getValueAtPercentile(50) / 1e6,
-          nanos.getValueAtPercentile(99) / 1e6);
-    }
-    all.forEach(Turns::verify);
-    out.printf("%nEvery contender applied each event exactly once and in order.%n");
-  }
-
-  private static String classPath(Path target) throws IOException {
-    var libraries = target.resolve("classpath");
-    if (!Files.exists(libraries)) {
-      throw new IllegalStateException("the peers are not compiled; run make peers");
-    }
-    return target.resolve("classes") + ":" + Files.readString(libraries).strip();
-  }
-
-  private static String version(String classPath, String artifact) {
-    return Pattern.compile(artifact + "-([^/:]+)\\.jar")
-        .matcher(classPath)
-        .results()
-        .findFirst()
-        .orElseThrow()
-        .group(1);
+  private static List<Entrant> named(List<Entrant> all, String regex) {
+    return all.stream().filter(each -> each.is(regex)).toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.inorder.bench.postgres;
 
 import dev.inorder.bench.harness.Clients;
+import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Signals;
 import java.util.HashMap;
@@ -10,7 +11,7 @@ import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * Runs a contender on a server that it shares with others. Between its turns it is suspended, has
+ * Runs a contender on a machine that it shares with others. Between its turns it is suspended, has
  * no open transaction and leaves no work for autovacuum.
  */
 public final class Turns implements AutoCloseable {
@@ -19,6 +20,7 @@ public final class Turns implements AutoCloseable {
 
   private static final double TURN_SECONDS = 5;
   private static final int MIN_FLOWS = 100;
+  private static final int SETTLING_LIMIT = 20;
 
   private final String name;
   private final Contender contender;
@@ -59,10 +61,20 @@ public final class Turns implements AutoCloseable {
   }
 
   Histogram latency(int perSecond, double seconds) {
-    return turn(() -> {
-      var _ = driver.latency(perSecond, 1); // warms up this path and lets batch sizes adapt
-      return driver.latency(perSecond, seconds);
-    });
+    return turn(() -> driver.latency(perSecond, seconds));
+  }
+
+  /** Delivers the events that another process has committed during the suspension. */
+  Figures drain(long events) {
+    vacuum();
+    var figures = driver.drain(events, () -> Signals.resume(contender.pids()));
+    end();
+    return figures;
+  }
+
+  /** For use between {@link #begin} and {@link #end}. */
+  Driver driver() {
+    return driver;
   }
 
   void verify() {
@@ -78,14 +90,37 @@ public final class Turns implements AutoCloseable {
   }
 
   private <T> T turn(Supplier<T> work) {
-    Signals.resume(contender.pids());
-    // Not measured: timeouts that expired during the suspension cause reconnects and backoff.
-    var _ = driver.throughput(16, MIN_FLOWS);
+    begin();
     var result = work.get();
-    suspend();
-    // Truncating a drained queue would make the planner choose sequential scans for the next turn.
-    contender.databases().executeInBoth("VACUUM (ANALYZE, TRUNCATE false)");
+    end();
     return result;
+  }
+
+  /**
+   * Timeouts and leases that expired during the suspension cause reconnects and backoff, so this
+   * sends unmeasured bursts until one after the first is handled within a second.
+   */
+  void begin() {
+    Signals.resume(contender.pids());
+    var _ = driver.throughput(16, MIN_FLOWS);
+    for (int i = 0; i < SETTLING_LIMIT; i++) {
+      if (driver.throughput(16, MIN_FLOWS / 4) > MIN_FLOWS / 4.0 * Clients.STEPS_OF_A_FLOW) {
+        return;
+      }
+    }
+    throw new IllegalStateException(name + " did not recover from its suspension");
+  }
+
+  void end() {
+    suspend();
+    vacuum();
+  }
+
+  /**
+   * Truncating a drained queue would make the planner choose sequential scans for the next turn.
+   */
+  private void vacuum() {
+    contender.databases().executeInAll("VACUUM (ANALYZE, TRUNCATE false)");
   }
 
   /** A suspended transaction would hold back vacuum and snapshots on the whole server. */
