@@ -41,7 +41,10 @@ public final class PeerComparison {
           "debezium");
   private static final String INORDER = "embedded|node|relay";
   private static final String WITHOUT_RELAY = "(?!.*relay).*";
-  private static final int WARM_UP_SECONDS = 50;
+
+  /** For each service, because each node's code is compiled separately. */
+  private static final int WARM_UP_SECONDS = 25;
+
   private static final int FEW_ROUNDS = 3;
   private static final int PACED_PER_SECOND = 200;
   private static final int PACED_SECONDS = 6;
@@ -129,7 +132,7 @@ public final class PeerComparison {
       out.println(all.getFirst().cluster().describe());
       for (var each : all) {
         out.println("Warming up " + each);
-        each.turns().warmUp(CALLERS, WARM_UP_SECONDS * scale);
+        each.turns().warmUp(CALLERS, WARM_UP_SECONDS * each.databases().all().size() * scale);
       }
       group.forEach(row -> row.measure.accept(named(all, row.peers)));
       all.forEach(each -> each.turns().verify());

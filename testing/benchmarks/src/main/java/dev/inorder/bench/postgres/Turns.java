@@ -98,13 +98,15 @@ public final class Turns implements AutoCloseable {
 
   /**
    * Timeouts and leases that expired during the suspension cause reconnects and backoff, so this
-   * sends unmeasured bursts until one after the first is handled within a second.
+   * sends unmeasured bursts until one after the first is handled within a second. Each further
+   * burst may take a second more, for a cold JVM on a busy machine.
    */
   void begin() {
     Signals.resume(contender.pids());
     var _ = driver.throughput(16, MIN_FLOWS);
-    for (int i = 0; i < SETTLING_LIMIT; i++) {
-      if (driver.throughput(16, MIN_FLOWS / 4) > MIN_FLOWS / 4.0 * Clients.STEPS_OF_A_FLOW) {
+    for (int seconds = 1; seconds <= SETTLING_LIMIT; seconds++) {
+      if (driver.throughput(16, MIN_FLOWS / 4) * seconds
+          > MIN_FLOWS / 4.0 * Clients.STEPS_OF_A_FLOW) {
         return;
       }
     }
