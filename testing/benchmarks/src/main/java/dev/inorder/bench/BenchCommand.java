@@ -55,6 +55,7 @@ public final class BenchCommand {
                 "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
                 "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up and idle.",
                 "retention: deletion against its targets, on both engines: soak, backlog and bytes.",
+                "timeouts: many that are due at once, and single ones: sqlite and postgres.",
                 "peers: against other outbox libraries, which make peers compiles: append, throughput, latency, idle, flush, costs, backlog and fan-out."
               })
           Optional<String> suite,
@@ -114,12 +115,13 @@ public final class BenchCommand {
         case "subscriptions" -> SubscriptionCosts.run(checkout, scale, isSelected, System.out);
         case "network" -> NetworkCosts.run(checkout, scale, isSelected, System.out);
         case "retention" -> RetentionCosts.run(checkout, scale, isSelected, System.out);
+        case "timeouts" -> new TimeoutCosts(checkout, scale, System.out).run(isSelected);
         case "peers" ->
             new PeerComparison(PeerBuild.of(home, baseline), scale, System.out)
                 .run(isSelected, contenders.map(Pattern::asPredicate).orElse(_ -> true));
         default ->
             throw wrongUse(
-                "SUITE must be postgres, subscriptions, network, retention or peers, but is "
+                "SUITE must be postgres, subscriptions, network, retention, timeouts or peers, but is "
                     + suite.get());
       }
       return 0;
