@@ -1,6 +1,6 @@
 package dev.inorder.system;
 
-/** The tutorial's webhook receiver is written in Python. */
+/** The example webhook receiver is written in Python. */
 public final class NeedsPython extends Needed {
   NeedsPython() {
     super("Python 3.9 or newer");

@@ -1,15 +1,14 @@
 package dev.inorder.system.command;
 
-import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inorder.fixtures.FreePort;
-import dev.inorder.launcher.client.Client;
+import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.system.NeedsPython;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,20 +29,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The commands that newcomers are shown, in their order, as somebody would type them. They stand in
- * blocks of the type {@code console}, each behind a {@code $}, with what it prints below. A
- * receiver runs on until a line {@code ^C}, and a block without a command continues its output.
+ * blocks of the type {@code console}, each behind a {@code $}, with what it prints below. A block
+ * without a command continues the output of the last process that was left running. A YAML or SQL
+ * block that starts with a file name in a comment is saved as that file.
  */
 public class ShownCommandsIT {
   private static final Pattern BLOCK = Pattern.compile("(?s)```console\n(.*?)\n```");
-  private static final Pattern FLOW_FILE = Pattern.compile("(?s)```yaml\n# flows/(\\S+)\n(.*?)```");
+  private static final Pattern FILE =
+      Pattern.compile("(?s)```(?:yaml|sql)\n((?:#|--) (\\S+\\.(?:yaml|sql))\n.*?)```");
+  private static final Pattern CODE = Pattern.compile("(?s)```.*?```");
+  private static final Pattern NODE_PORTS = Pattern.compile("ports: (\\d+)");
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
-  private static final Pattern FLOW = Pattern.compile("\"flow_id\":\"[\\w:]+\"");
-  private static final Pattern RECEIVER = Pattern.compile("inorder listen|receiver\\.py");
-  private static final String CTRL_C = "^C";
   private static final int LONGEST_SECONDS = 60;
 
   @TempDir Path folder;
   private final Map<String, String> ports = new LinkedHashMap<>();
+  private final Map<String, String> environment = new LinkedHashMap<>();
   private final List<Process> terminals = new ArrayList<>();
 
   @BeforeEach
@@ -53,7 +54,7 @@ public class ShownCommandsIT {
         Files.writeString(folder.resolve("inorder"), "exec '%s' \"$@\"\n".formatted(script));
     assertThat(command.toFile().setExecutable(true)).isTrue();
     Files.createSymbolicLink(folder.resolve("examples"), script.resolveSibling("examples"));
-    for (var documented : List.of("8081", "8082", "8083", "8090")) {
+    for (var documented : List.of("8081", "8082", "8083", "8090", "9110", "9120")) {
       ports.put(documented, Integer.toString(FreePort.find()));
     }
   }
@@ -65,33 +66,57 @@ public class ShownCommandsIT {
   }
 
   @Test
-  @ExtendWith(NeedsPython.class)
   void tutorialPrintsWhatIsShown() throws Exception {
-    eachPrintsWhatIsShown("docs/tutorial.md");
+    assumeTrue(PostgresServer.isInstalled());
+    try (var server = PostgresServer.with("fsync=off")) {
+      environment.put("PG", "postgres://inorder@127.0.0.1:" + server.port());
+      environment.put("PSQLRC", "/dev/null");
+      try {
+        follow("docs/tutorial.md");
+      } finally {
+        closeTheTerminals();
+      }
+    }
+  }
+
+  @Test
+  @ExtendWith(NeedsPython.class)
+  void webhookReceiverPrintsWhatIsShown() throws Exception {
+    eachPrintsWhatIsShown("docs/webhooks.md");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"README.md", "docs/flow-types.md"})
   void eachPrintsWhatIsShown(String page) throws Exception {
+    Map.of("PRODUCER_PORT", "8081", "CONSUMER_PORT", "8082", "RELAY_PORT", "8083")
+        .forEach((name, port) -> environment.put(name, ports.get(port)));
+    follow(page);
+  }
+
+  private void follow(String page) throws Exception {
     var text = Files.readString(StackTest.HOME.resolve(page));
-    for (var file : FLOW_FILE.matcher(text).results().toList()) {
-      Files.writeString(
-          Files.createDirectories(folder.resolve("flows")).resolve(file.group(1)), file.group(2));
+    for (var file : FILE.matcher(text).results().toList()) {
+      save(file.group(2), file.group(1));
     }
     var all = shown(text);
     assertThat(all).isNotEmpty();
     for (var shown : all) {
-      if (shown.command().startsWith("./inorder up")) {
-        startServices(shown.command());
-      } else if (shown.command().isEmpty()) {
-        watchReceiver(shown.output());
-      } else if (RECEIVER.matcher(shown.command()).find()) {
+      if (shown.command().equals("./inorder up")) {
+        startServices();
+      } else if (shown.command().startsWith("./inorder node")) {
+        openTerminal(shown.command().replace(" &", ""));
+        StackTest.await().untilAsserted(() -> assertThat(lastTerminal()).contains("is ready"));
+      } else if (shown.command().equals("kill -9 $!")) {
+        terminals.getLast().destroyForcibly().waitFor();
+      } else if (shown.command().contains("receiver.py")) {
         openTerminal(shown.command());
-        watchReceiver(shown.output());
-      } else if (shown.command().equals("./inorder subscriptions")) {
+      } else if (shown.command().isEmpty()) {
         StackTest.await()
-            .untilAsserted(
-                () -> assertThat(stable(run(shown.command()))).isEqualTo(stable(shown.output())));
+            .untilAsserted(() -> assertThat(lastTerminal().strip()).isEqualTo(shown.output()));
+      } else if (shown.command().endsWith("handle.sql")) {
+        StackTest.await()
+            .untilAsserted(() -> assertThat(run(shown.command())).isEqualTo(shown.output()));
+        assertThat(run(shown.command())).as("a repeated handler").isEqualTo(shown.output());
       } else {
         assertThat(run(shown.command())).as(shown.command()).isEqualTo(shown.output());
       }
@@ -100,20 +125,11 @@ public class ShownCommandsIT {
 
   @Test
   void bothLanguagesShowTheSame() throws IOException {
-    assertThat(shown(Files.readString(StackTest.HOME.resolve("README.zh-CN.md"))))
-        .isEqualTo(shown(Files.readString(StackTest.HOME.resolve("README.md"))));
+    assertThat(code("README.zh-CN.md")).isNotEmpty().isEqualTo(code("README.md"));
   }
 
-  /** What the README had somebody do may still be in the databases. */
-  @Test
-  void theTutorialTakesOtherFlowsThanTheReadme() throws IOException {
-    assertThat(flows("docs/tutorial.md"))
-        .isNotEmpty()
-        .doesNotContainAnyElementsOf(flows("README.md"));
-  }
-
-  private static List<String> flows(String page) throws IOException {
-    return FLOW.matcher(Files.readString(StackTest.HOME.resolve(page)))
+  private static List<String> code(String page) throws IOException {
+    return CODE.matcher(Files.readString(StackTest.HOME.resolve(page)))
         .results()
         .map(MatchResult::group)
         .toList();
@@ -134,10 +150,9 @@ public class ShownCommandsIT {
   }
 
   /** Starts services and waits until they serve. */
-  private void startServices(String command) throws IOException {
-    openTerminal(command);
-    int named = command.split(" ").length - 2;
-    int services = named == 0 ? Service.values().length : named;
+  private void startServices() throws IOException {
+    openTerminal("./inorder up");
+    int services = Service.values().length;
     StackTest.await().until(() -> lastTerminal().split("serving http://", -1).length > services);
   }
 
@@ -149,32 +164,15 @@ public class ShownCommandsIT {
     return Files.readString(folder.resolve("terminal-" + (terminals.size() - 1)));
   }
 
-  private void watchReceiver(String shown) {
-    var expected = byFlow(shown.replace(CTRL_C, ""));
-    StackTest.await().untilAsserted(() -> assertThat(byFlow(lastTerminal())).isEqualTo(expected));
-    if (shown.endsWith(CTRL_C)) {
-      // An event that is printed but not yet acknowledged would be delivered again.
-      var consumer = new Client(URI.create(onOurPorts("http://127.0.0.1:8082")));
-      StackTest.await()
-          .untilAsserted(() ->
-              assertThat(consumer.get("/subscriptions").body().findValuesAsText("lag"))
-                  .containsExactly("0"));
-      terminals.getLast().destroy();
-      terminals.getLast().onExit().join();
-    }
-  }
-
-  /** Lines by their first word, since only the order within a flow is guaranteed. */
-  private static Map<String, List<String>> byFlow(String output) {
-    return output
-        .replaceAll("listen-\\p{XDigit}+", "(name)")
-        .lines()
-        .collect(groupingBy(line -> line.split(" ", 2)[0]));
-  }
-
-  /** The list of subscriptions without the age, failing flows, attempts and port, which vary. */
-  private static String stable(String table) {
-    return table.replaceAll(" +", " ").replaceAll("\\d+ (s|min) \\d+ \\d+|:\\d+", "(varies)");
+  /** Of a node's three consecutive ports, only the first is known to be free. */
+  private void save(String name, String text) throws IOException {
+    var file = folder.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(
+        file,
+        NODE_PORTS
+            .matcher(onOurPorts(text))
+            .replaceAll("ports: { producer: $1, consumer: 0, console: 0 }"));
   }
 
   private String run(String command) throws Exception {
@@ -190,8 +188,7 @@ public class ShownCommandsIT {
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    Map.of("PRODUCER_PORT", "8081", "CONSUMER_PORT", "8082", "RELAY_PORT", "8083")
-        .forEach((name, port) -> builder.environment().put(name, ports.get(port)));
+    builder.environment().putAll(environment);
     return builder.start();
   }
 

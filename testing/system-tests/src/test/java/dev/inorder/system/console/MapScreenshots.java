@@ -6,9 +6,26 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Makes the picture of a node's console; {@code make screenshots} runs it. */
+/** Makes the pictures of a node's console; {@code make screenshots} runs it. */
 class MapScreenshots extends NetworkPageTest {
   MapScreenshots() throws IOException {}
+
+  @Test
+  void takeForReadme() throws IOException {
+    var orders = node("orders");
+    node("payments", upstream("orders", orders.producer()));
+    node("shipping", upstream("orders", orders.producer()));
+    List.of("placed", "noted", "noted", "paid")
+        .forEach(event -> orders.append("order:41", event, EMPTY));
+    List.of("placed", "paid").forEach(event -> orders.append("order:42", event, EMPTY));
+    orders.append("order:43", "placed", EMPTY);
+    browser.show(1100, 676, "light");
+    open(orders, "");
+    awaitText(onMap("readers", "payments"), "lag 0");
+    awaitText(onMap("readers", "shipping"), "lag 0");
+    awaitText(row("order:43"), "applied");
+    Files.write(StackTest.HOME.resolve("docs/images/console-orders.png"), browser.picture());
+  }
 
   @Test
   void take() throws IOException {
