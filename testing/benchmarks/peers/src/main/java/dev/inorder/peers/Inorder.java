@@ -1,10 +1,12 @@
 package dev.inorder.peers;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inorder.client.Notifications;
 import dev.inorder.client.Outbox;
 import dev.inorder.client.Worker;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -31,6 +33,7 @@ final class Inorder implements Peer {
       new TransactionTemplate(new JdbcTransactionManager(connections));
   private final Producer producer = new Producer(connections);
   private final Append append;
+  private Runnable afterCommit = () -> {};
 
   private interface Append {
     void run(Connection connection, String flow, String kind, String payload) throws SQLException;
@@ -56,23 +59,32 @@ final class Inorder implements Peer {
 
   /** Also handles the events, on one thread per core. */
   static Peer withWorker() {
-    Consumer.URLS.forEach(Inorder::startWorker);
+    Consumer.URLS.forEach(url -> startWorker(pool(url)));
     return withLibrary();
   }
 
-  private static void startWorker(String url) {
-    var stock = pool(url);
+  /** The same beside a node, which exchanges wake-ups with it. */
+  static Peer withNotifications() {
+    for (var url : Consumer.URLS) {
+      var stock = pool(url);
+      var _ = Notifications.start(stock, List.of(startWorker(stock)));
+    }
+    var peer = new Inorder(new Outbox()::append);
+    peer.afterCommit = Notifications.start(peer.connections, List.of())::committed;
+    return peer;
+  }
+
+  private static Worker startWorker(HikariDataSource stock) {
     Consumer.createTables(stock);
-    var _ =
-        Worker.builder(
-                stock,
-                "peers",
-                (connection, event) ->
-                    Consumer.apply(
-                        new JdbcTemplate(new SingleConnectionDataSource(connection, false)),
-                        Step.parse(event.payload())))
-            .concurrency(2)
-            .start();
+    return Worker.builder(
+            stock,
+            "peers",
+            (connection, event) ->
+                Consumer.apply(
+                    new JdbcTemplate(new SingleConnectionDataSource(connection, false)),
+                    Step.parse(event.payload())))
+        .concurrency(2)
+        .start();
   }
 
   @Override
@@ -83,6 +95,7 @@ final class Inorder implements Peer {
           append.run(connection, step.flow(), "step." + step.kind(), step.json());
           return written;
         }));
+    afterCommit.run();
   }
 
   private static Append statement(String sql) {

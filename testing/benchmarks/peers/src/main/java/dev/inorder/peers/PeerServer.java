@@ -41,9 +41,11 @@ public final class PeerServer {
           switch (arguments[0]) {
             case "namastack-tuned" -> Namastack.start("tuned");
             case "namastack-recommended" -> Namastack.start("recommended");
+            case "eager-namastack" -> Namastack.start("recommended,eager");
             case "embedded" -> Embedded.start();
             case "debezium" -> Debezium.start();
-            case "node", "relay" -> Inorder.withWorker();
+            case "node" -> Inorder.withNotifications();
+            case "relay" -> Inorder.withWorker();
             case "library-append" -> Inorder.withLibrary();
             case "sql-append" -> Inorder.withSql();
             case "plain-insert" -> Inorder.withPlainInsert();

@@ -37,13 +37,17 @@ public final class PeerComparison {
           "relay",
           "namastack-tuned",
           "namastack-recommended",
+          "eager-namastack",
           "gruelbox",
           "debezium");
   private static final String INORDER = "embedded|node|relay";
-  private static final String WITHOUT_RELAY = "(?!.*relay).*";
+  private static final String WITHOUT_RELAY = "(?!.*relay|eager).*";
 
   /** For each service, because each node's code is compiled separately. */
-  private static final int WARM_UP_SECONDS = 25;
+  private static final int WARM_UP_SECONDS = 45;
+
+  /** Code that runs once per batch stays uncompiled while the batches are large. */
+  private static final int PACED_WARM_UP_SECONDS = 60;
 
   private static final int FEW_ROUNDS = 3;
   private static final int PACED_PER_SECOND = 200;
@@ -59,7 +63,7 @@ public final class PeerComparison {
   private final Map<Entrant, Double> pacedP50 = new HashMap<>();
   private final List<Row> rows =
       List.of(
-          new Row("throughput", 1, ".*", this::throughput),
+          new Row("throughput", 1, "(?!eager).*", this::throughput),
           new Row("latency", 1, ".*", this::latency),
           new Row("idle", 1, WITHOUT_RELAY, this::idle),
           new Row("flush", 1, WITHOUT_RELAY, this::slowFlush),
@@ -156,7 +160,7 @@ public final class PeerComparison {
   }
 
   private void latency(List<Entrant> all) {
-    all.forEach(each -> each.turns().latency(3 * PACED_PER_SECOND, 1)); // warms up small batches
+    all.forEach(each -> each.turns().latency(PACED_PER_SECOND, PACED_WARM_UP_SECONDS * scale));
     var p50 = latency("", all, Turns.rounds(scale));
     all.forEach(each -> pacedP50.put(each, p50.medianRate(each)));
   }
@@ -260,7 +264,13 @@ public final class PeerComparison {
   /** Each of Inorder's setups over each rival, with the rival's best settings for this figure. */
   private void compare(List<Entrant> all, Rounds<Entrant> rounds, Comparator<Double> worstFirst) {
     for (var ours : named(all, INORDER)) {
-      for (var rival : List.of("namastack.*", "gruelbox", "debezium", PeerBuild.BASELINE + ours)) {
+      for (var rival :
+          List.of(
+              "namastack.*",
+              "eager-namastack",
+              "gruelbox",
+              "debezium",
+              PeerBuild.BASELINE + ours)) {
         named(all, rival).stream()
             .max(Comparator.comparing(rounds::medianRate, worstFirst))
             .ifPresent(best -> summary.ratio(rounds, ours, best));
