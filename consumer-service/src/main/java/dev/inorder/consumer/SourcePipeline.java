@@ -205,7 +205,15 @@ final class SourcePipeline implements AutoCloseable {
             queue,
             engine.policy().sqlWorkers().isPresent()
                 ? subscriptions.store()::definitions
-                : List::of);
+                : List::of,
+            cause ->
+                shared
+                    .kit
+                    .log()
+                    .warn(
+                        "failed to apply events on arrival in {}; using separate transactions for a minute",
+                        engine.storage().describe(),
+                        cause));
     return new SqlUpstreamInbox(
         engine.inbox(),
         engine.storage().describe(),

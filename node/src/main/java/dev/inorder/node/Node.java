@@ -99,6 +99,8 @@ public final class Node implements AutoCloseable {
   /** See {@link GuestNode#connect}. */
   Runnable connect(Predicate<String> workers) {
     this.workers = workers;
+    // The first call starts a thread, which must not inherit from one of the application's.
+    producer.appended();
     return producer::appended;
   }
 

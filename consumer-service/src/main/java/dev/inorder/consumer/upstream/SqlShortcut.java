@@ -7,6 +7,7 @@ import dev.inorder.consumer.subscription.queue.SqlSourceQueue;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -14,24 +15,31 @@ import java.util.function.Supplier;
  * apply loop and the subscriptions' runners do whatever it leaves.
  *
  * @param subscriptions reads those to queue for; none on SQLite
+ * @param failures told why a page had to be stored without it
  */
 public record SqlShortcut(
-    SqlApplier applier, SqlSourceQueue queue, Supplier<List<Subscription>> subscriptions) {
+    SqlApplier applier,
+    SqlSourceQueue queue,
+    Supplier<List<Subscription>> subscriptions,
+    Consumer<Throwable> failures) {
+  /** A larger page gains little from one commit less, and a conflict would repeat all its work. */
+  private static final int QUEUED_EVENTS = 100;
+
   /**
    * For one page, after it was fetched. So a kind that was added before an event was appended is
    * always known.
    */
   SqlShortcut forPage() {
     var current = subscriptions.get();
-    return new SqlShortcut(applier, queue, () -> current);
+    return new SqlShortcut(applier, queue, () -> current, failures);
   }
 
   /** The result is for after the commit. */
   Supplier<UpstreamInbox.Applied> write(Transaction tx, SqlArrivals arrivals, Instant now) {
     var round = arrivals.write(now);
-    var caughtUp =
-        queue.follow(
-            tx, round.applied().isEmpty() ? List.of() : subscriptions.get(), arrivals.effects());
+    var effects = arrivals.effects();
+    boolean isQueued = !effects.isEmpty() && effects.size() <= QUEUED_EVENTS;
+    var caughtUp = queue.follow(tx, isQueued ? subscriptions.get() : List.of(), effects);
     return () -> new UpstreamInbox.Applied(round, caughtUp.get());
   }
 }

@@ -171,10 +171,11 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
       return store(request, page, from, shortcut.map(SqlShortcut::forPage));
     } catch (CommitUnknown e) {
       throw e;
-    } catch (RuntimeException | StackOverflowError | OutOfMemoryError _) {
-      // One flow must not stop the cursor. The apply loop isolates it, and logs the cause.
+    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+      // One flow must not stop the cursor. The apply loop isolates it.
       var kept = store(request, page, from, Optional.empty());
       shortcutFrom = System.nanoTime() + WITHOUT_SHORTCUT.toNanos();
+      shortcut.get().failures().accept(e);
       return kept;
     }
   }

@@ -42,7 +42,7 @@ final class Batch {
       isPartial = events.size() < limit && events.stream().allMatch(event -> event.attempt() <= 1);
       if (events.size() == limit) {
         // More may be waiting, which another thread can handle meanwhile.
-        shared.wakeup().signal();
+        shared.wakeup().nudge();
       }
       if (!events.isEmpty()) {
         handle(connection);

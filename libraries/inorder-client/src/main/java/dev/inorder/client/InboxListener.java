@@ -36,10 +36,12 @@ record InboxListener(DataSource dataSource, List<Worker> workers, Shutdown shutd
   private boolean listen(PGConnection driver, Statement statement) throws SQLException {
     try (var row = statement.executeQuery("SELECT pg_catalog.pg_backend_pid()")) {
       // A pooler announces a process ID of its own, and would lend the session to other clients.
-      if (!row.next() || row.getInt(1) != driver.getBackendPID()) {
+      if (!row.next()
+          || row.getInt(1) != driver.getBackendPID()
+          || driver.getPrepareThreshold() == 0) {
         WorkerLog.DEFAULT.log(
             System.Logger.Level.INFO,
-            "Cannot listen behind a connection pooler, so the workers only poll");
+            "Cannot listen behind a connection pooler or with prepareThreshold=0, so the workers only poll");
         return false;
       }
     }

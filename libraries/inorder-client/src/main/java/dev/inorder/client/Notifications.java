@@ -33,6 +33,7 @@ public final class Notifications implements AutoCloseable {
   private static final long LINGER_PER_COMMIT = Duration.ofMillis(1).toNanos();
 
   private static final int LINGER_COMMITS = 20;
+  private static final int FREE_COMMITS = 3;
 
   private final DataSource dataSource;
   private final Shutdown shutdown = new Shutdown(CLOSE_TIMEOUT);
@@ -92,7 +93,7 @@ public final class Notifications implements AutoCloseable {
             }
           });
     }
-    return Math.min(count - 1, LINGER_COMMITS) * LINGER_PER_COMMIT;
+    return Math.min(count - FREE_COMMITS, LINGER_COMMITS) * LINGER_PER_COMMIT;
   }
 
   private void spawn(String verb, Step step) {

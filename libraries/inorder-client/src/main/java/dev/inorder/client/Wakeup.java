@@ -12,20 +12,22 @@ final class Wakeup {
     notify();
   }
 
+  /** Ends the wait of a thread that is waiting now, and counts as no signal. */
+  synchronized void nudge() {
+    notify();
+  }
+
   /** Ends all waits, now and later. */
   synchronized void close() {
     isClosed = true;
     notifyAll();
   }
 
-  /** Returns the number of signals, or 0 once the time is over. */
+  /** Returns the number of signals. Without one, it may also return before the time is over. */
   synchronized long await(long nanoseconds) {
-    long end = System.nanoTime() + nanoseconds;
     try {
-      for (long left = nanoseconds;
-          left > 0 && signals == 0 && !isClosed;
-          left = end - System.nanoTime()) {
-        NANOSECONDS.timedWait(this, left);
+      if (signals == 0 && !isClosed) {
+        NANOSECONDS.timedWait(this, nanoseconds);
       }
     } catch (InterruptedException e) {
       // A stray interrupt that was meant for a handler only ends this wait.

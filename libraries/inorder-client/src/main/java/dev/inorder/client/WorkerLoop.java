@@ -36,6 +36,7 @@ final class WorkerLoop implements Runnable {
     HANDLED,
     PROGRESS,
     IDLE,
+    CONFLICT,
     OUTAGE
   }
 
@@ -59,10 +60,8 @@ final class WorkerLoop implements Runnable {
     long wait = 0;
     boolean wasWoken = false;
     long signals = 0;
+    long pollInterval = shared.pollInterval().toNanos();
     while (!shared.shutdown().hasBegun()) {
-      if (System.nanoTime() - committedAt > PAUSE) {
-        batchSize.restart();
-      }
       var batch = new Batch(shared);
       current = batch;
       var outcome = step(batch);
@@ -80,11 +79,9 @@ final class WorkerLoop implements Runnable {
       wait =
           switch (outcome) {
             case HANDLED, PROGRESS -> 0;
-            case IDLE ->
-                Math.min(
-                    Math.max(2 * wait, wasWoken ? FIRST_WAIT_IF_WOKEN : FIRST_WAIT),
-                    shared.pollInterval().toNanos());
-            case OUTAGE -> Math.min(Math.max(2 * wait, FIRST_OUTAGE_WAIT), LONGEST_OUTAGE_WAIT);
+            case IDLE -> doubled(wait, wasWoken ? FIRST_WAIT_IF_WOKEN : FIRST_WAIT, pollInterval);
+            case CONFLICT -> doubled(wait, FIRST_WAIT, pollInterval);
+            case OUTAGE -> doubled(wait, FIRST_OUTAGE_WAIT, LONGEST_OUTAGE_WAIT);
           };
       if (outcome == Outcome.IDLE) {
         signals = shared.wakeup().await(wait);
@@ -114,7 +111,14 @@ final class WorkerLoop implements Runnable {
     log.abandoned(progress);
   }
 
+  private static long doubled(long wait, long first, long longest) {
+    return Math.min(Math.max(2 * wait, first), longest);
+  }
+
   private Outcome step(Batch batch) {
+    if (System.nanoTime() - committedAt > PAUSE) {
+      batchSize.restart();
+    }
     try {
       shared.declaration().runIfDue(shared.transactions(), log);
       shared
@@ -147,7 +151,7 @@ final class WorkerLoop implements Runnable {
     if (SqlErrors.isConflict(error) && (events != 1 || ++conflicts < CONFLICTS)) {
       policy.conflicted(System.nanoTime());
       log.retrying(events, "one batch at a time", error);
-      return Outcome.IDLE;
+      return Outcome.CONFLICT;
     }
     if (events == 0 || batch.lostConnection(error)) {
       log.unavailable(error);

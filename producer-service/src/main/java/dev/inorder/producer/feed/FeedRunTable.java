@@ -21,7 +21,8 @@ public final class FeedRunTable {
   private static final String FROM_NUMBER =
       """
       SELECT first_number, first_position, length, token FROM feed_run
-      WHERE first_number >= (SELECT coalesce(max(first_number), 0) FROM feed_run WHERE first_number <= ?1) AND first_number <= ?2
+      WHERE first_number >= coalesce((SELECT first_number FROM feed_run WHERE first_number <= ?1 ORDER BY first_number DESC LIMIT 1), 0)
+        AND first_number <= ?2
       ORDER BY first_number\
       """;
 
@@ -54,7 +55,7 @@ public final class FeedRunTable {
           """
           SELECT coalesce(
             (SELECT CASE WHEN first_number + length > ?1 + 1 THEN ?1 + 1 END FROM feed_run WHERE first_number <= ?1 ORDER BY first_number DESC LIMIT 1),
-            (SELECT min(first_number) FROM feed_run WHERE first_number > ?1))\
+            (SELECT first_number FROM feed_run WHERE first_number > ?1 ORDER BY first_number LIMIT 1))\
           """);
 
   private static final String COMMITTED_AT =

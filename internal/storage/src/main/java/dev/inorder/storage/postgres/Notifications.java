@@ -95,14 +95,15 @@ final class Notifications implements AutoCloseable {
   private Duration receive(Connection connection, String channel, Consumer<String> listener) {
     var listen = "LISTEN " + SchemaChoice.quote(channel);
     try (var statement = connection.createStatement()) {
-      // A pooler would lend the listening session to other clients.
-      if (Connector.isPooled(connection)) {
+      // A pooler would lend the session to other clients. The threshold marks one that hides.
+      var driver = connection.unwrap(PGConnection.class);
+      if (driver.getPrepareThreshold() == 0 || Connector.isPooled(connection)) {
         return UNTIL_WOKEN;
       }
       statement.execute(listen);
       try {
         listener.accept("");
-        forward(connection.unwrap(PGConnection.class), listener);
+        forward(driver, listener);
       } finally {
         statement.execute("UNLISTEN *");
       }

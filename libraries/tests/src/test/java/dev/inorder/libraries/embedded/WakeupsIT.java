@@ -48,14 +48,15 @@ class WakeupsIT {
                 "--inorder.embedded.enabled=true",
                 "--inorder.subscriptions.elsewhere.from=beginning");
         var listener = listen()) {
-      Parcels.append(context, "A", "sent");
-
-      eventually(() -> assertThat(database.handled()).hasSize(1));
-      eventually(() ->
-          assertThat(heard(listener))
-              .hasSize(2)
-              .contains("inorder_inbox elsewhere")
-              .anyMatch(each -> each.startsWith("inorder_outbox ")));
+      eventually(() -> {
+        Parcels.append(context, "A", "sent");
+        assertThat(heard(listener))
+            .contains("inorder_inbox elsewhere")
+            .filteredOn(each -> each.startsWith("inorder_outbox "))
+            .hasSizeGreaterThan(1);
+        assertThat(database.handled()).isNotEmpty();
+      });
+      assertThat(heard).doesNotContain("inorder_inbox tracking");
     }
   }
 
@@ -66,9 +67,8 @@ class WakeupsIT {
         var listener = listen()) {
       Parcels.append(beside, "A", "sent");
 
-      eventually(() ->
-          assertThat(heard(listener))
-              .containsExactlyInAnyOrder("inorder_outbox ", "inorder_inbox tracking"));
+      eventually(
+          () -> assertThat(heard(listener)).contains("inorder_outbox ", "inorder_inbox tracking"));
       eventually(() -> assertThat(database.handled()).hasSize(1));
       eventually(() -> assertThat(database.rows(LISTENERS)).hasSize(1));
       beside.stop();

@@ -50,8 +50,8 @@ public final class SharedNumbering implements Numbering {
       RUNS.formatted(
           """
           SELECT first, first + ?2 AS last FROM least(
-            (SELECT min(position) FROM outbox_log WHERE position > ?1),
-            (SELECT min(position) FROM typed_archive WHERE position > ?1)
+            (SELECT position FROM outbox_log WHERE position > ?1 ORDER BY position LIMIT 1),
+            (SELECT position FROM typed_archive WHERE position > ?1 ORDER BY position LIMIT 1)
           ) AS first\
           """);
 
@@ -62,7 +62,8 @@ public final class SharedNumbering implements Numbering {
           SELECT * FROM (
             SELECT greatest(lag(first_position + length) OVER (ORDER BY first_position), ?3) AS first, first_position - 1 AS last
             FROM feed_run
-            WHERE first_position BETWEEN coalesce((SELECT max(first_position) FROM feed_run WHERE first_position <= ?1), 0) AND ?2
+            WHERE first_position BETWEEN coalesce((
+              SELECT first_position FROM feed_run WHERE first_position <= ?1 ORDER BY first_position DESC LIMIT 1), 0) AND ?2
           ) AS hole WHERE first <= last AND last >= ?1\
           """);
 

@@ -21,8 +21,7 @@ DECLARE
   has_due boolean;
 BEGIN
   -- A node's first schema never has events, and finding that out below costs far more.
-  PERFORM FROM projection ORDER BY projection.flow_id LIMIT 1;
-  IF NOT FOUND THEN
+  IF pg_relation_size('subscription_event') = 0 THEN
     RETURN;
   END IF;
   SELECT (SELECT coalesce(origin.name, origin.source) FROM source AS origin WHERE one = 1),
