@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 
 /** The wiring of the consumer: a pipeline for each source, and what they share. */
 public final class ConsumerService implements AutoCloseable {
-  /** Workers may listen to it (subscriptions.md). */
+  /** Workers may listen to it (postgresql.md). */
   private static final String CHANNEL = "inorder_inbox";
 
   private final SourcePipelines pipelines;

@@ -87,7 +87,7 @@ public final class SharedNumbering implements Numbering {
         AND (SELECT max(position) FROM typed_archive WHERE position >= run.first_position AND position < run.first_position + run.length) IS NULL\
       """;
 
-  /** Applications may notify it too (append.md). */
+  /** Applications may notify it too (postgresql.md). */
   private static final String CHANNEL = "inorder_outbox";
 
   private final String replica = UUID.randomUUID().toString();
