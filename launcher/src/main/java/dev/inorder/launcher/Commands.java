@@ -124,6 +124,7 @@ final class Commands {
               "--json=FILE",
               "--show=FILE",
               "--against=FOLDER",
+              "--contenders=REGEX",
               "--scale=FACTOR",
               "--profile");
       case "load" ->

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A reader accepts, applies and queues in one transaction, or falls back to separate ones. */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 class ShortcutTest extends Network {
   private static final String POSTGRES = "dev.inorder.fixtures.PostgresServer#isInstalled";
   private static final String TAKE = "SELECT event_id FROM inbox.take('stock')";

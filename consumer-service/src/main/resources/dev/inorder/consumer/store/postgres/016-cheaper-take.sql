@@ -1,1 +1,1 @@
--- No table changes. This version applies cheaper subscription_take and subscription_read from functions/.
+-- No table changes. This version applies cheaper take, subscription_take and subscription_read from functions/.

@@ -20,10 +20,6 @@ DECLARE
   may_retake boolean;
   has_due boolean;
 BEGIN
-  -- A node's first schema never has events, and finding that out below costs far more.
-  IF pg_relation_size('subscription_event') = 0 THEN
-    RETURN;
-  END IF;
   SELECT (SELECT coalesce(origin.name, origin.source) FROM source AS origin WHERE one = 1),
     (SELECT true FROM subscription_event WHERE subscription = own AND retry_at <= now_ms ORDER BY retry_at LIMIT 1),
     (SELECT held_until > now_ms FROM subscription_bound WHERE subscription = own ORDER BY version DESC LIMIT 1) IS NOT TRUE

@@ -11,6 +11,8 @@ BEGIN
   PERFORM subscription_require_role(own.name, own.definition);
   FOR place IN SELECT * FROM subscription_schemas() WHERE own.paused_at IS NULL ORDER BY gen_random_uuid() LOOP
     IF place COLLATE "C" = current_schema() THEN
+      -- In a node this schema never has events, and looking for them costs far more.
+      CONTINUE WHEN pg_relation_size('subscription_event') = 0;
       RETURN QUERY SELECT * FROM subscription_take(own.id, wanted);
       has_taken := FOUND;
     ELSE
