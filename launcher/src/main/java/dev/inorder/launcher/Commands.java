@@ -124,7 +124,7 @@ final class Commands {
               "--json=FILE",
               "--show=FILE",
               "--against=FOLDER",
-              "--contenders=REGEX",
+              "--contenders=PATTERN",
               "--scale=FACTOR",
               "--profile");
       case "load" ->

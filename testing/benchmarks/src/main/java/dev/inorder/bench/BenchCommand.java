@@ -70,7 +70,7 @@ public final class BenchCommand {
               names = "--contenders",
               paramLabel = "PATTERN",
               description =
-                  "With peers, run only those that contain a match of this regex: embedded, node, relay, namastack-tuned, namastack-recommended, gruelbox and debezium.")
+                  "With peers, run only those that contain a match of this regex: embedded, node, relay, namastack-tuned, namastack-recommended, eager-namastack, gruelbox and debezium.")
           Optional<Pattern> contenders,
       @Option(names = "--json", paramLabel = "FILE", description = "Save all results as JSON.")
           Optional<Path> json,
