@@ -94,7 +94,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
             properties.notifications()
                 ? Notifications.start(transactions.dataSource(), workers.values())
                 : null);
-    isRunning = true;
+    isRunning = !workers.isEmpty() || properties.notifications();
   }
 
   @Override
