@@ -168,6 +168,7 @@ class ProgramsIT extends StackTest {
   }
 
   @Test
+  @Tag("extended")
   void aThousandLongListsAtOnceFitIntoASmallHeap() throws IOException {
     var list = "/inbox?limit=500";
     var events =

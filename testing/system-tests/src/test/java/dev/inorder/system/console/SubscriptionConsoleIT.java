@@ -24,10 +24,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operating subscriptions in the console. Each test has its own subscription and flow type. */
+@Tag("extended")
 class SubscriptionConsoleIT extends BrowserTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String MARKUP = "<img src=x onerror=alert(1)>";

@@ -170,6 +170,7 @@ class KafkaIT extends StackTest {
   }
 
   @Test
+  @Tag("extended")
   void aRelayThatDoesNotReachTheConsumerLeavesTheTopicToOneThatDoes() {
     stack.start(Service.PRODUCER);
     stack.start(Service.CONSUMER);

@@ -39,6 +39,7 @@ class LargeBacklogIT extends StackTest {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  @Tag("extended")
   void drainsFromPostgresOverHttp() throws IOException {
     commitBacklog(settings(Engine.POSTGRES));
     stack.start(Service.RELAY);
@@ -47,6 +48,7 @@ class LargeBacklogIT extends StackTest {
 
   /** Compressed, a single fetch can hold hundreds of these events. */
   @Test
+  @Tag("extended")
   void drainsFromSqliteOverKafka() throws IOException {
 
     var client = Files.writeString(folder.resolve("kafka.properties"), "compression.type=gzip");

@@ -70,6 +70,7 @@ class ManyRelaysIT extends StackTest {
    * stay in {@code target/storm}.
    */
   @Test
+  @Tag("extended")
   void whateverIsKilledThreeRelaysBringEveryStepOnceAndInOrder() throws Exception {
     stack = new Stack(Surroundings.closed(HOME, emptied(STORM)), (_, line) -> log.add(line));
     startServices();

@@ -117,6 +117,7 @@ class UpgradeIT extends StackTest {
 
   @Test
   @Tag("proof")
+  @Tag("extended")
   void launcherWaitsForAMigrationBeyondItsStartTimeout() throws Exception {
     var data = ReleasedData.installed(Engine.SQLITE, folder);
     var slow =

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** That the simulation would notice: each mistake is found by some schedule. */
 @Tag("proof")
+@Tag("extended")
 class NegativeControlsTest {
   private static final int MOST_SCHEDULES = 300;
 
