@@ -76,9 +76,9 @@ public final class ProducerSchema {
               "append_next_state",
               "append_history",
               "append_refuse_step",
-              "append_payload",
               "append_schema",
               "append_validated",
+              "append_text",
               "append",
               "erase"),
           Map.of("outbox_log", List.of("archive", "typed_archive", "late_mark")));
