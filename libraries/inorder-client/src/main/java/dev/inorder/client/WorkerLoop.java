@@ -65,9 +65,8 @@ final class WorkerLoop implements Runnable {
       var batch = new Batch(shared);
       current = batch;
       var outcome = step(batch);
-      // An immediate take would usually find nothing. A woken thread waits longer, so it must be
-      // sure: each signal is for one source, and a take reads only one.
-      if ((!wasWoken || signals == 1) && batch.isPartial() && outcome == Outcome.HANDLED) {
+      // Each signal is for one source, and a take reads only one.
+      if (signals == 1 && batch.isPartial() && outcome == Outcome.HANDLED) {
         outcome = Outcome.IDLE;
         wait = 0;
       }
