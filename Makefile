@@ -56,7 +56,7 @@ mutation: ## run mutation tests on the domain rules (over an hour)
 	mvn test -Pmutation -Dtest=None \
 	  -pl event-contract,producer-service,consumer-service,relay-worker -am
 
-bench: ## measure throughput and latency on an idle machine (up to an hour)
+bench: ## measure throughput and latency on an idle machine (about 70 minutes)
 	./inorder bench --json docs/performance.json
 
 microbench: ## measure parsing, serialising and deciding one event (three minutes)
