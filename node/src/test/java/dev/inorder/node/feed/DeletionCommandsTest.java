@@ -55,9 +55,11 @@ class DeletionCommandsTest extends Network {
 
     assertThat(at(orders, "erase A --reason=r --wait --timeout=0").exit(4))
         .contains("reader payments");
+    // Other explanations show only until the reader reports the pause, which it may do at once.
     eventually(() ->
         assertThat(text(orders, "explain A"))
-            .contains("Waiting on reader payments", "accepted the erasure"));
+            .contains("Waiting on reader payments at seq 1", "not handled it: paused")
+            .contains("The erasure at seq 3 waits for this"));
     eventually(
         () -> assertThat(text(payments, "explain A")).contains("have not handled them: all"));
     assertThat(at(payments, "erase A --reason=r").exit(1)).contains("received from orders");
