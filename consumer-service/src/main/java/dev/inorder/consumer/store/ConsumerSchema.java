@@ -51,7 +51,8 @@ public final class ConsumerSchema {
               "postgres/013-retention.sql",
               "postgres/014-workers.sql",
               "postgres/015-subscribe.sql",
-              "postgres/016-cheaper-take.sql"),
+              "postgres/016-cheaper-take.sql",
+              "postgres/017-functions.sql"),
           List.of(
               "inbox_insert",
               "inbox_delete",
@@ -79,7 +80,8 @@ public final class ConsumerSchema {
               "take_with_context",
               "peek",
               "fail"),
-          Map.of("inbox_log", List.of("archive", "typed_archive")));
+          Map.of("inbox_log", List.of("archive", "typed_archive")),
+          List.of("subscription"));
 
   private ConsumerSchema() {}
 }

@@ -19,18 +19,21 @@ import java.util.Map;
  *     They are applied in this order after the last script, so a change to one needs a new script.
  * @param sharedSequences on PostgreSQL, by table, the other tables that hold positions from its
  *     sequence
+ * @param lockedFirst on PostgreSQL, the tables with which applications' calls begin. A migration
+ *     that changes tables locks these first, so that calls wait before they hold anything.
  */
 public record Schema(
     int applicationId,
     Class<?> owner,
     List<String> scripts,
     List<String> functions,
-    Map<String, List<String>> sharedSequences) {
+    Map<String, List<String>> sharedSequences,
+    List<String> lockedFirst) {
   /** How long to wait for a migration, which may rewrite millions of rows. */
   public static final Duration MIGRATION_TIMEOUT = Duration.ofHours(24);
 
   public Schema(int applicationId, Class<?> owner, List<String> scripts) {
-    this(applicationId, owner, scripts, List.of(), Map.of());
+    this(applicationId, owner, scripts, List.of(), Map.of(), List.of());
   }
 
   public int version() {

@@ -54,7 +54,8 @@ public final class ProducerSchema {
               "postgres/014-retention.sql",
               "postgres/015-numbers.sql",
               "postgres/016-timeouts.sql",
-              "postgres/017-cheaper-append.sql"),
+              "postgres/017-cheaper-append.sql",
+              "postgres/018-live-upgrade.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -81,7 +82,8 @@ public final class ProducerSchema {
               "append_text",
               "append",
               "erase"),
-          Map.of("outbox_log", List.of("archive", "typed_archive", "late_mark")));
+          Map.of("outbox_log", List.of("archive", "typed_archive", "late_mark")),
+          List.of("flow_type"));
 
   private ProducerSchema() {}
 }

@@ -1,0 +1,1 @@
+-- No table changes. This version applies the functions in functions/.
