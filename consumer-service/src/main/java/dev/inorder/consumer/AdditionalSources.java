@@ -8,6 +8,7 @@ import dev.inorder.types.Registration;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Opens the pipelines beside the first, and keeps trying those that it cannot open. A source's key
@@ -59,6 +61,14 @@ final class AdditionalSources implements AutoCloseable {
   /** Whether the source has a pipeline here, even one that cannot be opened. */
   boolean has(String source) {
     return pipelines.containsKey(source) || incomplete.contains(source);
+  }
+
+  /** The keys of all that it {@link #has}, in order. */
+  List<String> keys() {
+    return Stream.concat(pipelines.keySet().stream(), incomplete.stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Opens those that there are by now: another process may have added one to a shared database. */

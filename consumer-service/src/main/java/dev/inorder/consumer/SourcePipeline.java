@@ -147,6 +147,13 @@ final class SourcePipeline implements AutoCloseable {
     var _ = shared.subscriptions.thenRun(deleting::start);
   }
 
+  /** Whether it belongs to no source and has never accepted an event. */
+  boolean isUnused() {
+    return origin.source().isEmpty()
+        && !origin.hasAnonymousEvents()
+        && overview.totals().accepted() == 0;
+  }
+
   private Deletions deletions() {
     var identity = database.identity();
     return new SqlDeletions(

@@ -145,6 +145,11 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
     return first;
   }
 
+  /** What {@code ?source=} calls the sources beside the first, usable or not. */
+  List<String> additionalKeys() {
+    return others.keys();
+  }
+
   /** Notes that a request to a pipeline has failed in its database. */
   void failed(SourcePipeline pipeline, SqlFailure cause) {
     additionalSource(pipeline.queue)
@@ -187,10 +192,11 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
     return faults.current();
   }
 
-  /** The usable sources, then the others. */
+  /** The usable sources, then the others. An unused first pipeline is listed only if alone. */
   List<SourceRoutes.Listed> listed() {
     var usable =
         each(pipeline -> SourceRoutes.Listed.of(additionalSource(pipeline.queue), pipeline.origin))
+            .skip(!additionalKeys().isEmpty() && first.isUnused() ? 1 : 0)
             .toList();
     var causes = unusable();
     return Stream.concat(

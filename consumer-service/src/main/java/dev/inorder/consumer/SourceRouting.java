@@ -45,7 +45,23 @@ record SourceRouting(SourcePipelines pipelines) {
     return routes
         .apply(pipelines.first())
         .get(at)
-        .with(SOURCE, request -> answer(request, pipeline -> routes.apply(pipeline).get(at)));
+        .with(SOURCE, request -> dispatch(request, pipeline -> routes.apply(pipeline).get(at)));
+  }
+
+  private Response dispatch(Request request, Function<SourcePipeline, Route> route)
+      throws InterruptedException {
+    var first = route.apply(pipelines.first());
+    if (request.query().containsKey(SOURCE) || OmittedSource.isRelays(first, request)) {
+      return answer(request, route);
+    }
+    var others = pipelines.additionalKeys();
+    if (others.isEmpty()) {
+      return answer(request, route);
+    }
+    var omitted =
+        new OmittedSource(
+            others, () -> answer(request, route), key -> answer(request.with(SOURCE, key), route));
+    return pipelines.first().isUnused() ? omitted.fromOthers(first, request) : omitted.fromFirst();
   }
 
   /**

@@ -82,7 +82,7 @@ export async function ownSource() {
 
 /**
  * Names the chosen upstream, or else the producer's source, in a consumer's path, which would
- * otherwise mean its first source.
+ * otherwise mean its default source.
  */
 export async function withOwnSource(path) {
   if (!PER_SOURCE.test(path) || /[?&]source=/.test(path)) return path;

@@ -20,7 +20,9 @@ export async function subscriptions() {
   const all = await list();
   if (all.length === 0) return { items: [], actions: [] };
   const [{ sources }, id] = await Promise.all([get('api/consumer/sources'), ownSource()]);
-  const names = sources.map(({ name, source }) => name ?? source);
+  const listed = sources.map(({ name, source }) => name ?? source);
+  // Beside upstreams, the first source is listed only once it is in use.
+  const names = sources[0].name ? [undefined, ...listed] : listed;
   // An unnamed first source may be any producer's. With null, no source is known to be ours.
   const isFirst = id ? !names[0] && !names.includes(id) : names.length === 1;
   const own = !hasRelay() ? null : isFirst ? names[0] : (id ?? null);
@@ -29,7 +31,7 @@ export async function subscriptions() {
     items: all,
     actions: read().source ? [] : await operatorActions(names, own),
     own,
-    failing: chosen && { name: chosen.name, items: await failingFlows(chosen, names) },
+    failing: chosen && { name: chosen.name, items: await failingFlows(chosen, listed) },
   };
 }
 

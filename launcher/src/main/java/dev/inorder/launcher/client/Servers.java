@@ -193,7 +193,10 @@ public final class Servers {
    * The same for a command on the producer's own events, which no other upstream may stand in for.
    */
   public Optional<String> relayedSource() {
-    return ofProducer(sources().stream().map(Source::id).toList());
+    var sources = sources();
+    return Source.anyNamed(sources)
+        ? Optional.of(producerSource())
+        : ofProducer(sources.stream().map(Source::id).toList());
   }
 
   /** A node's own feed is one upstream among the others, unless the producer was named. */

@@ -100,7 +100,10 @@ public @Command(
 
   private Optional<JsonNode> consumerTypes() {
     try {
-      return Optional.of(servers.consumer().get(TYPES));
+      // Without a source, a consumer that has no types of its own shows those of its upstream.
+      boolean hasUpstream = servers.sources().stream().anyMatch(each -> each.name().isPresent());
+      var own = hasUpstream ? servers.relayedSource() : Optional.empty();
+      return Optional.of(servers.consumer().get(TYPES.with("source", own)));
     } catch (CommandFailed e) {
       output.warn(String.valueOf(e.getMessage()));
       return Optional.empty();

@@ -52,6 +52,16 @@ public final class Request {
     return new Request(template, context, body, other);
   }
 
+  /** The same request, with its roles, and with one more parameter. */
+  public Request with(String parameter, String value) {
+    var all = new HashMap<>(query);
+    all.put(parameter, value);
+    var extended = withQuery(Map.copyOf(all));
+    extended.read = read;
+    extended.grants = grants;
+    return extended;
+  }
+
   /** The part of the path that the route names so, decoded. */
   public String path(String name) {
     // Javalin's own decoding would turn an encoded "%2B" into a plus sign.
