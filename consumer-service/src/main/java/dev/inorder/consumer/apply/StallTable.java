@@ -24,6 +24,8 @@ import java.util.Optional;
 public final class StallTable {
   private static final String FIND =
       "SELECT position, flow_id, seq, event_id, reason, since FROM stall WHERE flow_id = ?";
+  private static final String FIND_ALL =
+      "SELECT position, flow_id, seq, event_id, reason, since FROM stall WHERE flow_id IN (?)";
   private static final String LIST =
       """
       SELECT position, flow_id, seq, event_id, reason, since FROM stall
@@ -56,6 +58,10 @@ public final class StallTable {
 
   public static Optional<Stall> find(Snapshot view, FlowId flow) {
     return view.find(FIND, StallTable::stall, flow.value());
+  }
+
+  public static List<Stall> findAll(Snapshot view, List<FlowId> flows) {
+    return view.list(FIND_ALL, StallTable::stall, flows.stream().map(FlowId::value).toList());
   }
 
   public static List<Stall> list(Snapshot view, long after, int limit) {

@@ -7,6 +7,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.BehindFlow;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -18,9 +19,13 @@ public interface Feed extends AutoCloseable {
   /**
    * Fetches one page.
    *
+   * @return empty if the request was too large, and {@link #capacity} is now lower
    * @throws dev.inorder.peer.PeerFailed with the cause and the remedy
    */
-  Page fetch(Fetch request) throws InterruptedException;
+  Optional<Page> fetch(Fetch request) throws InterruptedException;
+
+  /** The bytes that a request may have in addition to these. */
+  int capacity(Fetch bare);
 
   /** Ends a fetch that is waiting. */
   @Override
@@ -34,9 +39,49 @@ public interface Feed extends AutoCloseable {
    */
   record Fetch(
       UpstreamInbox.State state,
+      Report report,
       List<Parked> flows,
       Collection<String> definitions,
-      Duration longestWait) {}
+      Duration longestWait) {
+    Fetch waiting(Duration longest) {
+      return new Fetch(state, report, flows, definitions, longest);
+    }
+
+    /** Whether a request could be smaller, and still fetch events. */
+    boolean canShrink() {
+      return !report.behind.isEmpty()
+          || report.part.isPresent()
+          || flows.size() > 1
+          || !state.actions().isEmpty();
+    }
+  }
+
+  /** The flows that are behind the cursor, and whether those are all. */
+  record Report(
+      List<BehindFlow> behind, boolean isComplete, long stalledFlows, Optional<Part> part) {}
+
+  /**
+   * Says that an incomplete report lists every flow that is behind in a range of IDs.
+   *
+   * @param receipt of the last part that the producer recorded
+   * @param hasAllNew whether it also lists every flow that is behind and has had an event since
+   *     then
+   * @param settled flows outside the range that are not behind
+   */
+  record Part(
+      Optional<FlowId> after,
+      Optional<FlowId> through,
+      Optional<String> receipt,
+      boolean hasAllNew,
+      List<FlowId> settled) {}
+
+  /**
+   * Says that the producer has recorded a part. An older producer sends none.
+   *
+   * @param isCurrent whether the progress that it knows has reached the cursor
+   * @param needsNewRound whether it lacks an earlier part
+   */
+  record Receipt(String text, boolean isCurrent, boolean needsNewRound) {}
 
   /**
    * What a fetch returned.
@@ -53,7 +98,8 @@ public interface Feed extends AutoCloseable {
       boolean hasForgotten,
       List<Definition> definitions,
       List<Entry> entries,
-      Map<FlowId, Long> ends) {}
+      Map<FlowId, Long> ends,
+      Optional<Receipt> receipt) {}
 
   /** A flow type as the producer stores it. */
   record Definition(String type, String digest, String json) {}

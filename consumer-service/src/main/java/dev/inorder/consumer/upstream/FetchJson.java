@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.toMap;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.consumer.recovery.OperatorActions;
+import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
@@ -39,29 +41,48 @@ final class FetchJson {
     body.put("wait_ms", request.longestWait().toMillis());
     upstream.types().forEach(body.putArray("types")::add);
     request.definitions().forEach(body.putArray("definitions")::add);
-    var flows = body.putArray("flows");
-    request
-        .flows()
-        .forEach(parked ->
-            flows
-                .addObject()
-                .put("flow_id", parked.flow().value())
-                .put("after_seq", parked.seq() - 1));
-    var report = state.report();
+    body.putArray("flows").addAll(request.flows().stream().map(FetchJson::bySeq).toList());
+    var report = request.report();
     body.put("complete", report.isComplete()).put("stalled_flows", report.stalledFlows());
     report.behind().stream().map(BehindFlowJson::reported).forEach(body.putArray("behind")::add);
-    var decisions = body.putArray("decisions");
-    for (var action : state.actions()) {
-      var target = action.target().orElseThrow();
-      decisions
-          .addObject()
-          .put("act", action.what().word())
-          .put("flow_id", action.flow().orElseThrow().value())
-          .put("seq", target.seq())
-          .put("digest", target.digest().value())
-          .put("actor", action.by().actor())
-          .put("reason", action.by().reason());
-    }
+    report.part().ifPresent(part -> body.set("part", part(part)));
+    body.putArray("decisions").addAll(state.actions().stream().map(FetchJson::decision).toList());
+    return body;
+  }
+
+  static ObjectNode flow(FlowId flow) {
+    return ConsumerJson.object().put("flow_id", flow.value());
+  }
+
+  static ObjectNode bySeq(Parked parked) {
+    return flow(parked.flow()).put("after_seq", parked.seq() - 1);
+  }
+
+  static ObjectNode decision(OperatorActions.Action action) {
+    var target = action.target().orElseThrow();
+    return flow(action.flow().orElseThrow())
+        .put("act", action.what().word())
+        .put("seq", target.seq())
+        .put("digest", target.digest().value())
+        .put("actor", action.by().actor())
+        .put("reason", action.by().reason());
+  }
+
+  /** The bytes of an object, with the comma after it. */
+  static int bytes(ObjectNode object) {
+    return object.toString().getBytes(UTF_8).length + 1;
+  }
+
+  static int detailBytes(String detail) {
+    return bytes(ConsumerJson.object().put("detail", detail));
+  }
+
+  private static ObjectNode part(Feed.Part part) {
+    var body = ConsumerJson.object().put("all_new", part.hasAllNew());
+    part.after().ifPresent(flow -> body.put("after", flow.value()));
+    part.through().ifPresent(flow -> body.put("through", flow.value()));
+    part.receipt().ifPresent(receipt -> body.put("receipt", receipt));
+    body.putArray("settled").addAll(part.settled().stream().map(FetchJson::flow).toList());
     return body;
   }
 
@@ -98,7 +119,18 @@ final class FetchJson {
         hasForgotten.orElseThrow(),
         definitions,
         entries,
-        ends.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max)));
+        ends.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max)),
+        fields.has("part")
+            ? fields.value("part").map(Fields::ofAnswer).flatMap(FetchJson::receipt)
+            : Optional.empty());
+  }
+
+  private static Optional<Feed.Receipt> receipt(Fields fields) {
+    return JsonRequests.text(
+            fields, "receipt", "must be a receipt", text -> text.matches("[!-~]{1,200}"))
+        .map(text ->
+            new Feed.Receipt(
+                text, fields.flag("current").orElse(true), fields.flag("restart").orElse(false)));
   }
 
   private static Optional<Feed.Definition> definition(Fields fields) {

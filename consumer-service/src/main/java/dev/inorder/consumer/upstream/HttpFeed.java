@@ -10,14 +10,17 @@ import dev.inorder.peer.ServiceClient;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 
 /** Fetches over HTTP, or from the producer in the same process. */
 public final class HttpFeed implements Feed {
-  /** Beyond the long poll, for the producer to respond. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  /** What a service or a proxy responds when a transfer took too long. */
+  private static final Set<Integer> TIMED_OUT = Set.of(408, 502, 504);
 
+  private final FetchSizes sizes = new FetchSizes();
   private final Caller caller;
   private final Optional<ServiceClient> client;
   private final HttpOwnFeed own;
@@ -45,17 +48,43 @@ public final class HttpFeed implements Feed {
   }
 
   @Override
-  public Page fetch(Fetch request) throws InterruptedException {
-    var body = FetchJson.write(caller, request).toString();
-    var reply =
-        client.isPresent()
-            ? client
-                .get()
-                .post(
-                    "readers/" + caller.reader + "/fetch",
-                    body,
-                    request.longestWait().plus(TIMEOUT))
-            : fetchOwn(body);
+  public int capacity(Fetch bare) {
+    return sizes.capacity(FetchJson.bytes(FetchJson.write(caller, bare)), System.nanoTime());
+  }
+
+  @Override
+  public Optional<Page> fetch(Fetch request) throws InterruptedException {
+    var body = FetchJson.write(caller, request).put("max", sizes.events()).toString();
+    int sent = body.getBytes(UTF_8).length;
+    long waitedUntil = System.nanoTime() + request.longestWait().toNanos();
+    Supplier<Duration> took = () -> Duration.ofNanos(System.nanoTime() - waitedUntil);
+    Reply reply;
+    try {
+      reply = post(body, request.longestWait().plus(sizes.silence()));
+    } catch (PeerFailed e) {
+      sizes.failed(sent, took.get());
+      throw e;
+    }
+    if (reply.isTooLarge() && request.canShrink()) {
+      sizes.tooLarge(sent, System.nanoTime());
+      return Optional.empty();
+    }
+    if (TIMED_OUT.contains(reply.status())) {
+      sizes.failed(sent, took.get());
+    }
+    var page = page(reply, request);
+    sizes.served(
+        new FetchSizes.Transfer(sent, reply.text().length(), page.entries().size(), took.get()));
+    return Optional.of(page);
+  }
+
+  private Reply post(String body, Duration silence) throws InterruptedException {
+    return client.isPresent()
+        ? client.get().postWhileMoving("readers/" + caller.reader + "/fetch", body, silence)
+        : fetchOwn(body);
+  }
+
+  private Page page(Reply reply, Fetch request) {
     if (reply.status() != 200) {
       throw new PeerFailed(reply.failed("from " + where()).getMessage() + remedy(reply, request));
     }
@@ -119,6 +148,7 @@ public final class HttpFeed implements Feed {
               .formatted(caller.reader);
       case 404, 405 ->
           ". The URL must be that of the producer's port, and the producer must be new enough to have a feed";
+      case 413 -> ". The request cannot be made smaller; let the proxy allow bodies of 256 KiB";
       default -> "";
     };
   }

@@ -47,6 +47,7 @@ public final class Puller implements AutoCloseable {
   private final InstantSource clock;
   private final Consumer<UpstreamEvent> events;
   private final Map<String, String> definitions = new HashMap<>();
+  private final Reporter reporter = new Reporter();
   private final Loop loop;
   private volatile UpstreamInbox.Contact contact = UpstreamInbox.Contact.NONE;
   private volatile boolean isClosed;
@@ -155,8 +156,13 @@ public final class Puller implements AutoCloseable {
     if (!hold(inbox, longest)) {
       return STANDBY;
     }
-    var request = request(inbox.state(), longest);
-    var page = feed.fetch(request);
+    var request = request(inbox.state(reporter.scope()), longest);
+    var fetched = feed.fetch(request);
+    if (fetched.isEmpty()) {
+      return Duration.ZERO;
+    }
+    var page = fetched.get();
+    reporter.served(request, page);
     var state = request.state();
     if (state.source().isEmpty()) {
       into.requireOnly(page.source());
@@ -188,20 +194,24 @@ public final class Puller implements AutoCloseable {
     if (state.version() != version) {
       // The database may have been restored to a state without them.
       definitions.clear();
+      reporter.interrupt();
       version = state.version();
     }
     wasBySeq = !wasBySeq && !state.due().isEmpty();
+    var request =
+        reporter.request(
+            state,
+            wasBySeq ? state.due() : List.of(),
+            List.copyOf(definitions.values()),
+            feed::capacity);
     boolean isUrgent =
         !state.due().isEmpty()
-            || !state.actions().isEmpty()
+            || !request.state().actions().isEmpty()
+            || reporter.isUrgent()
             || contact.at().isEmpty()
             || contact.failure().isPresent();
-    boolean isBehind = !state.report().behind().isEmpty() || !state.report().isComplete();
-    return new Feed.Fetch(
-        state,
-        wasBySeq ? state.due() : List.of(),
-        List.copyOf(definitions.values()),
-        isUrgent ? Duration.ZERO : isBehind ? BEHIND_WAIT : longest);
+    boolean isBehind = !state.report().behind().isEmpty() || !state.report().isWhole();
+    return request.waiting(isUrgent ? Duration.ZERO : isBehind ? BEHIND_WAIT : longest);
   }
 
   private void keep(Target into, Feed.Fetch request, Feed.Page page) throws InterruptedException {

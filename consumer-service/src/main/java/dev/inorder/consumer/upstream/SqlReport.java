@@ -14,10 +14,12 @@ import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.storage.Snapshot;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Lists the flows that are behind the cursor, which lets the producer derive every flow's progress.
@@ -34,24 +36,30 @@ final class SqlReport {
   /**
    * Reads the report.
    *
-   * @param parked the first parked flows, one more than the limit if there are so many
+   * @param parked the first parked flows of the scope's range, one more than the limit if there are
+   *     so many
    */
-  static UpstreamInbox.Report of(Snapshot view, List<Parked> parked, List<Unhandled> unhandled) {
-    Map<FlowId, BehindFlow> behind = new LinkedHashMap<>();
-    var unapplied = SqlUnappliedEvents.flowsToApply(view, Optional.empty(), LIMIT + 1);
-    if (!unapplied.isEmpty()) {
-      var projections = ProjectionTable.findAll(view, unapplied);
-      StallTable.list(view, 0, LIMIT + 1).forEach(stall -> behind.put(stall.flowId(), of(stall)));
-      unapplied.forEach(flow ->
-          behind.computeIfAbsent(
-              flow, _ -> applying(projections.getOrDefault(flow, Projection.unknown(flow)))));
-    }
-    parked.forEach(flow -> behind.merge(flow.flow(), of(flow), SqlReport::both));
-    boolean isComplete = behind.size() <= LIMIT;
+  static UpstreamInbox.Report of(
+      Snapshot view, UpstreamInbox.Scope scope, List<Parked> parked, List<Unhandled> unhandled) {
+    var after = scope.after();
+    var behind = find(view, SqlUnappliedEvents.flowsToApply(view, after, LIMIT + 1), parked);
+    Optional<FlowId> through =
+        behind.size() > LIMIT
+            ? behind.keySet().stream().sorted().skip(LIMIT - 1).findFirst()
+            : Optional.empty();
+    boolean isWhole = after.isEmpty() && through.isEmpty();
     long stalled =
-        isComplete
+        isWhole
             ? behind.values().stream().filter(BehindFlow::isStalled).count()
             : view.one(STALLED, row -> row.integer(1));
+    if (!isWhole && !scope.named().isEmpty()) {
+      var flows = List.copyOf(scope.named());
+      behind.putAll(
+          find(
+              view,
+              SqlUnappliedEvents.among(view, flows).get(),
+              ParkedTable.findAll(view, flows).values()));
+    }
     for (var event : unhandled) {
       var known = behind.get(event.flow());
       if (known == null || !known.isStalled()) {
@@ -59,12 +67,27 @@ final class SqlReport {
         stalled++;
       }
     }
-    // An unhandled flow bounds no ledger, so those at the end can be left out.
-    var listed =
-        isComplete
-            ? behind.values().stream()
-            : behind.values().stream().filter(BehindFlow::isStalled);
-    return new UpstreamInbox.Report(listed.limit(LIMIT).toList(), isComplete, stalled);
+    var inRange =
+        behind.values().stream()
+            .filter(flow -> after.filter(id -> flow.flow().compareTo(id) <= 0).isEmpty())
+            .filter(flow -> through.filter(id -> flow.flow().compareTo(id) > 0).isEmpty())
+            .toList();
+    behind.keySet().retainAll(Set.copyOf(scope.named()));
+    return new UpstreamInbox.Report(after, through, inRange, behind, stalled);
+  }
+
+  private static Map<FlowId, BehindFlow> find(
+      Snapshot view, List<FlowId> unapplied, Collection<Parked> parked) {
+    Map<FlowId, BehindFlow> behind = new LinkedHashMap<>();
+    if (!unapplied.isEmpty()) {
+      StallTable.findAll(view, unapplied).forEach(stall -> behind.put(stall.flowId(), of(stall)));
+      var moving = unapplied.stream().filter(flow -> !behind.containsKey(flow)).toList();
+      var projections = ProjectionTable.findAll(view, moving);
+      moving.forEach(flow ->
+          behind.put(flow, applying(projections.getOrDefault(flow, Projection.unknown(flow)))));
+    }
+    parked.forEach(flow -> behind.merge(flow.flow(), of(flow), SqlReport::both));
+    return behind;
   }
 
   /** The first stall is shown, and the lower bounds count. */

@@ -131,13 +131,13 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
   }
 
   @Override
-  public State state() {
+  public State state(Scope scope) {
     var known = next.filter(_ -> System.nanoTime() - readAt < STATE_TRUSTED.toNanos());
     next = Optional.empty();
-    return known.orElseGet(this::readState);
+    return known.orElseGet(() -> readState(scope));
   }
 
-  private State readState() {
+  private State readState(Scope scope) {
     readAt = System.nanoTime();
     var notHandled = unhandled.get();
     return database.read(view -> {
@@ -145,7 +145,7 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
       var now = clock.instant();
       var parked =
           own.hasParked
-              ? ParkedTable.list(view, Optional.empty(), FeedLimits.REPORTED_FLOWS + 1)
+              ? ParkedTable.list(view, scope.after(), FeedLimits.REPORTED_FLOWS + 1)
               : List.<Parked>of();
       return new State(
           identity,
@@ -154,7 +154,7 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
           own.from,
           own.cursor,
           own.version,
-          SqlReport.of(view, parked, notHandled),
+          SqlReport.of(view, scope, parked, notHandled),
           own.lastAction > own.reported
               ? OperatorActionTable.onEvents(view, own.reported + 1, FeedLimits.DECISIONS)
               : List.of(),

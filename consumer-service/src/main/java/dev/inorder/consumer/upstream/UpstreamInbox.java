@@ -9,10 +9,12 @@ import dev.inorder.consumer.subscription.queue.SourceQueue;
 import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.BehindFlow;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import java.util.Set;
 /** The inbox of one upstream, as one store keeps it. Each method is one whole transaction. */
 public interface UpstreamInbox {
   /** What the next fetch starts from. */
-  State state();
+  State state(Scope scope);
 
   /**
    * Stores a page's events together with its cursor, or nothing if another process or an operator
@@ -60,10 +62,14 @@ public interface UpstreamInbox {
       Report report,
       List<OperatorActions.Action> actions,
       List<Parked> due) {
+    State with(List<OperatorActions.Action> fewer) {
+      return new State(consumer, place, source, from, cursor, version, report, fewer, due);
+    }
+
     /** The state after a page that was wholly applied; empty if it could differ in more. */
     Optional<State> movedTo(String next) {
       boolean isPlain =
-          from.isPresent() && report.isComplete && report.behind.isEmpty() && actions.isEmpty();
+          from.isPresent() && report.isWhole() && report.behind.isEmpty() && actions.isEmpty();
       return isPlain
           ? Optional.of(
               new State(consumer, place, source, from, next, version + 1, report, actions, due))
@@ -71,8 +77,26 @@ public interface UpstreamInbox {
     }
   }
 
-  /** The flows that are behind the cursor, and whether those are all. */
-  record Report(List<BehindFlow> behind, boolean isComplete, long stalledFlows) {}
+  /** The flows to report on: as many as fit after an ID, and some others by name. */
+  record Scope(Optional<FlowId> after, Collection<FlowId> named) {}
+
+  /**
+   * The flows of a scope that are behind the cursor.
+   *
+   * @param through the end of the range of IDs; empty if it has none
+   * @param behind all in the range, those that are merely unhandled last
+   * @param named those among the flows that the scope names
+   */
+  record Report(
+      Optional<FlowId> after,
+      Optional<FlowId> through,
+      List<BehindFlow> behind,
+      Map<FlowId, BehindFlow> named,
+      long stalledFlows) {
+    boolean isWhole() {
+      return after.isEmpty() && through.isEmpty();
+    }
+  }
 
   /** What became of a page's events, and the flows that are parked for a new reason. */
   record Kept(

@@ -43,6 +43,16 @@ public record BehindFlow(
         flow, seq, accepted, applied, cause, reason, event, Optional.of(other), since);
   }
 
+  public BehindFlow withoutDetail() {
+    return new BehindFlow(
+        flow, seq, accepted, applied, cause, reason, event, Optional.empty(), since);
+  }
+
+  /** False for a flow that is merely unhandled. Progress is right without it. */
+  public boolean boundsProgress() {
+    return applied != UNBOUNDED;
+  }
+
   public boolean isStalled() {
     return cause != Cause.APPLYING;
   }

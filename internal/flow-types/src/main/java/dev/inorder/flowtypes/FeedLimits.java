@@ -15,7 +15,10 @@ public final class FeedLimits {
   /** Flows that one request fetches by seq. */
   public static final int FLOWS_BY_SEQ = 100;
 
-  /** Flows that a reader reports as behind. */
+  /** Bytes that a reader puts into one fetch, a little less than proxies must allow. */
+  public static final int REQUEST_BYTES = 250_000;
+
+  /** Flows that a reader reports as behind in one fetch. */
   public static final int REPORTED_FLOWS = 500;
 
   /** Voids and acknowledgements in one request. */

@@ -110,6 +110,19 @@ public final class ServiceClient implements AutoCloseable {
   }
 
   /**
+   * Posts JSON over a link that may be slow. The call goes on for as long as bytes move, up to ten
+   * minutes.
+   *
+   * @throws PeerFailed if nothing was sent or received for so long
+   */
+  public Reply postWhileMoving(String path, String json, Duration silence) {
+    var request = new Request.Builder().url(base + path).post(new OneShot(json.getBytes(UTF_8)));
+    authorization.get().ifPresent(shown -> request.header("Authorization", shown));
+    var moving = client.newBuilder().readTimeout(silence).writeTimeout(silence).build();
+    return send(moving.newCall(request.build()), Duration.ofMinutes(10));
+  }
+
+  /**
    * Sends JSON by any method and reads the answer to its end.
    *
    * @throws PeerFailed if none came in time

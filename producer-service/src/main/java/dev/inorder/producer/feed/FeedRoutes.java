@@ -83,8 +83,15 @@ public record FeedRoutes(Fetching fetching) {
                   "The producer was restored",
                   "the producer was restored to an older state and serves no reader until you run ./inorder resume there")
               .answer();
-      case FetchOutcome.Served(var page, boolean isRewound) ->
-          Response.json(200, json(page).put("rewound", isRewound));
+      case FetchOutcome.Served(var page, boolean isRewound, var receipt) -> {
+        var body = json(page).put("rewound", isRewound);
+        receipt.ifPresent(each ->
+            body.putObject("part")
+                .put("receipt", each.text())
+                .put("current", each.isCurrent())
+                .put("restart", each.needsNewRound()));
+        yield Response.json(200, body);
+      }
     };
   }
 

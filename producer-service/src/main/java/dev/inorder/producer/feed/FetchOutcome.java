@@ -2,6 +2,8 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.event.SourceId;
 import dev.inorder.producer.reader.Reader;
+import dev.inorder.producer.reader.Receipt;
+import java.util.Optional;
 
 /** The response to a fetch, in the order of the checks. */
 sealed interface FetchOutcome {
@@ -18,6 +20,11 @@ sealed interface FetchOutcome {
 
   record Restored() implements FetchOutcome {}
 
-  /** A page, and whether it begins before the cursor that was given. */
-  record Served(Page page, boolean isRewound) implements FetchOutcome {}
+  /**
+   * A page.
+   *
+   * @param isRewound whether it begins before the cursor that was given
+   * @param receipt present if the report was a part
+   */
+  record Served(Page page, boolean isRewound, Optional<Receipt> receipt) implements FetchOutcome {}
 }

@@ -14,6 +14,7 @@ import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.producer.reader.ReaderReport;
+import dev.inorder.producer.reader.Receipt;
 import dev.inorder.types.FlowType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,7 +129,24 @@ final class FetchRequests {
         JsonRequests.objects(fields, "behind", FeedLimits.REPORTED_FLOWS, BehindFlowJson::read),
         fields.has("complete") && fields.flag("complete").orElse(false),
         whole("stalled_flows", 0, Integer.MAX_VALUE).orElse(0),
-        JsonRequests.objects(fields, "decisions", FeedLimits.DECISIONS, FetchRequests::decision));
+        JsonRequests.objects(fields, "decisions", FeedLimits.DECISIONS, FetchRequests::decision),
+        fields.has("part") ? fields.value("part").map(this::part) : Optional.empty());
+  }
+
+  /** A receipt that cannot be read counts as none, so that the reader begins a new round. */
+  private ReaderReport.Part part(Json value) {
+    var each = Fields.ofAnswer(value);
+    var part =
+        new ReaderReport.Part(
+            each.has("after") ? each.flowId("after") : Optional.empty(),
+            each.has("through") ? each.flowId("through") : Optional.empty(),
+            JsonRequests.optionalText(each, "receipt", "must be a receipt", _ -> true)
+                .flatMap(Receipt::parse),
+            each.has("all_new") && each.flag("all_new").orElse(false),
+            JsonRequests.objects(
+                each, "settled", FeedLimits.REPORTED_FLOWS, flow -> flow.flowId("flow_id")));
+    each.faults().forEach(fault -> fields.fault(fault.within("/part")));
+    return part;
   }
 
   private static Optional<ReaderReport.Decision> decision(Fields each) {

@@ -4,6 +4,7 @@ import dev.inorder.event.SourceId;
 import dev.inorder.producer.progress.Watches;
 import dev.inorder.producer.reader.Reader;
 import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.reader.Receipt;
 import dev.inorder.producer.recovery.Recovery;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -124,16 +125,15 @@ public record Fetching(
             request.filter(),
             request.caller().url(),
             after,
+            place.status() == Feed.Status.HELD && !isWidened,
             place.anchor(),
             request.report(),
             clock.instant());
     var delay = delay(reader, contact);
     long recordAt = System.nanoTime() + delay.toNanos();
-    if (!delay.isPositive()) {
-      record(contact);
-    }
+    var receipt = delay.isPositive() ? Optional.<Receipt>empty() : record(contact);
     if (place.idle().isPresent() && !await(seen, request.longestWait(), delay, contact)) {
-      return new FetchOutcome.Served(place.idle().get(), false);
+      return new FetchOutcome.Served(place.idle().get(), false, receipt);
     }
     long seenBeforeRead = head.seen();
     var read = feed.read(request, place, reader, after);
@@ -141,7 +141,7 @@ public record Fetching(
     if (System.nanoTime() - recordAt < 0) {
       sequels.remember(request, read, seenBeforeRead);
     }
-    return new FetchOutcome.Served(read.page(), place.isAhead() || isWidened);
+    return new FetchOutcome.Served(read.page(), place.isAhead() || isWidened, receipt);
   }
 
   /**
@@ -162,7 +162,7 @@ public record Fetching(
     if (head.await(seen, delay)) {
       return true;
     }
-    record(contact);
+    var _ = record(contact);
     return head.await(seen, longest.minus(delay));
   }
 
@@ -173,15 +173,18 @@ public record Fetching(
         contact.fetched() < progress.fetched()
             || !contact.filter().equals(reader.filter())
             || !contact.report().decisions().isEmpty()
+            || contact.report().part().isPresent()
             || contact.report().stalledFlows() != progress.stalledFlows()
             || (watches.flows() > 0 && contact.fetched() != progress.proven());
     var left = REPORT_INTERVAL.minus(Duration.between(progress.seenAt(), contact.at()));
     return isUrgent || left.compareTo(REPORT_INTERVAL) > 0 ? Duration.ZERO : left;
   }
 
-  private void record(Readers.Contact contact) {
-    if (readers.record(contact)) {
+  private Optional<Receipt> record(Readers.Contact contact) {
+    var recorded = readers.record(contact);
+    if (recorded.hasChanged()) {
       watches.allChanged();
     }
+    return recorded.receipt();
   }
 }

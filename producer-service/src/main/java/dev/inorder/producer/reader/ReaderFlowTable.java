@@ -2,13 +2,16 @@ package dev.inorder.producer.reader;
 
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Limits;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The tables {@code reader_flow} and {@code reader_decision}. */
 final class ReaderFlowTable {
@@ -16,6 +19,20 @@ final class ReaderFlowTable {
       "SELECT flow_id, seq, accepted, applied, cause, reason, event_id, detail, since, reader FROM reader_flow";
 
   private static final String OF_READER = SELECT + " WHERE reader = ?";
+
+  /** The expression keeps the planner on the primary key, where a range of IDs is contiguous. */
+  private static final String RANGE = " WHERE reader || '' = ? AND flow_id > ? AND flow_id <= ?";
+
+  private static final String IN_RANGE = SELECT + RANGE + " ORDER BY flow_id LIMIT ?";
+  private static final String REMOVE_RANGE = "DELETE FROM reader_flow" + RANGE;
+  private static final String REMOVE_ALL = "DELETE FROM reader_flow WHERE reader = ?";
+  private static final String AMONG = SELECT + " WHERE flow_id IN (?) AND reader || '' = ?";
+  private static final String KNOWN = "SELECT flow_id FROM flow WHERE flow_id IN (?)";
+
+  /** No flow ID sorts after this text. */
+  private static final String END =
+      Character.toString(Character.MAX_CODE_POINT).repeat(Limits.TYPED_IDENTIFIER_CHARACTERS);
+
   private static final String OF_FLOW = SELECT + " WHERE flow_id = ?";
   private static final String STALLED =
       OF_READER + " AND cause <> 'applying' ORDER BY since, flow_id LIMIT ?";
@@ -27,7 +44,7 @@ final class ReaderFlowTable {
       """;
 
   private static final String REMOVE =
-      "DELETE FROM reader_flow WHERE flow_id IN (?) AND reader = ?";
+      "DELETE FROM reader_flow WHERE flow_id IN (?) AND reader || '' = ?";
 
   /** A reader can decide only on events that exist, which bounds the table. */
   private static final String DECIDE =
@@ -48,8 +65,34 @@ final class ReaderFlowTable {
 
   record Decided(String reader, String act, long seq) {}
 
-  static Map<FlowId, BehindFlow> ofReader(Snapshot view, String reader) {
-    return view.map(OF_READER, row -> new FlowId(row.text(1)), ReaderFlowTable::behind, reader);
+  static Map<FlowId, BehindFlow> ofReader(Snapshot view, String reader, int limit) {
+    return byFlow(view, OF_READER + " LIMIT ?", reader, limit);
+  }
+
+  static Map<FlowId, BehindFlow> inRange(
+      Snapshot view, String reader, ReaderReport.Part part, int limit) {
+    return byFlow(view, IN_RANGE, reader, after(part), through(part), limit);
+  }
+
+  static Map<FlowId, BehindFlow> among(Snapshot view, String reader, List<FlowId> flows) {
+    return flows.isEmpty() ? Map.of() : byFlow(view, AMONG, ids(flows), reader);
+  }
+
+  /** Those of the flows that the producer does not have. */
+  static Set<FlowId> unknown(Snapshot view, List<FlowId> flows) {
+    var unknown = new HashSet<>(flows);
+    if (!flows.isEmpty()) {
+      view.list(KNOWN, row -> new FlowId(row.text(1)), ids(flows)).forEach(unknown::remove);
+    }
+    return unknown;
+  }
+
+  static void removeRange(Transaction tx, String reader, ReaderReport.Part part) {
+    tx.change(REMOVE_RANGE, reader, after(part), through(part));
+  }
+
+  static void removeAll(Transaction tx, String reader) {
+    tx.change(REMOVE_ALL, reader);
   }
 
   /** By reader. */
@@ -107,13 +150,29 @@ final class ReaderFlowTable {
 
   /** Only the voids are kept: a new inbox has no events of its own that could conflict. */
   static void forget(Transaction tx, String reader) {
-    replace(tx, reader, ofReader(tx, reader), Map.of());
+    removeAll(tx, reader);
     tx.defer(FORGET, reader);
   }
 
   static List<Decided> decisions(Snapshot view, FlowId flow) {
     return view.list(
         DECISIONS, row -> new Decided(row.text(1), row.text(2), row.integer(3)), flow.value());
+  }
+
+  private static Map<FlowId, BehindFlow> byFlow(Snapshot view, String sql, Object... values) {
+    return view.map(sql, row -> new FlowId(row.text(1)), ReaderFlowTable::behind, values);
+  }
+
+  private static List<String> ids(List<FlowId> flows) {
+    return flows.stream().map(FlowId::value).toList();
+  }
+
+  private static String after(ReaderReport.Part part) {
+    return part.after().map(FlowId::value).orElse("");
+  }
+
+  private static String through(ReaderReport.Part part) {
+    return part.through().map(FlowId::value).orElse(END);
   }
 
   private static BehindFlow behind(Row row) {

@@ -56,15 +56,15 @@ public final class ReaderTable {
         reader.start().at().toEpochMilli());
   }
 
-  static void move(Transaction tx, Readers.Contact contact, long proven) {
+  static void move(Transaction tx, Readers.Contact contact, Reader.Progress progress) {
     tx.defer(
         MOVE,
         contact.filter().toString(),
         contact.url(),
-        contact.fetched(),
-        proven,
-        contact.report().stalledFlows(),
-        contact.at().toEpochMilli(),
+        progress.fetched(),
+        progress.proven(),
+        progress.stalledFlows(),
+        progress.seenAt().toEpochMilli(),
         contact.name());
   }
 

@@ -18,8 +18,7 @@ public interface Readers {
   /** Returns the reader of that name, which may be an earlier one; empty if there are too many. */
   Optional<Reader> create(Reader reader, Point anchor);
 
-  /** Returns whether the progress of any flow may have changed. */
-  boolean record(Contact contact);
+  Recorded record(Contact contact);
 
   /**
    * Records a fetch while the producer is restored. The reader's progress stays as it was restored.
@@ -29,12 +28,25 @@ public interface Readers {
   /** Returns whether there was such a reader. */
   boolean delete(String name, Signature by, Instant now);
 
-  /** A fetch after a number of the feed. */
+  /**
+   * A contact that is stored.
+   *
+   * @param hasChanged whether the progress of any flow may have changed
+   * @param receipt present if the report was a part
+   */
+  record Recorded(boolean hasChanged, Optional<Receipt> receipt) {}
+
+  /**
+   * A fetch after a number of the feed.
+   *
+   * @param isContinued whether that is the number of the reader's cursor, so it is not sent back
+   */
   record Contact(
       String name,
       TypeFilter filter,
       Optional<String> url,
       long fetched,
+      boolean isContinued,
       Point anchor,
       ReaderReport report,
       Instant at) {}

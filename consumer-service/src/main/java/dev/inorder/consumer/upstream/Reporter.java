@@ -1,0 +1,183 @@
+package dev.inorder.consumer.upstream;
+
+import static java.util.Comparator.comparing;
+
+import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.event.FlowId;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.FeedLimits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * Fits what a reader has to say into its fetches. A report that is too large for one is sent in
+ * parts, round after round (decision 0039).
+ */
+final class Reporter {
+  /** Fetches in a row without a receipt, after which the producer is taken for an older one. */
+  private static final int UNRECORDED_LIMIT = 3;
+
+  private static final int NEWS_PERCENT = 70;
+
+  /** The flows that have had an event since the receipt. */
+  private final Set<FlowId> fetched = new HashSet<>();
+
+  /** The flows that are likely to move soon, and should not wait for their turn in the round. */
+  private final Set<FlowId> watched = new LinkedHashSet<>();
+
+  private Optional<String> receipt = Optional.empty();
+  private Optional<FlowId> after = Optional.empty();
+  private int unrecorded;
+  private boolean hasFinishedRound;
+  private boolean isUrgent;
+
+  UpstreamInbox.Scope scope() {
+    return new UpstreamInbox.Scope(
+        after, Stream.concat(watched.stream(), fetched.stream()).distinct().toList());
+  }
+
+  /** Whether the producer needs further parts before its progress is up to date. */
+  boolean isUrgent() {
+    return isUrgent;
+  }
+
+  /** Somebody else has changed the inbox, so flows may have had events that were not seen here. */
+  void interrupt() {
+    receipt = Optional.empty();
+    hasFinishedRound = false;
+  }
+
+  /**
+   * Makes a request of as much as fits.
+   *
+   * @param due the flows to fetch by seq, of which at least one is taken
+   */
+  Feed.Fetch request(
+      UpstreamInbox.State state,
+      List<Parked> due,
+      Collection<String> definitions,
+      ToIntFunction<Feed.Fetch> spare) {
+    var none = new Feed.Report(List.of(), false, state.report().stalledFlows(), Optional.empty());
+    var bare = new Feed.Fetch(state.with(List.of()), none, List.of(), definitions, Duration.ZERO);
+    var capacity = new Capacity(spare.applyAsInt(bare));
+    var actions = capacity.take(state.actions(), FetchJson::decision, 100);
+    var flows =
+        due.subList(
+            0,
+            Math.clamp(
+                capacity.take(due, FetchJson::bySeq, 50).size(),
+                Math.min(1, due.size()),
+                due.size()));
+    var report =
+        whole(state.report(), capacity.copy())
+            .or(() -> part(state.report(), capacity.copy(), NEWS_PERCENT))
+            .or(() -> part(state.report(), capacity, 0))
+            .orElse(none);
+    return new Feed.Fetch(state.with(actions), report, flows, definitions, Duration.ZERO);
+  }
+
+  /** Notes the response to a request, before its page is stored. */
+  void served(Feed.Fetch request, Feed.Page page) {
+    var part = request.report().part();
+    isUrgent = false;
+    if (part.isPresent() && page.receipt().isPresent()) {
+      recorded(request.report(), part.get(), page.receipt().get());
+    } else if (request.report().isComplete()
+        || page.isRewound()
+        || ++unrecorded >= UNRECORDED_LIMIT) {
+      interrupt();
+      after = Optional.empty();
+      unrecorded = 0;
+    }
+    if (receipt.isEmpty()) {
+      fetched.clear();
+      watched.clear();
+    } else if (request.flows().isEmpty()) {
+      page.entries().forEach(entry -> fetched.add(entry.flow()));
+    }
+    if (page.receipt().isPresent()) {
+      request.flows().forEach(flow -> watched.add(flow.flow()));
+      request.state().actions().forEach(action -> action.flow().ifPresent(watched::add));
+    }
+  }
+
+  private void recorded(Feed.Report report, Feed.Part part, Feed.Receipt given) {
+    var moving =
+        report.behind().stream()
+            .filter(flow -> !flow.isStalled())
+            .map(BehindFlow::flow)
+            .filter(flow -> fetched.contains(flow) || watched.contains(flow))
+            .toList();
+    fetched.clear();
+    watched.clear();
+    watched.addAll(moving);
+    unrecorded = 0;
+    receipt = Optional.of(given.text());
+    after = given.needsNewRound() ? Optional.empty() : part.through();
+    hasFinishedRound |= part.through().isEmpty();
+    isUrgent = !given.isCurrent() || !hasFinishedRound;
+  }
+
+  /** Flows that are merely unhandled may be left out. */
+  private static Optional<Feed.Report> whole(UpstreamInbox.Report found, Capacity capacity) {
+    if (!found.isWhole()) {
+      return Optional.empty();
+    }
+    var taken = capacity.takeFlows(found.behind(), 100);
+    return found.behind().stream().skip(taken.size()).anyMatch(BehindFlow::boundsProgress)
+        ? Optional.empty()
+        : Optional.of(
+            new Feed.Report(
+                capacity.takeDetails(taken), true, found.stalledFlows(), Optional.empty()));
+  }
+
+  /**
+   * Empty if not even one flow of the range fits.
+   *
+   * @param percent of the capacity for the flows that have had events; the other named flows get
+   *     half as much of the rest
+   */
+  private Optional<Feed.Report> part(UpstreamInbox.Report found, Capacity capacity, int percent) {
+    var news = named(found, fetched.stream());
+    var listed = new LinkedHashSet<>(capacity.takeFlows(news, percent));
+    boolean hasAllNew = listed.size() == news.size();
+    listed.addAll(
+        capacity.takeFlows(
+            named(found, watched.stream().filter(flow -> !fetched.contains(flow))), percent / 2));
+    var idle = scope().named().stream().filter(flow -> !found.named().containsKey(flow));
+    var settled =
+        capacity.take(idle.limit(FeedLimits.REPORTED_FLOWS).toList(), FetchJson::flow, percent / 2);
+    var range =
+        found.behind().stream()
+            .filter(flow -> !listed.contains(flow))
+            .sorted(comparing(BehindFlow::flow))
+            .toList();
+    var taken = capacity.takeFlows(range, 100);
+    if (taken.isEmpty() && !range.isEmpty()) {
+      return Optional.empty();
+    }
+    var through =
+        taken.size() < range.size() ? Optional.of(taken.getLast().flow()) : found.through();
+    listed.addAll(taken);
+    var part = new Feed.Part(found.after(), through, receipt, hasAllNew, settled);
+    return Optional.of(
+        new Feed.Report(
+            capacity.takeDetails(new ArrayList<>(listed)),
+            false,
+            found.stalledFlows(),
+            Optional.of(part)));
+  }
+
+  private static List<BehindFlow> named(UpstreamInbox.Report found, Stream<FlowId> flows) {
+    return flows.map(found.named()::get).filter(Objects::nonNull).toList();
+  }
+}

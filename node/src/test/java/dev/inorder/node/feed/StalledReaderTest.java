@@ -1,0 +1,191 @@
+package dev.inorder.node.feed;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.Engine;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Readers with more stalled flows than one fetch can list, and behind proxies with limits. */
+class StalledReaderTest extends Network {
+  private static final String APPLIED = "?wait=applied&timeout_ms=30000";
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void healthyFlowsAreReportedExpiredAndErasedBesideManyParkedOnes(Engine engine) throws Exception {
+    var orders = node(engine, "orders").define("order", "").start("");
+    appendTo(orders, 600, i -> "P" + i, "");
+    orders.inOutbox("UPDATE outbox SET body = substr(body, 1, 20) WHERE flow_id LIKE 'P%'");
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    orders.start("retention: 1s");
+
+    assertThat(orders.advance("old", APPLIED, "order.noted", "old-1").status()).isEqualTo(201);
+    orders.append("order.noted", "gone", 1);
+    orders.producer("POST", "/flows/gone/erase", SIGNED);
+    orders.append("order.noted", "newest", 1);
+
+    eventually(() ->
+        assertThat(
+                orders.producer("POST", "/flows/gone/erase", SIGNED).json().path("result").asText())
+            .isEqualTo("erased"));
+    eventually(
+        () -> assertThat(orders.producer("GET", "/outbox/old-1", "").status()).isEqualTo(404));
+    assertThat(mail.handled("orders", "old")).containsExactly("old-1");
+    assertThat(orders.producer("/retention").at("/held/0/events").asInt()).isEqualTo(600);
+    assertThat(orders.producer("/readers/mail").path("stalled_flows").asInt()).isEqualTo(600);
+    assertThat(applied(orders, "P99")).isZero();
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void progressBesideManyWaitingFlowsFollowsARestoreOfEitherService(Engine engine)
+      throws Exception {
+    var orders = orders(engine);
+    var mail = manualReader(engine).start(upstreams(orders.asUpstream(BEGINNING)));
+    appendTo(orders, 1_000, i -> "W" + i, "");
+    applyAndAwait(orders, mail, "W0");
+    var restoreReader = backUp(mail);
+    var restoreProducer = backUp(orders);
+    applyAndAwait(orders, mail, "W999");
+
+    restoreProducer.call();
+    // Only PostgreSQL notices a restore that has lost no event.
+    orders.producer("POST", "/epoch", SIGNED);
+    appendTo(orders, 600, i -> "A" + i, "");
+    applyAndAwait(orders, mail, "A7");
+    eventually(() -> assertThat(applied(orders, "W999")).isEqualTo(1));
+    assertThat(applied(orders, "A599")).isZero();
+    assertThat(applied(orders, "W998")).isZero();
+
+    restoreReader.call();
+    eventually(() -> assertThat(applied(orders, "W999")).isZero());
+    eventually(() -> assertThat(applied(orders, "W0")).isEqualTo(1));
+    assertThat(applied(orders, "A7")).isZero();
+    assertThat(applied(orders, "W999")).isZero();
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void voidAmongManyBlockedFlowsIsReported() throws Exception {
+    int blocked = Integer.getInteger("inorder.blocked", 5_000);
+    var orders =
+        node(Engine.POSTGRES, "orders")
+            .define("order", "events: { noted: { 1: { required: [n] } } }")
+            .start("");
+    for (int from = 0; from < blocked; from += 1_000) {
+      orders.inOutbox(
+          "SELECT append('B' || i, 'order.noted', '{}', event_id => 'B' || i) FROM generate_series(%d, %d) AS i"
+              .formatted(from, from + 999));
+    }
+    var mail = reader(Engine.POSTGRES, "mail", orders, BEGINNING);
+
+    assertThat(orders.advance("H", APPLIED, "order.noted", "H-1").status()).isEqualTo(201);
+    assertThat(orders.rows("SELECT count(*) FROM outbox.reader_flow WHERE applied = 0"))
+        .containsExactly("" + blocked);
+    eventually(() ->
+        assertThat(mail.consumer("POST", "/inbox/B999/void?source=orders", SIGNED).status())
+            .isEqualTo(200));
+    eventually(() -> assertThat(applied(orders, "B999")).isEqualTo(1));
+    assertThat(applied(orders, "B998")).isZero();
+  }
+
+  @Test
+  void reportShrinksToTheBodyLimitOfAProxyAndProgressGoesOn() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    IntFunction<String> longId = i -> "é".repeat(250) + i;
+    appendTo(orders, 500, longId, "");
+    try (var proxy = new FeedProxy(orders)) {
+      var mail = manualReader(Engine.SQLITE).start(proxy.upstreams());
+      orders.append("order.noted", "A", 1);
+      applyAndAwait(orders, mail, "A");
+      assertThat(proxy.largestBody.get()).isBetween(100_000, 256 * 1024);
+
+      proxy.bodyLimit = 16 * 1024;
+      orders.append("order.noted", "B", 1);
+      applyAndAwait(orders, mail, "B");
+
+      proxy.bodyLimit = 700;
+      orders.append("order.noted", "C", 1);
+      apply(mail, "C");
+      assertThat(mail.upstream().path("state").asText()).isEqualTo("reading");
+    }
+  }
+
+  @Test
+  void olderProducerHoldsProgressUntilItGetsAWholeReportOrIsUpgraded() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    appendTo(orders, 600, i -> "W" + i, "");
+    try (var proxy = new FeedProxy(orders)) {
+      proxy.ignoresParts = true;
+      var mail = manualReader(Engine.SQLITE).start(proxy.upstreams());
+      apply(mail, "W0");
+      int served = proxy.served.get();
+      eventually(() -> assertThat(proxy.served.get()).isGreaterThan(served + 1));
+      assertThat(applied(orders, "W99")).isZero();
+
+      proxy.ignoresParts = false;
+      eventually(() -> assertThat(applied(orders, "W0")).isEqualTo(1));
+      assertThat(applied(orders, "W99")).isZero();
+
+      proxy.ignoresParts = true;
+      mail.consumer("POST", "/apply?source=orders", "{}");
+      eventually(() -> assertThat(applied(orders, "W99")).isEqualTo(1));
+    }
+  }
+
+  @Test
+  void backlogArrivesInSmallerPagesAfterATimeout() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    appendTo(orders, 12, i -> "L" + i, "x".repeat(100_000));
+    try (var proxy = new FeedProxy(orders)) {
+      proxy.responseLimit = 450_000;
+
+      var mail = node(Engine.SQLITE, "mail").start(proxy.upstreams());
+
+      eventually(() -> assertThat(mail.handled("orders", "L11")).hasSize(1));
+    }
+  }
+
+  private TestNode manualReader(Engine engine) throws Exception {
+    var reader = node(engine, "mail");
+    reader.variables.put("CONSUMER_APPLY", "manual");
+    return reader;
+  }
+
+  /** Appends one event to each of so many flows. */
+  private static void appendTo(TestNode orders, int flows, IntFunction<String> id, String text) {
+    var advances =
+        IntStream.range(0, flows)
+            .mapToObj(id)
+            .map(flow ->
+                "{'flow_id':'%s','event_id':'%<s','kind':'order.noted','payload':{'t':'%s'}}"
+                    .formatted(flow, text))
+            .collect(joining(",", "{'advances':[", "]}"));
+    assertThat(
+            orders.producer("POST", "/flows/advance", advances).json().findValuesAsText("result"))
+        .hasSize(flows)
+        .containsOnly("committed");
+  }
+
+  private static void applyAndAwait(TestNode orders, TestNode reader, String flow) {
+    apply(reader, flow);
+    eventually(() -> assertThat(applied(orders, flow)).isEqualTo(1));
+  }
+
+  private static void apply(TestNode reader, String flow) {
+    eventually(() -> {
+      reader.consumer("POST", "/projection/" + flow + "/apply?source=orders", "{}");
+      assertThat(reader.consumer("/projection/" + flow + "?source=orders").path("last_seq").asInt())
+          .isEqualTo(1);
+    });
+  }
+
+  private static int applied(TestNode orders, String flow) {
+    return orders.producer("/flows/" + flow).at("/ledgers/applied").asInt(-1);
+  }
+}
