@@ -8,6 +8,7 @@ import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowTypeRoutes;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
+import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
@@ -159,7 +160,7 @@ public final class ProducerService implements AutoCloseable {
           Route.join(
               flowRoutes(flows, engine.sharedClock(), kit),
               deliveryRoutes(engine.sharedClock()),
-              feedRoutes(fetching, kit),
+              feedRoutes(fetching, settings.entrance(), kit),
               deletion.routes(flows, afterCommit),
               monitoring(hasRelay ? overview : readersOnly, kit));
       server = HttpServer.start(settings.entrance().ofSource(database.identity()), routes, kit::on);
@@ -230,7 +231,7 @@ public final class ProducerService implements AutoCloseable {
   }
 
   /** For readers, and for operators who look after them. */
-  private List<Route> feedRoutes(Fetching fetching, KitTelemetry kit) {
+  private List<Route> feedRoutes(Fetching fetching, Entrance entrance, KitTelemetry kit) {
     var gauges =
         new ReaderGauges(kit.registry(), fetching.clock(), () -> readers.list(Optional.empty(), 0));
     gauges.show(readers.all().stream().map(Reader::name).collect(toSet()));
@@ -241,7 +242,8 @@ public final class ProducerService implements AutoCloseable {
         };
     return Route.join(
         feed.routes(),
-        new ReaderRoutes(readers, fetching.producer(), recovery, fetching.clock(), deleted)
+        new ReaderRoutes(
+                readers, fetching.producer(), entrance, recovery, fetching.clock(), deleted)
             .routes());
   }
 

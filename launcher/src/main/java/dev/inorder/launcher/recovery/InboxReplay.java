@@ -7,13 +7,16 @@ import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.Output;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Finds the events that one consumer has and a restored producer lacks, and recommits them. */
 final class InboxReplay {
   private final Server producer;
   private final Holder holder;
+  private final ResumePlan.Share share;
   private final Recommit recommit;
 
   private boolean isInboxRead;
@@ -26,9 +29,24 @@ final class InboxReplay {
    *
    * @param reader its name, unless it is the relay's consumer
    */
-  record Holder(Server consumer, String source, Optional<String> reader) {
+  record Holder(Server consumer, String source, Optional<String> reader, Permission permission) {
     String title() {
       return reader.map("reader "::concat).orElse("the consumer");
+    }
+
+    /** By flow, the seq up to which a reader's events may be its own and not the producer's. */
+    Map<String, Long> acknowledged() {
+      Map<String, Long> seqs = new HashMap<>();
+      if (reader.isPresent()) {
+        for (var page : consumer.pages(new Query("/acts").with("source", source), Long.MAX_VALUE)) {
+          page.path("items")
+              .valueStream()
+              .filter(act -> act.path("act").asText().equals("acknowledge"))
+              .forEach(act ->
+                  seqs.merge(act.path("flow_id").asText(), act.path("seq").asLong(), Math::max));
+        }
+      }
+      return seqs;
     }
 
     /** In order of arrival, without the archive. */
@@ -43,10 +61,11 @@ final class InboxReplay {
     }
   }
 
-  InboxReplay(Server producer, Holder holder, Output output) {
+  InboxReplay(Server producer, ResumePlan.Share share, Output output) {
     this.producer = producer;
-    this.holder = holder;
-    this.recommit = new Recommit(producer, holder, output);
+    this.holder = share.holder();
+    this.share = share;
+    this.recommit = new Recommit(producer, share, output);
   }
 
   Holder holder() {
@@ -118,7 +137,10 @@ final class InboxReplay {
       replay(holder.inbox(), bases);
       recommit.flush();
     }
-    FlowsAhead.forEach(producer, holder, (projection, seq) -> catchUp(projection, seq, bases));
+    FlowsAhead.forEach(
+        producer,
+        holder,
+        (projection, flow) -> catchUp(projection, flow.path("seq").asLong(), bases));
     recommit.flush();
   }
 
@@ -127,6 +149,9 @@ final class InboxReplay {
     for (var page : holder.consumer.pages(events, Long.MAX_VALUE)) {
       for (var item : page.path("items")) {
         var event = item.path("event");
+        if (!share.admits(event)) {
+          continue;
+        }
         if (!Recommit.isBase(event)) {
           recommit.add(item);
         } else if (!item.path("state").asText().equals("applied")
@@ -150,6 +175,9 @@ final class InboxReplay {
     for (var page : holder.consumer.pages(holder.inbox(flow, committed), Long.MAX_VALUE)) {
       for (var item : page.path("items")) {
         var event = item.path("event");
+        if (!share.admits(event)) {
+          return;
+        }
         if (Recommit.isBase(event)) {
           bases.add(this, event);
           return;
@@ -172,7 +200,9 @@ final class InboxReplay {
     if (seq(event) <= committed) {
       return false;
     }
-    bases.add(this, event);
+    if (share.admits(event)) {
+      bases.add(this, event);
+    }
     return true;
   }
 

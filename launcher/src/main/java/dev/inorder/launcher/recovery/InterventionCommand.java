@@ -11,6 +11,7 @@ import dev.inorder.launcher.client.ActorOption;
 import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ExactJson;
+import dev.inorder.launcher.client.Feed;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.ReaderOption;
 import dev.inorder.launcher.client.Server;
@@ -221,16 +222,38 @@ public abstract class InterventionCommand extends ClientCommand {
                     "the consumer has no intact copy of %s; pass the original with --file"
                         .formatted(event)));
       }
-      List<Supplier<Server>> holders =
-          new ArrayList<>(feed.hasRelay() ? List.of(servers::consumer) : List.of());
-      names.forEach(name -> holders.add(() -> readers.connect(name, feed, servers)));
-      return firstCopy(holders, feed.source());
+      List<Supplier<Optional<JsonNode>>> holders = new ArrayList<>();
+      var source = Optional.of(feed.source());
+      if (feed.hasRelay()) {
+        holders.add(() -> copyAt(servers.consumer(), source));
+      }
+      names.forEach(name ->
+          holders.add(() ->
+              copyAt(readers.connect(name, feed, servers), source)
+                  .filter(copy -> maySupply(name, feed, copy))));
+      return firstCopy(holders);
     }
 
-    private JsonNode firstCopy(List<Supplier<Server>> holders, String source) {
+    /** The producer checks a copy's flow, but its body only if the flow has a history digest. */
+    private boolean maySupply(String reader, Feed feed, JsonNode copy) {
+      var type =
+          servers
+              .producer()
+              .find(Query.of("/flows/", copy.at("/event/flow_id").asText()))
+              .map(flow -> flow.path("type").textValue());
+      boolean isPermitted = Permission.of(reader, feed, servers).permits(type);
+      if (!isPermitted) {
+        output.warn(
+            "reader %s has a copy of %s, but its token does not permit that flow's type"
+                .formatted(reader, event));
+      }
+      return isPermitted;
+    }
+
+    private JsonNode firstCopy(List<Supplier<Optional<JsonNode>>> holders) {
       for (var holder : holders) {
         try {
-          var copy = copyAt(holder.get(), Optional.of(source));
+          var copy = holder.get();
           if (copy.isPresent()) {
             return copy.get();
           }
@@ -239,7 +262,7 @@ public abstract class InterventionCommand extends ClientCommand {
         }
       }
       throw refused(
-          "no reachable reader has an intact copy of %s; pass the original with --file, or a reader's address with --reader NAME=URL"
+          "no reachable reader that may read its type has an intact copy of %s; pass the original with --file, or a reader's address with --reader NAME=URL"
               .formatted(event));
     }
 

@@ -38,8 +38,7 @@ final class Recommit {
   private final Holder holder;
   private final TypeCopy types;
 
-  /** By flow, the seq up to which a reader's events may be its own and not the producer's. */
-  private final Map<String, Long> acknowledged = new HashMap<>();
+  private final Map<String, Long> acknowledged;
 
   private final List<JsonNode> batch = new ArrayList<>();
   private int batchBytes;
@@ -54,22 +53,11 @@ final class Recommit {
   private long refused;
   private String firstCause = "";
 
-  Recommit(Server producer, Holder holder, Output output) {
+  Recommit(Server producer, ResumePlan.Share share, Output output) {
     this.producer = producer;
-    this.holder = holder;
+    this.holder = share.holder();
     this.types = new TypeCopy(producer, holder, output);
-    if (holder.reader().isPresent()) {
-      holder
-          .consumer()
-          .pages(new Query("/acts").with("source", holder.source()), Long.MAX_VALUE)
-          .forEach(page ->
-              page.path("items")
-                  .valueStream()
-                  .filter(act -> act.path("act").asText().equals("acknowledge"))
-                  .forEach(act ->
-                      acknowledged.merge(
-                          act.path("flow_id").asText(), act.path("seq").asLong(), Math::max)));
-    }
+    this.acknowledged = share.acknowledged();
   }
 
   /** The committed events, without bases. */
@@ -192,6 +180,7 @@ final class Recommit {
       var query = holder.inbox(flow, last - 1);
       for (var item : holder.consumer().list(query, 1)) {
         if (toAdvance(item).path("expected_seq").asLong() == last - 1
+            && holder.permission().permits(item.path("event"))
             && kind(item.path("event")).filter(Kind::isReserved).isEmpty()
             && isRefused(item, send(List.of(item), ADVANCE).getFirst())) {
           return last;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.client.ActorOption;
 import dev.inorder.launcher.client.ClientCommand;
+import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Source;
 import dev.inorder.launcher.terminal.CommandFailed;
@@ -26,7 +27,8 @@ public @Command(
           + " flow types, and then resumes it. Where every consumer has deleted a lost event, the flow continues from a consumer's base.",
       "With readers, it waits for each to fetch, and recommits from every one that is ahead. Start them all first:"
           + " a reader that was added after the backup is known only once it fetches.",
-      "Exit code 1 if a reader is missing or some events cannot be recommitted; the producer is not resumed then."
+      "It first shows what each would supply. A reader may supply only the types that its feed token permits now.",
+      "Exit code 1 if a reader is missing, has events that it may not supply or disagrees with another, or if some events cannot be recommitted; the producer is not resumed then."
     },
     footer = {"", "Example: ./inorder resume --reason \"the disk died\""}) final class ResumeCommand
     extends ClientCommand {
@@ -38,6 +40,17 @@ public @Command(
           "Resume without recovering events from the consumer. If the consumer is ahead in a flow, it"
               + " rejects that flow's next event, and the flow is quarantined. A consumer that has deleted events must be emptied.")
   private boolean isAsItIs;
+
+  @Option(
+      names = "--dry-run",
+      description = "Show what would be committed and left out, and change nothing.")
+  private boolean isDryRun;
+
+  @Option(
+      names = "--only-permitted",
+      description =
+          "Resume although readers have events that their tokens do not permit. The producer loses those events.")
+  private boolean isOnlyPermitted;
 
   @Mixin private ResumeReaders readers = new ResumeReaders();
 
@@ -62,9 +75,25 @@ public @Command(
           "a consumer that is left out and has deleted events (by retention or erasure) takes new events at those"
               + " seqs for duplicates and drops them; if it is ahead of the producer, empty its database before it receives more");
     }
-    List<InboxReplay> replays = isAsItIs ? List.of() : recover(epoch.path("source").asText());
+    var shown = ExactJson.MAPPER.createObjectNode().put("dry_run", isDryRun);
+    shown.putArray("plan");
+    shown.putArray("disagreements");
+    List<InboxReplay.Holder> holders =
+        isAsItIs ? List.of() : holders(epoch.path("source").asText());
+    if (isDryRun) {
+      var stop = show(new ResumePlan(servers.producer(), holders), shown);
+      output.print(
+          shown.put("needs_decision", stop.isPresent()),
+          () ->
+              List.of(
+                  "Dry run: nothing was changed."
+                      + stop.map(" The producer would not resume: "::concat).orElse("")));
+      return ExitCode.DONE.code();
+    }
+    var replays = recover(holders, shown);
     var next =
         (ObjectNode) servers.producer().post(new Query("/epoch"), actor.request(reason)).body();
+    next.setAll(shown);
     next.put("recovered", InboxReplay.total(replays));
     next.put("flows_recovered_from_base", InboxReplay.flowsFromBase(replays));
     for (var replay : replays) {
@@ -78,19 +107,61 @@ public @Command(
     return ExitCode.DONE.code();
   }
 
-  /** Looks at the readers again afterwards, because a new one may have fetched meanwhile. */
-  private List<InboxReplay> recover(String source) throws InterruptedException {
+  private List<InboxReplay.Holder> holders(String source) throws InterruptedException {
     readers.await(servers);
     var holders = new ArrayList<>(readers.holders(servers));
+    if (!holders.isEmpty() && !Permission.isStatedBy(servers.feed())) {
+      output.warn(
+          "this producer is too old to say what its feed tokens permit, so each reader is limited to the types that the producer last recorded for it;"
+              + " if a token has been narrowed or removed since the backup, pass --without for that reader or upgrade the producer first");
+    }
     relaysConsumer(source).ifPresent(holders::addFirst);
+    return holders;
+  }
+
+  /** Shows a plan, and returns what the operator has to decide before the producer can resume. */
+  private Optional<String> show(ResumePlan plan, ObjectNode shown) {
+    var report = new PlanReport(servers.producer(), plan);
+    output.print(report.lines());
+    report.addTo(shown);
+    List<String> open = new ArrayList<>();
+    for (var leftOut : report.leftOut()) {
+      if (isOnlyPermitted) {
+        output.warn("left out: " + leftOut);
+      } else {
+        open.add(leftOut);
+      }
+    }
+    if (!open.isEmpty()) {
+      open.add(
+          "if this producer did commit them, recover them with --trust NAME=TYPE, and otherwise give them up with --only-permitted");
+    }
+    if (!plan.disagreements().isEmpty()) {
+      open.add(
+          "consumers disagree: %s; pass --without NAME for the one that is wrong"
+              .formatted(report.disagreements()));
+    }
+    return Optional.of(String.join("; ", open)).filter(text -> !text.isEmpty());
+  }
+
+  /** Looks at the readers again afterwards, because a new one may have fetched meanwhile. */
+  private List<InboxReplay> recover(List<InboxReplay.Holder> first, ObjectNode shown) {
+    var holders = new ArrayList<>(first);
     List<InboxReplay> done = new ArrayList<>();
     while (!holders.isEmpty()) {
+      var plan = new ResumePlan(servers.producer(), holders);
+      var stop = show(plan, shown);
       var replays =
-          holders.stream()
-              .map(holder -> new InboxReplay(servers.producer(), holder, output))
+          plan.shares().stream()
+              .map(share -> new InboxReplay(servers.producer(), share, output))
               .toList();
       InboxReplay.run(replays);
       done.addAll(replays);
+      if (stop.isPresent()) {
+        throw refused(
+            "recommitted %d other events, but did not resume: %s"
+                .formatted(InboxReplay.total(done), stop.get()));
+      }
       holders.clear();
       readers.holders(servers).stream()
           .filter(holder ->
@@ -108,7 +179,9 @@ public @Command(
     if (feed.isInUse()) {
       requireRelaysConsumer(source);
     }
-    return Optional.of(new InboxReplay.Holder(servers.consumer(), source, Optional.empty()));
+    return Optional.of(
+        new InboxReplay.Holder(
+            servers.consumer(), source, Optional.empty(), Permission.EVERYTHING));
   }
 
   /** A service's own consumer would answer with an empty inbox. */

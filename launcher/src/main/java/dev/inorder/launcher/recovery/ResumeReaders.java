@@ -4,6 +4,7 @@ import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.client.Feed;
 import dev.inorder.launcher.client.ReaderOption;
 import dev.inorder.launcher.client.Servers;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -39,6 +41,13 @@ final class ResumeReaders {
   private List<String> without = new ArrayList<>();
 
   @Option(
+      names = "--trust",
+      paramLabel = "NAME[=TYPE+TYPE]",
+      description =
+          "Also recover these types from this reader, or without types everything, although its token does not permit them. Repeatable.")
+  private List<String> trusted = new ArrayList<>();
+
+  @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "20",
@@ -61,6 +70,7 @@ final class ResumeReaders {
     if (timeout < 0 || timeout > LONGEST_WAIT_SECONDS) {
       throw wrongUse("--timeout must be 0 to " + LONGEST_WAIT_SECONDS);
     }
+    trusted.forEach(ResumeReaders::words);
     long start = System.nanoTime();
     for (var feed = servers.feed(); feed.isInUse(); feed = servers.feed()) {
       var waited = Duration.ofNanos(System.nanoTime() - start);
@@ -92,7 +102,10 @@ final class ResumeReaders {
       try {
         holders.add(
             new InboxReplay.Holder(
-                urls.connect(name, feed, servers), feed.source(), Optional.of(name)));
+                urls.connect(name, feed, servers),
+                feed.source(),
+                Optional.of(name),
+                permission(name, feed, servers)));
       } catch (CommandFailed e) {
         problems.add(choices(name, String.valueOf(e.getMessage())));
       }
@@ -102,6 +115,31 @@ final class ResumeReaders {
           String.join("; ", problems) + "; --as-it-is resumes without recovering from anyone");
     }
     return holders;
+  }
+
+  private Permission permission(String name, Feed feed, Servers servers) {
+    var permission = Permission.of(name, feed, servers);
+    for (var entry : trusted) {
+      var words = words(entry);
+      if (words.getFirst().equals(name)) {
+        permission =
+            words.size() == 1
+                ? Permission.EVERYTHING
+                : permission.with(words.subList(1, words.size()));
+      }
+    }
+    return permission;
+  }
+
+  /** The reader and the types of a {@code --trust}. */
+  private static List<String> words(String entry) {
+    var words = Stream.of(entry.split("[=:+,]", -1)).map(String::strip).toList();
+    if (entry.matches("[^=:]*[+,].*")
+        || !ServiceName.isValid(words.getFirst())
+        || !words.stream().skip(1).allMatch(type -> type.matches("[a-z][a-z0-9_-]*"))) {
+      throw wrongUse("--trust takes one reader as NAME or NAME=TYPE+TYPE, not " + entry);
+    }
+    return words;
   }
 
   private static String choices(String name, String problem) {

@@ -9,7 +9,10 @@ import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.Output;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Registers one consumer's flow types at a restored producer. */
 final class TypeCopy {
@@ -25,6 +28,34 @@ final class TypeCopy {
     this.producer = producer;
     this.holder = holder;
     this.output = output;
+  }
+
+  /**
+   * The permitted types whose definition at the consumer is not the producer's.
+   *
+   * @param lost the types of the lost events, which the producer may lack altogether
+   */
+  static List<String> differing(Server producer, Holder holder, Set<String> lost) {
+    var list = new Query("/flow-types");
+    var own = definitions(producer, list);
+    return definitions(
+            holder.consumer(), list.with("source", holder.reader().map(_ -> holder.source())))
+        .entrySet()
+        .stream()
+        .filter(copy -> !copy.getValue().equals(own.get(copy.getKey())))
+        .map(Map.Entry::getKey)
+        .filter(type -> own.containsKey(type) || lost.contains(type))
+        .filter(type -> holder.permission().permits(Optional.of(type)))
+        .toList();
+  }
+
+  private static Map<String, JsonNode> definitions(Server server, Query list) {
+    Map<String, JsonNode> byType = new TreeMap<>();
+    server
+        .findIfSupported(list)
+        .ifPresent(found ->
+            found.path("items").forEach(each -> byType.put(each.path("type").asText(), each)));
+    return byType;
   }
 
   /** Types are copied as they occur, because the consumer also holds those of other producers. */

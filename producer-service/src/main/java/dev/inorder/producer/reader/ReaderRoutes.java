@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.HttpInterventions;
+import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
@@ -19,6 +20,7 @@ import dev.inorder.producer.recovery.Recovery;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,6 +31,7 @@ import java.util.Optional;
 public record ReaderRoutes(
     Readers readers,
     Fetching.Producer producer,
+    Entrance entrance,
     Recovery recovery,
     InstantSource clock,
     Runnable deleted) {
@@ -56,6 +59,14 @@ public record ReaderRoutes(
             .put("relay", producer.hasRelay())
             .putArray("items");
     readers.list(Optional.empty(), FLOWS_IN_LIST).forEach(status -> items.add(json(status)));
+    var permitted = entrance.feedTypes();
+    var tokens = body.put("requires_token", permitted.isPresent()).putArray("feed_tokens");
+    permitted
+        .orElse(Map.of())
+        .forEach((name, types) -> {
+          var token = tokens.addObject().put("reader", name);
+          types.forEach(type -> token.withArrayProperty("types").add(type));
+        });
     return Response.json(200, body);
   }
 

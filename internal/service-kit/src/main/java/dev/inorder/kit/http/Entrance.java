@@ -1,6 +1,7 @@
 package dev.inorder.kit.http;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -29,6 +30,14 @@ public record Entrance(
   /** The same for a service whose routes are all about one source. */
   public Entrance ofSource(String source) {
     return new Entrance(host, port, tokens.map(all -> () -> all.get().within(source)), tls, limit);
+  }
+
+  /**
+   * By reader, the types that its tokens permit now, none standing for all. Empty for a service
+   * without tokens.
+   */
+  public Optional<Map<String, List<String>>> feedTypes() {
+    return tokens.map(all -> all.get().feedTypes());
   }
 
   public String scheme() {

@@ -8,9 +8,12 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Who is known: tokens, kept as digests, and the role of each. */
 public final class Tokens {
@@ -103,6 +106,23 @@ public final class Tokens {
                     ? new Known(new Grant(one.grant.role), one.digest)
                     : one)
             .toList());
+  }
+
+  /** By reader, the types that any of its tokens permits, none standing for all. */
+  Map<String, List<String>> feedTypes() {
+    Map<String, List<String>> types = new TreeMap<>();
+    known.stream()
+        .map(Known::grant)
+        .filter(grant -> grant.role == Role.FEED)
+        .forEach(grant -> types.merge(grant.reader, grant.types, Tokens::union));
+    return types;
+  }
+
+  /** Joins two lists of permitted types. */
+  static List<String> union(List<String> one, List<String> other) {
+    return one.isEmpty() || other.isEmpty()
+        ? List.of()
+        : Stream.concat(one.stream(), other.stream()).distinct().toList();
   }
 
   /** A token by itself. */
