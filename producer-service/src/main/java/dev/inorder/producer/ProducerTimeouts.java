@@ -33,7 +33,7 @@ final class ProducerTimeouts implements AutoCloseable {
         .show(
             "inorder.timeouts.overdue.seconds",
             "Seconds since the oldest timeout that has not fired was due",
-            earliest -> Math.max(0, Gauges.secondsSince(sharedClock, earliest)));
+            earliest -> Gauges.secondsSince(sharedClock, earliest));
     var count = kit.registry().counter("inorder.timeouts.fired");
     var firing =
         new Firing(
@@ -55,8 +55,13 @@ final class ProducerTimeouts implements AutoCloseable {
             cause -> kit.log().error("failed to fire timeouts; will retry", cause));
   }
 
-  private static boolean haveFetched(Readers readers, Instant since) {
-    return readers.all().stream().allMatch(reader -> reader.progress().seenAt().isAfter(since));
+  /** A fetch in the future is from before a backward step of the clock, and proves nothing. */
+  private boolean haveFetched(Readers readers, Instant since) {
+    var all = readers.all();
+    var latest = sharedClock.instant().plusSeconds(1);
+    return all.stream()
+        .map(reader -> reader.progress().seenAt())
+        .allMatch(at -> at.isAfter(since) && at.isBefore(latest));
   }
 
   /** A flow type has changed. */

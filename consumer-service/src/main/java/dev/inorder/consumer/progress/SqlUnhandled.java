@@ -7,6 +7,7 @@ import dev.inorder.consumer.subscription.Subscription;
 import dev.inorder.consumer.subscription.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -58,11 +59,12 @@ public record SqlUnhandled(Database database, InstantSource clock) {
   }
 
   private Stream<Unhandled> list(Snapshot view, Subscription subscription) {
-    var longAgo = clock.instant().minus(BEHIND_AFTER);
+    var now = clock.instant();
     return Stream.concat(
         list(view, subscription, FAILED, Cause.FAILING),
         list(view, subscription, READY, Cause.BEHIND)
-            .filter(each -> each.cause() != Cause.BEHIND || each.since().isBefore(longAgo)));
+            .filter(each ->
+                each.cause() != Cause.BEHIND || Elapsed.exceeds(BEHIND_AFTER, each.since(), now)));
   }
 
   private static Stream<Unhandled> list(

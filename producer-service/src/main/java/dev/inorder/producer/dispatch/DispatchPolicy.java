@@ -17,7 +17,7 @@ public record DispatchPolicy(Instant now, RandomGenerator random) {
   static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
   /** Events in Kafka are sent again if the consumer has not responded after this time. */
-  static final Duration IN_FLIGHT_TIMEOUT = Duration.ofMinutes(5);
+  public static final Duration IN_FLIGHT_TIMEOUT = Duration.ofMinutes(5);
 
   /** What happens to a flow next. */
   public sealed interface Outcome {

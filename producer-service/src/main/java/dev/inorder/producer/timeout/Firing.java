@@ -1,5 +1,6 @@
 package dev.inorder.producer.timeout;
 
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Backlog;
 import java.time.Duration;
@@ -78,7 +79,8 @@ public final class Firing {
   private void endHoldIfOver(Instant now) {
     var hold = heldSince.get();
     if (hold.isPresent()
-        && (!now.isBefore(hold.get().plus(LONGEST_HOLD)) || isComparedSince.test(hold.get()))) {
+        && (Elapsed.exceeds(LONGEST_HOLD.minusNanos(1), hold.get(), now)
+            || isComparedSince.test(hold.get()))) {
       // Another hold may have begun meanwhile.
       heldSince.updateAndGet(latest -> latest.equals(hold) ? Optional.empty() : latest);
     }

@@ -186,4 +186,20 @@ public abstract class RetryContract extends DispatchTestBase {
     clock.pass(Duration.ofMillis(201));
     assertThat(claimed(MANY)).containsExactly("A-1");
   }
+
+  @Test
+  void leasesAndBackoffsEndAfterTheClockIsSetBack() {
+    commit("leased", 1, "backing-off", 1, "returned", 1);
+    claim(1);
+    report(claim(1), DispatchTestBase::deferred);
+    report(claim(1), DispatchTestBase::returned);
+
+    clock.pass(Duration.ofHours(-1));
+    var early = claim(MANY);
+    report(early, DispatchTestBase::returned);
+    clock.pass(LEASE);
+
+    assertThat(claimed(MANY)).containsExactlyInAnyOrder("leased-1", "backing-off-1", "returned-1");
+    assertThat(claimed(MANY)).isEmpty();
+  }
 }

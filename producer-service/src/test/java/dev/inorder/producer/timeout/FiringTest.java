@@ -94,4 +94,15 @@ class FiringTest implements Timeouts {
     }
     return new Batch(0, List.of());
   }
+
+  @Test
+  void holdEndsAfterTheClockIsSetBack() {
+    earliest = Optional.of(start.minus(Duration.ofHours(2)));
+    firing.hold(start);
+    clock.pass(Duration.ofHours(-1));
+
+    firing.step();
+
+    assertThat(batches).hasSize(1);
+  }
 }

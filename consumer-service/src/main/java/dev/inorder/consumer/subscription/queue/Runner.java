@@ -176,6 +176,15 @@ public final class Runner implements AutoCloseable {
 
   private void tick() {
     var queues = context.sources.discoverQueues();
+    if (sender.isEmpty() || holdsLease()) {
+      var _ =
+          context.sources.each(
+              queues,
+              queue -> {
+                queue.endFutureBackoffs(subscription);
+                return true;
+              });
+    }
     if (sender.isEmpty()) {
       var _ =
           context.sources.each(

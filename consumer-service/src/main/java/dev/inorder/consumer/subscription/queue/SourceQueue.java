@@ -72,6 +72,9 @@ public interface SourceQueue {
   /** Counts an attempt for events that a SQL worker took and rolled back. */
   void countRollbacks(Subscription subscription);
 
+  /** Ends the backoffs that began before a backward step of the clock. */
+  void endFutureBackoffs(Subscription subscription);
+
   Backlog backlog(Subscription subscription);
 
   /** The backlog of one flow, and the last of its events that was handled. */

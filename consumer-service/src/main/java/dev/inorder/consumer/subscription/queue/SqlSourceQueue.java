@@ -148,6 +148,11 @@ public final class SqlSourceQueue implements SourceQueue {
   }
 
   @Override
+  public void endFutureBackoffs(Subscription subscription) {
+    new SqlFutureFailures(database, clock).makeDue(subscription);
+  }
+
+  @Override
   public Backlog backlog(Subscription subscription) {
     return database.read(view -> backlogs(view, subscription).ofAll());
   }

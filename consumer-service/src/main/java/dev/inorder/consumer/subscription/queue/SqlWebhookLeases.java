@@ -4,12 +4,16 @@ import dev.inorder.consumer.subscription.Subscription;
 import dev.inorder.storage.Database;
 import java.util.UUID;
 
-/** The leases in PostgreSQL's table {@code subscription}, timed by the server's clock. */
+/**
+ * The leases in PostgreSQL's table {@code subscription}, timed by the server's clock. One that ends
+ * too far ahead is from before a backward step of that clock, and has expired.
+ */
 public final class SqlWebhookLeases implements WebhookLeases {
   private static final String TAKE_LEASE =
       """
       UPDATE subscription SET lease_owner = ?1, lease_until = clock_timestamp() + ?2 * interval '1 ms'
-      WHERE id = ?3 AND (lease_owner IS NULL OR lease_owner = ?1 OR lease_until < clock_timestamp())\
+      WHERE id = ?3 AND (lease_owner IS NULL OR lease_owner = ?1 OR lease_until < clock_timestamp()
+        OR lease_until > clock_timestamp() + 2 * ?2 * interval '1 ms')\
       """;
   private static final String RELEASE =
       "UPDATE subscription SET lease_owner = NULL WHERE id = ? AND lease_owner = ?";

@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription.webhook;
 import dev.inorder.consumer.subscription.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SourceQueue.Selection;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.kit.service.Elapsed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -56,12 +57,12 @@ final class CircuitBreaker {
   }
 
   Duration untilProbe(Instant now) {
-    return Duration.between(now, nextProbe);
+    return until(nextProbe, now);
   }
 
   /** Whether an event that has not failed yet may be sent. */
   boolean isTrialDue(Instant now) {
-    return !now.isBefore(nextTrial);
+    return !until(nextTrial, now).isPositive();
   }
 
   void trialStarted(Instant now) {
@@ -100,17 +101,23 @@ final class CircuitBreaker {
       streak++;
     }
     boolean isDown =
-        isUnreachable || (streak >= STREAK && now.isAfter(lastSuccess.plus(WITHOUT_SUCCESS)));
+        isUnreachable || (streak >= STREAK && Elapsed.exceeds(WITHOUT_SUCCESS, lastSuccess, now));
     var delay = Collections.min(List.of(response.retryAfter(), LONGEST_DELAY));
     boolean isProbe = isOpen() ? isUnreachable || earlierAttempts > 0 : isDown;
     // Requests that were already in flight when it opened are not probes.
-    if (isProbe && !now.isBefore(nextProbe)) {
+    if (isProbe && !untilProbe(now).isPositive()) {
       var since = outage.map(Condition::since).orElse(now.truncatedTo(ChronoUnit.MILLIS));
       outage = Optional.of(new Condition(since, response.summary()));
       nextProbe = now.plus(Backoff.PROBE.after(++probes, delay, random));
     }
     if (isOpen()) {
-      nextTrial = Collections.max(List.of(nextTrial, now.plus(delay)));
+      nextTrial = now.plus(Collections.max(List.of(until(nextTrial, now), delay)));
     }
+  }
+
+  /** A time that is further ahead than any delay is from before a backward step of the clock. */
+  private static Duration until(Instant due, Instant now) {
+    var left = Duration.between(now, due);
+    return left.compareTo(LONGEST_DELAY) > 0 ? Duration.ZERO : left;
   }
 }

@@ -22,7 +22,7 @@ public record Parked(
     Instant since,
     long tries,
     Instant retryAt) {
-  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
+  static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
 
   /** Why the flow's next event is not in the inbox. */
   public enum Reason implements Word {

@@ -23,7 +23,14 @@ public final class ParkedTable {
       "SELECT flow_id, seq, event_id, reason, since, tries, retry_at FROM parked";
   private static final String FIND_ALL = SELECT + " WHERE flow_id IN (?)";
   private static final String LIST = SELECT + " WHERE flow_id > ? ORDER BY flow_id LIMIT ?";
-  private static final String DUE = SELECT + " WHERE retry_at <= ? ORDER BY retry_at LIMIT ?";
+
+  /** A retry that is too far ahead is from before a backward step of the clock. */
+  private static final String DUE =
+      """
+      SELECT * FROM (%1$s WHERE retry_at > ?2 ORDER BY retry_at LIMIT ?3) AS distant
+      UNION ALL SELECT * FROM (%1$s WHERE retry_at <= ?1 ORDER BY retry_at LIMIT ?3) AS due LIMIT ?3\
+      """
+          .formatted(SELECT);
 
   private static final String PUT =
       """
@@ -54,7 +61,8 @@ public final class ParkedTable {
   }
 
   public static List<Parked> due(Snapshot view, Instant now, int limit) {
-    return view.list(DUE, ParkedTable::parked, now.toEpochMilli(), limit);
+    var farthest = now.plus(Parked.LONGEST_BACKOFF.multipliedBy(2));
+    return view.list(DUE, ParkedTable::parked, now.toEpochMilli(), farthest.toEpochMilli(), limit);
   }
 
   public static void put(Transaction tx, Collection<Parked> flows) {

@@ -399,4 +399,19 @@ class TakeTest extends TakeFixture {
       assertThat(status("stock").path("lag").asInt(-1)).isZero();
     });
   }
+
+  @Test
+  void backoffEndsAfterTheClockIsSetBack() throws SQLException {
+    queue("", logged("A", 1));
+    var worker = worker();
+    query(worker, "SELECT $.fail('stock', 'A', 1, 'out of stock')");
+    worker.commit();
+
+    consumer
+        .tables()
+        .change(
+            "UPDATE subscription_event SET failed_at = failed_at + 3600000, retry_at = retry_at + 3600000");
+
+    eventually(() -> assertThat(take(worker, 10)).containsExactly("A1"));
+  }
 }

@@ -55,9 +55,10 @@ public final class Gauges<T> {
     return this;
   }
 
-  /** Seconds since an instant; 0 where there is none. */
+  /** Seconds since an instant; 0 if there is none, or if it is in the future. */
   public static double secondsSince(InstantSource clock, Optional<Instant> at) {
-    return at.map(since -> Duration.between(since, clock.instant()).toMillis() / 1e3).orElse(0.0);
+    return at.map(since -> Math.max(0, Duration.between(since, clock.instant()).toMillis()) / 1e3)
+        .orElse(0.0);
   }
 
   /** A failure is kept as long as a success is, and a reading that hangs has no second one. */

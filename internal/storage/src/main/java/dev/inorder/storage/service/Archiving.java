@@ -70,14 +70,18 @@ public final class Archiving implements AutoCloseable {
 
   private Duration lookFurther() {
     long start = System.nanoTime();
-    var before = clock.instant().minus(age);
+    var now = clock.instant();
+    var before = now.minus(age);
     var last = database.read(view -> archive.last(view, looked, ROWS));
     boolean isDone =
         move(new Archive.Window(looked, last.map(Place::position).orElse(Long.MAX_VALUE), before));
     database.shrink();
+    // Rows from the future were written while the clock was ahead, so older ones may follow them.
     var next =
         isDone
-            ? last.filter(place -> place.at().isBefore(before)).map(Place::position)
+            ? last.filter(
+                    place -> place.at().isBefore(before) || place.at().isAfter(now.plus(ROUND)))
+                .map(Place::position)
             : Optional.of(looked);
     looked = next.orElse(0L);
     return next.isPresent() ? Duration.ofNanos((System.nanoTime() - start) * REST) : ROUND;

@@ -3,6 +3,7 @@ package dev.inorder.producer.dispatch.postgres;
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.dispatch.Claim.LateMark;
 import dev.inorder.producer.dispatch.Dispatch;
+import dev.inorder.producer.dispatch.DispatchPolicy;
 import dev.inorder.producer.dispatch.Report;
 import dev.inorder.producer.dispatch.Retries;
 import dev.inorder.producer.dispatch.postgres.TurnTable.Turn;
@@ -28,6 +29,9 @@ final class Schedule {
   /** How often it is written down that relays claim, if nothing else changes. */
   private static final Duration NOTE = Duration.ofSeconds(5);
 
+  /** A transaction reads the clock before it waits for the lock, so its time may be this old. */
+  private static final Duration CLOCK_SLACK = Duration.ofSeconds(10);
+
   private static final int WAKEUPS = 1_000;
   private static final int RENUMBERED = 10_000;
 
@@ -41,6 +45,7 @@ final class Schedule {
           , (SELECT typed_events = 0 FROM consumer_position WHERE one = 1),
           (SELECT min(position) FROM dispatch_wakeup) IS NOT NULL,
           (SELECT sum(in_flight) FROM dispatch_turn WHERE in_flight > 0 AND ready_at + 0 > (SELECT ?)),
+          (SELECT min(ready_at) FROM dispatch_turn WHERE queue = 'ordinary' AND ready_at > (SELECT ?)) IS NOT NULL,
           """
               + LateMarkTable.LATEST);
 
@@ -87,6 +92,7 @@ final class Schedule {
       boolean holdsTyped,
       boolean hasWakeups,
       long inFlight,
+      boolean hasDistantTurn,
       Optional<LateMark> late) {
     static Opened read(Row row) {
       return new Opened(
@@ -94,7 +100,8 @@ final class Schedule {
           row.flag(11),
           row.flag(12),
           row.integer(13),
-          LateMarkTable.read(row, 14));
+          row.flag(14),
+          LateMarkTable.read(row, 15));
     }
   }
 
@@ -116,13 +123,14 @@ final class Schedule {
   }
 
   /** Takes the lock. */
-  Schedule(Transaction tx, Instant now) {
+  Schedule(Transaction tx, Instant now, Duration lease) {
     this.tx = tx;
     this.now = now;
     tx.reusePlans();
     tx.defer(FOLLOW_INDEXES);
     tx.lock("dispatch_state");
-    this.opened = tx.one(OPEN, Opened::read, now.toEpochMilli());
+    var farthest = now.plus(lease).plus(DispatchPolicy.IN_FLIGHT_TIMEOUT).plus(CLOCK_SLACK);
+    this.opened = tx.one(OPEN, Opened::read, now.toEpochMilli(), farthest.toEpochMilli());
     var state = opened.state;
     this.leases = new LeaseTable(tx, state.leases());
     this.turns = new TurnTable(tx, state);
@@ -133,8 +141,19 @@ final class Schedule {
     this.failure = state.failure();
   }
 
+  /** Whether stored times are from before a backward step of the clock. Then every wait is over. */
+  boolean isClockSetBack() {
+    return opened.hasDistantTurn || opened.state.askedAt().isAfter(now.plus(CLOCK_SLACK));
+  }
+
   /** Catches up with what happened outside the lock; false if a claim must not follow. */
   boolean prepareClaim() {
+    if (isClockSetBack()) {
+      if (turns.makeReady(now, RENUMBERED) == RENUMBERED) {
+        return false;
+      }
+      askedAt = now;
+    }
     if (isRestored) {
       restart();
       if (tx.change(RENUMBER, RENUMBERED) == RENUMBERED) {
@@ -193,9 +212,12 @@ final class Schedule {
   }
 
   void noteAsked() {
-    if (isChanged
-        || !leases.claims().equals(opened.state.leases())
-        || askedAt.plus(NOTE).isBefore(now)) {
+    boolean isDue =
+        isChanged
+            || !leases.claims().equals(opened.state.leases())
+            || askedAt.plus(NOTE).isBefore(now);
+    // A time in the future stays until prepareClaim has dealt with the clock's step.
+    if (isDue && askedAt.isBefore(now)) {
       askedAt = now;
     }
   }

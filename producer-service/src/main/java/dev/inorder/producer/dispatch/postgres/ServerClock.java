@@ -8,11 +8,11 @@ import java.time.InstantSource;
 
 /**
  * The clock of a database's server, by which all processes agree when a lease is over. It is asked
- * for once a minute; in between what has passed is measured here, whatever this machine's clock
+ * for every ten seconds; in between what has passed is measured here, whatever this machine's clock
  * says.
  */
 public final class ServerClock implements InstantSource {
-  private static final Duration TRUSTED = Duration.ofMinutes(1);
+  private static final Duration TRUSTED = Duration.ofSeconds(10);
 
   private final Database database;
   private volatile Reading reading =

@@ -9,6 +9,7 @@ import dev.inorder.producer.dispatch.Report;
 import dev.inorder.producer.dispatch.Retries;
 import dev.inorder.producer.dispatch.postgres.TurnTable.Turn;
 import dev.inorder.producer.outbox.Outbox;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +20,8 @@ import java.util.function.Function;
 /** Reads the turns of flows on PostgreSQL, asks {@link DispatchPolicy}, and writes its outcomes. */
 record Settlement(Schedule schedule, DispatchPolicy policy) {
   void expireLeases() {
-    for (var claim : schedule.leases.expired(schedule.now)) {
+    for (var claim :
+        schedule.leases.expired(schedule.isClockSetBack() ? Instant.MAX : schedule.now)) {
       var flows = schedule.leases.end(claim).stream().map(Leased::flow).distinct().toList();
       settle(flows, turn -> policy.afterExpiry(turn.retries()));
     }

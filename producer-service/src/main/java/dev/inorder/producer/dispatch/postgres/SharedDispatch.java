@@ -1,6 +1,7 @@
 package dev.inorder.producer.dispatch.postgres;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.IdleBackoff;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.producer.dispatch.Claim;
@@ -175,7 +176,7 @@ public final class SharedDispatch implements Dispatch {
   }
 
   private static Optional<Instant> silentSince(DispatchState state, Instant now) {
-    return Optional.of(state.askedAt()).filter(asked -> asked.plus(SILENCE).isBefore(now));
+    return Optional.of(state.askedAt()).filter(asked -> Elapsed.exceeds(SILENCE, asked, now));
   }
 
   private static Settlement settlement(Schedule schedule) {
@@ -184,7 +185,7 @@ public final class SharedDispatch implements Dispatch {
 
   private <T> T change(Function<Schedule, T> work) {
     var now = clock.instant();
-    return database.writeReadCommitted(tx -> work.apply(new Schedule(tx, now)));
+    return database.writeReadCommitted(tx -> work.apply(new Schedule(tx, now, lease)));
   }
 
   /** Waits until something happens here or in another process, or a lease or a backoff ends. */

@@ -59,6 +59,12 @@ final class TurnTable {
             attempts = excluded.attempts, failures = excluded.failures, lost_relays = excluded.lost_relays,
             in_flight = excluded.in_flight, sent_through = excluded.sent_through\
           """;
+  private static final String MAKE_READY =
+      """
+      UPDATE dispatch_turn SET ready_at = ?1 WHERE flow_id = ANY (ARRAY(
+        SELECT flow_id FROM dispatch_turn WHERE queue IN ('ordinary', 'failing', 'alone') AND ready_at > ?1 LIMIT ?2
+      ))\
+      """;
   private static final String REMOVE = "DELETE FROM dispatch_turn WHERE flow_id = ANY (?1::text[])";
 
   private final Transaction tx;
@@ -142,6 +148,13 @@ final class TurnTable {
     }
     put(kept);
     remove(flows.stream().filter(flow -> !inFlight.containsKey(flow)).toList());
+  }
+
+  /** Ends the wait of up to a number of turns, and returns how many those were. */
+  int makeReady(Instant now, int limit) {
+    isChanged = true;
+    due.replaceAll((_, at) -> at.isAfter(now) ? now : at);
+    return tx.change(MAKE_READY, now.toEpochMilli(), limit);
   }
 
   /** Leaves a flow's existing turn as it is. */

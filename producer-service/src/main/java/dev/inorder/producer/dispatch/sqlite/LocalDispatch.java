@@ -1,6 +1,7 @@
 package dev.inorder.producer.dispatch.sqlite;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.kit.service.SteadyClock;
 import dev.inorder.producer.dispatch.Claim;
@@ -117,7 +118,7 @@ public final class LocalDispatch implements Dispatch {
 
   @Override
   public synchronized Optional<Instant> silentSince() {
-    boolean isSilent = asking == 0 && lastAsked.plus(SILENCE).isBefore(clock.instant());
+    boolean isSilent = asking == 0 && Elapsed.exceeds(SILENCE, lastAsked, clock.instant());
     return isSilent ? Optional.of(lastAsked) : Optional.empty();
   }
 

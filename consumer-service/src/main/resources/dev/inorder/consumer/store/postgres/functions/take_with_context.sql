@@ -4,7 +4,7 @@
 CREATE OR REPLACE FUNCTION take_with_context(subscription text, max_events double precision DEFAULT 100)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json,
   committed_at timestamptz, traceparent text, attempt integer)
-LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+LANGUAGE plpgsql SET search_path FROM CURRENT SET array_nulls = on AS $$
 DECLARE
   contexts pg_catalog.text[];
   used integer := 0;
