@@ -41,9 +41,10 @@ final class Connector extends PGSimpleDataSource {
     hosts = url.hostUrls();
     settings = url.properties();
     DEFAULTS.forEach(settings::putIfAbsent);
+    TlsSockets.install(settings);
     // Rewritten batches report no row counts.
     settings.setProperty("reWriteBatchedInserts", "false");
-    if (hosts.size() > 1 && settings.getProperty(TARGET, "any").matches("any|preferPrimary")) {
+    if (hosts.size() > 1 && settings.getProperty(TARGET, "any").matches("any|prefer.*")) {
       settings.setProperty(TARGET, "primary");
     }
   }

@@ -2,6 +2,8 @@ package dev.inorder.storage.postgres;
 
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +13,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.postgresql.jdbcurlresolver.PgServiceConfParser;
 
 /** What the JDBC driver makes of a URL. */
 public final class DriverUrls {
@@ -20,7 +23,8 @@ public final class DriverUrls {
   private static final List<Logger> PARSER_LOGS =
       List.of(
           Logger.getLogger("org.postgresql.Driver"),
-          Logger.getLogger("org.postgresql.util.PGPropertyUtil"));
+          Logger.getLogger("org.postgresql.util.PGPropertyUtil"),
+          Logger.getLogger(PgServiceConfParser.class.getName()));
 
   static {
     PARSER_LOGS.forEach(log -> log.setLevel(Level.OFF));
@@ -30,8 +34,12 @@ public final class DriverUrls {
 
   /** The value of every property that the driver has, or nothing if it rejects the URL. */
   public static Optional<Map<String, String>> parse(String url) {
+    return parse(url, new Properties());
+  }
+
+  private static Optional<Map<String, String>> parse(String url, Properties given) {
     try {
-      var properties = DriverManager.getDriver(url).getPropertyInfo(url, new Properties());
+      var properties = DriverManager.getDriver(url).getPropertyInfo(url, given);
       return Optional.of(
           Stream.of(properties)
               .collect(
@@ -43,11 +51,40 @@ public final class DriverUrls {
     }
   }
 
-  /** Whether one login with this URL succeeds within five seconds. */
+  /**
+   * The {@code host}, {@code port}, {@code dbname} and {@code user} that a service connects to,
+   * with commas between several, or nothing if the driver rejects the URL.
+   */
+  public static Optional<Map<String, String>> target(String text) {
+    var url = new PostgresUrl(text);
+    Map<String, String> target = new HashMap<>();
+    for (var host : url.hostUrls()) {
+      var all = parse(host, url.properties());
+      if (all.isEmpty()) {
+        return Optional.empty();
+      }
+      var user = all.get().getOrDefault("user", "");
+      var login = user.isEmpty() ? System.getProperty("user.name") : user;
+      var database = all.get().getOrDefault("PGDBNAME", "");
+      target.put("user", login);
+      target.put("dbname", database.isEmpty() ? login : database);
+      target.merge("host", all.get().getOrDefault("PGHOST", ""), "%s,%s"::formatted);
+      target.merge("port", all.get().getOrDefault("PGPORT", ""), "%s,%s"::formatted);
+    }
+    return Optional.of(target);
+  }
+
+  /** The entry of this name in the service file, if the driver can read it. */
+  public static Optional<Map<String, String>> service(String name) {
+    return Optional.ofNullable(PgServiceConfParser.getServiceProperties(name))
+        .map(entry ->
+            entry.stringPropertyNames().stream()
+                .collect(Collectors.toMap(key -> key, entry::getProperty)));
+  }
+
+  /** Whether a login with this URL succeeds, with five seconds for each host. */
   public static boolean canLogIn(String url) {
-    var defaults = new Properties();
-    defaults.setProperty("loginTimeout", "5");
-    try (var _ = DriverManager.getConnection(url, defaults)) {
+    try (var _ = new Connector(new PostgresUrl(url)).connect(Duration.ofSeconds(5))) {
       return true;
     } catch (SQLException _) {
       return false;

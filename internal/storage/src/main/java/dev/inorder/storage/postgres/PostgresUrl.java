@@ -13,14 +13,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A JDBC URL, taken apart here because the driver logs a malformed one with its password. */
 public final class PostgresUrl {
-  private static final String HOST = "(?:[\\w.-]*|\\[[\\w:.%]+])(?::\\d{1,5})?";
+  private static final String HOST = "(?:\\[[\\w:.%]+]|[\\w.-]*)(?::\\d{1,5})?";
   private static final Pattern ADDRESS =
-      Pattern.compile("jdbc:postgresql:(?://(%1$s(?:,%1$s)*)(?:/|$)|/$)?([^/:=]*)".formatted(HOST));
+      Pattern.compile(
+          "jdbc:postgresql:(?://(%1$s(?:,%1$s)*+)(?:/|$)|/$)?([^/:=]*)".formatted(HOST));
 
   /** A password that ended up in another parameter, which an error message would quote. */
   private static final Pattern MISPLACED_SECRET =
@@ -63,6 +65,13 @@ public final class PostgresUrl {
     } catch (DatabaseUnusable _) {
       return Optional.empty();
     }
+  }
+
+  /** The URL with these parameters in place of its own. */
+  public static String withParameters(String url, Map<String, String> parameters) {
+    var query = new StringJoiner("&", "?", "").setEmptyValue("");
+    parameters.forEach((name, value) -> query.add(name + "=" + URLEncoder.encode(value, UTF_8)));
+    return address(url) + query;
   }
 
   /** The part of a URL that is safe to print: one of its parameters may be a password. */
@@ -153,6 +162,9 @@ public final class PostgresUrl {
   }
 
   private static String decode(String value) {
+    if (value.contains("%00") || value.contains("\0")) {
+      throw malformed();
+    }
     try {
       return URLDecoder.decode(value, UTF_8);
     } catch (IllegalArgumentException _) {

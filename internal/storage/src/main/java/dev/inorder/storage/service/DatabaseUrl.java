@@ -2,19 +2,20 @@ package dev.inorder.storage.service;
 
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.SettingsInvalid;
-import dev.inorder.kit.text.Spelling;
 import dev.inorder.storage.postgres.DriverUrls;
 import dev.inorder.storage.postgres.PostgresUrl;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Turns a libpq or JDBC URL into one that the driver accepts. No message quotes any part of it. */
+/** Turns a libpq or JDBC URL into one that the driver accepts. No message quotes a value in it. */
 final class DatabaseUrl {
   private static final String JDBC = "jdbc:postgresql:";
   private static final String SCHEME = "(?is)(?<jdbc>jdbc:)?postgres(?:ql)?(?:\\+\\w+)?://";
@@ -23,36 +24,12 @@ final class DatabaseUrl {
           SCHEME
               + "(?:(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@)?(?<hosts>[^@/?]*)"
               + "(?:/(?<database>[^@/?]*)/?)?(?:\\?(?<query>(?![^=]*@).*))?");
-  private static final Map<String, String> DRIVER_NAMES =
-      Map.of(
-          "application_name",
-          "ApplicationName",
-          "channel_binding",
-          "channelBinding",
-          "connect_timeout",
-          "connectTimeout",
-          "gssencmode",
-          "gssEncMode",
-          "require_auth",
-          "requireAuth",
-          "schema",
-          "currentSchema",
-          "search_path",
-          "currentSchema",
-          "sslnegotiation",
-          "sslNegotiation",
-          "target_session_attrs",
-          "targetServerType");
-  private static final Map<String, String> SERVER_TYPES =
-      Map.of(
-          "read-write",
-          "primary",
-          "read-only",
-          "secondary",
-          "standby",
-          "secondary",
-          "prefer-standby",
-          "preferSecondary");
+
+  /** Whose conventions a URL follows. Only libpq's take defaults from the PG variables. */
+  enum Form {
+    LIBPQ,
+    JDBC
+  }
 
   private DatabaseUrl() {}
 
@@ -60,29 +37,81 @@ final class DatabaseUrl {
     return text.startsWith(JDBC) || text.matches(SCHEME + ".*");
   }
 
-  /** A URL that the driver understands is returned unchanged. */
+  /** A URL that the driver understands is returned unchanged, and so is every result. */
   static String toJdbc(Setting setting) {
+    return toJdbc(setting, System.getenv());
+  }
+
+  static String toJdbc(Setting setting, Map<String, String> environment) {
+    var url = resolve(setting, setting.text(), environment);
     // Only the server can tell whether a trailing space belongs to the password.
-    if (setting.raw().matches(JDBC + ".*[?&]password=[^&]* ")
-        && DriverUrls.canLogIn(setting.raw())) {
-      setting.warn("ends in a space, which is used as part of the password; write it as %20");
-      return setting.raw();
+    if (setting.raw().matches(JDBC + ".*[?&]password=[^&]*+(?<= )")) {
+      var spaced = resolve(new Setting(setting.name(), "", _ -> {}), setting.raw(), environment);
+      if (DriverUrls.canLogIn(spaced)) {
+        setting.warn("ends in a space, which is used as part of the password; write it as %20");
+        return spaced;
+      }
     }
-    var text = setting.text();
+    return url;
+  }
+
+  private static String resolve(Setting setting, String text, Map<String, String> environment) {
     var url =
         Optional.of(text)
             .filter(DatabaseUrl::isValid)
             .or(() -> translate(text).filter(DatabaseUrl::isValid))
             .orElseThrow(() -> invalid(setting));
-    checkParameters(setting, url);
-    return url;
+    var form = text.regionMatches(true, 0, "jdbc:", 0, 5) ? Form.JDBC : Form.LIBPQ;
+    var given = PostgresUrl.parameters(url).orElseThrow();
+    var service = service(setting, given);
+    var parameters = new UrlParameters(setting, form, environment).translate(given, service);
+    var tls = new UrlTls(setting, parameters);
+    if (form == Form.LIBPQ) {
+      tls.addLibpqDefaults(
+          Path.of(environment.getOrDefault("HOME", System.getProperty("user.home"))));
+    }
+    var result = PostgresUrl.withParameters(url, parameters);
+    var target =
+        new UrlTarget(setting, DriverUrls.target(result).orElseThrow(() -> invalid(setting)));
+    target.checkQuery(parameters);
+    target.checkDefaults(
+        omitted(text, form, parameters), service, form == Form.LIBPQ ? environment : Map.of());
+    tls.check();
+    return parameters.equals(given) ? url : PostgresUrl.withParameters(url, parameters);
+  }
+
+  private static Map<String, String> service(Setting setting, Map<String, String> given) {
+    return given.getOrDefault("service", "").isEmpty()
+        ? Map.of()
+        : DriverUrls.service(given.getOrDefault("service", ""))
+            .orElseThrow(() ->
+                new SettingsInvalid(
+                    setting.name()
+                        + " names a service that is not in PGSERVICEFILE or ~/.pg_service.conf, or whose entry has a key that the JDBC driver does not know"));
+  }
+
+  /** The parts of the address for which libpq or the driver would look elsewhere. */
+  private static Set<String> omitted(String text, Form form, Map<String, String> parameters) {
+    var url = URL.matcher(text);
+    if (!url.matches() || form == Form.JDBC) {
+      return text.matches("(?is)jdbc:\\w+://.*") ? Set.of() : Set.of("host", "port");
+    }
+    var hosts = url.group("hosts");
+    var omitted = new HashSet<>(Set.of("user", "host", "port", "dbname"));
+    omitted.removeIf(part ->
+        parameters.containsKey(part)
+            || switch (part) {
+              case "host" -> hosts.matches("(?s)[^:].*");
+              case "port" -> hosts.matches("(?s).*(,.*|:\\d+)");
+              case "dbname" -> !Objects.requireNonNullElse(url.group("database"), "").isEmpty();
+              default -> false;
+            });
+    return omitted;
   }
 
   private static boolean isValid(String url) {
     return PostgresUrl.parameters(url).isPresent()
-        && DriverUrls.parse(url)
-            .filter(all -> all.getOrDefault("PGHOST", "").matches("(?!%2[Ff])[^@/]*"))
-            .isPresent();
+        && DriverUrls.parse(PostgresUrl.name(url)).isPresent();
   }
 
   private static Optional<String> translate(String text) {
@@ -98,23 +127,11 @@ final class DatabaseUrl {
     }
     Stream.ofNullable(url.group("query"))
         .flatMap(all -> Stream.of(all.split("&")))
-        .map(parameter -> url.group("jdbc") == null ? translateParameter(parameter) : parameter)
+        .map(parameter -> url.group("jdbc") == null ? formEncoded(parameter) : parameter)
         .forEach(query::add);
     var hosts = url.group("hosts").replaceFirst("^(?=:|$)", "localhost");
     var database = formEncoded(Objects.requireNonNullElse(url.group("database"), ""));
     return Optional.of(JDBC + "//" + hosts + "/" + database + query);
-  }
-
-  private static String translateParameter(String parameter) {
-    var parts = parameter.split("=", 2);
-    if (parts.length < 2) {
-      return parameter;
-    }
-    var value =
-        parts[0].equals("target_session_attrs")
-            ? SERVER_TYPES.getOrDefault(parts[1], parts[1])
-            : parts[1];
-    return DRIVER_NAMES.getOrDefault(parts[0], parts[0]) + "=" + formEncoded(value);
   }
 
   /** The driver reads + as a space; libpq does not. */
@@ -122,33 +139,9 @@ final class DatabaseUrl {
     return text.replace("+", "%2B").replace("&", "%26");
   }
 
-  /** The driver silently ignores parameters that it does not know. */
-  private static void checkParameters(Setting setting, String url) {
-    var given = PostgresUrl.parameters(url).orElseThrow();
-    var properties = DriverUrls.parse(url).orElseThrow().keySet().stream().sorted();
-    var known = Stream.concat(properties, Stream.of("host", "port", "dbname")).toList();
-    for (var name : given.keySet().stream().filter(each -> !known.contains(each)).toList()) {
-      var meant =
-          Spelling.closest(
-              DRIVER_NAMES.getOrDefault(name, name),
-              known,
-              word -> word.toLowerCase(Locale.ROOT),
-              2);
-      var problem =
-          "has a parameter that the PostgreSQL driver ignores"
-              + meant.map(word -> "; did you mean " + word + "?").orElse("");
-      if (meant.equals(Optional.of("sslmode"))
-          && Stream.of("ssl", "sslmode").noneMatch(given::containsKey)
-          && given.getOrDefault(name, "").matches("(?i)(require|verify).*")) {
-        throw new SettingsInvalid(setting.name() + " " + problem + " TLS would not be enforced");
-      }
-      setting.warn(problem);
-    }
-  }
-
   private static SettingsInvalid invalid(Setting setting) {
     return new SettingsInvalid(
         setting.name()
-            + " is not a valid PostgreSQL URL; write postgres://USER:PASSWORD@HOST:PORT/DATABASE?NAME=VALUE&NAME=VALUE with a TCP host, and percent-encode / ? & and % in the password");
+            + " is not a valid PostgreSQL URL; write postgres://USER:PASSWORD@HOST:PORT/DATABASE?NAME=VALUE&NAME=VALUE with a TCP host instead of a socket folder, and percent-encode / ? & and % in the password");
   }
 }
