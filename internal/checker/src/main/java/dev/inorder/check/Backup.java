@@ -5,15 +5,16 @@ import dev.inorder.check.rows.ProducerRows;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.service.Storage;
+import dev.inorder.storage.sqlite.FileOwner;
 import dev.inorder.storage.sqlite.FrozenFile;
 import dev.inorder.storage.sqlite.Restore;
+import dev.inorder.storage.sqlite.Restore.Restored;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -42,12 +43,17 @@ public final class Backup {
     return files(sources());
   }
 
-  /** The same for the sources with these keys. It opens nothing. */
-  public List<Path> files(List<String> sources) {
+  private List<Path> files(List<String> sources) {
     return Stream.concat(
             Stream.of(producer, consumer),
             sources.stream().map(source -> Sources.file(consumer, source)))
         .toList();
+  }
+
+  /** How much {@link #make} has copied so far, of the sources with these keys. It opens nothing. */
+  public long bytesCopied(List<String> sources) {
+    return new Backup(BackupDraft.in(folder))
+        .files(sources).stream().mapToLong(file -> file.toFile().length()).sum();
   }
 
   private List<String> sources() {
@@ -58,7 +64,7 @@ public final class Backup {
 
   /**
    * Writes the copies and checks them as {@link LedgerCheck} does. Those of other producers'
-   * sources are checked on their own.
+   * sources are checked on their own. The copies get their names only when all are complete.
    *
    * @return what the check found; the copies stay, since a fault is one of the databases
    * @throws DatabaseUnusable if a database cannot be read or copied, or a copy is there already;
@@ -73,56 +79,56 @@ public final class Backup {
     try (var before = FrozenFile.open(producerDb, ProducerRows.APPLICATION_ID);
         var first = FrozenFile.open(consumerDb, ConsumerRows.APPLICATION_ID)) {
       var sources = new TreeSet<>(Sources.beside(new Storage.LocalFile(consumerDb), first));
-      createFolder();
-      Stream.concat(files().reversed().stream(), files(List.copyOf(sources)).stream())
-          .forEach(Backup::requireAbsent);
-      var written = new ArrayList<Path>();
-      try {
-        sources.forEach(key -> copySource(consumerDb, key).ifPresent(written::add));
+      try (var draft = BackupDraft.begin(folder)) {
+        draft.requireAbsent(files(List.copyOf(sources)));
+        var copies = new Backup(BackupDraft.in(folder));
+        var owners = new HashMap<String, FileOwner>();
+        sources.forEach(key -> copies.copySource(consumerDb, key, owners));
         // After the others, so that it has the subscriptions of which they have rows.
-        written.add(copy(first, consumer));
+        copy(first, copies.consumer, owners);
         // A source may have been added meanwhile.
-        Sources.beside(consumer).stream()
+        Sources.beside(copies.consumer).stream()
             .filter(sources::add)
-            .forEach(key -> copySource(consumerDb, key).ifPresent(written::add));
-        written.add(copy(before, producer));
-      } catch (DatabaseUnusable e) {
-        written.forEach(Backup::delete);
-        throw e;
+            .forEach(key -> copies.copySource(consumerDb, key, owners));
+        copy(before, copies.producer, owners);
+        var report = copies.check(before, relay, owners);
+        sources.stream()
+            .filter(key -> !Files.exists(Sources.file(copies.consumer, key)))
+            .forEach(key -> reportMissing(key, Sources.file(consumerDb, key), report));
+        draft.publish(copies.files());
+        return report;
       }
-      var report = check(before, relay);
-      sources.stream()
-          .filter(key -> !written.contains(Sources.file(consumer, key)))
-          .forEach(key -> reportMissing(key, Sources.file(consumerDb, key), report));
-      return report;
     }
   }
 
-  private Optional<Path> copySource(Path consumerDb, String key) {
-    return Optional.of(Sources.file(consumerDb, key))
-        .filter(Files::exists)
-        .map(file -> copy(file, Sources.file(consumer, key)));
+  private void copySource(Path consumerDb, String key, Map<String, FileOwner> owners) {
+    var file = Sources.file(consumerDb, key);
+    if (Files.exists(file)) {
+      try (var source = FrozenFile.open(file, ConsumerRows.APPLICATION_ID)) {
+        copy(source, Sources.file(consumer, key), owners);
+      }
+    }
+  }
+
+  private static void copy(FrozenFile from, Path to, Map<String, FileOwner> owners) {
+    from.copyTo(
+        DatabaseUnusable.ifFails("failed to create " + to, () -> FileOwner.createPrivate(to)));
+    owners.put(String.valueOf(to.getFileName()), FileOwner.of(from.file()));
   }
 
   private static void reportMissing(String key, Path file, Report report) {
-    if (Sources.isId(key)) {
-      report.warn(file + " is not in the backup: only its lock file exists");
-    } else {
-      report.add(
-          Fault.Kind.MISSING_SOURCE,
-          key,
-          file + " does not exist, so the backup lacks this source");
-    }
+    report.add(
+        Fault.Kind.MISSING_SOURCE, key, file + " does not exist, so the backup lacks this source");
   }
 
-  private Report check(FrozenFile before, ServiceCheck.Relay relay) {
+  private Report check(FrozenFile before, ServiceCheck.Relay relay, Map<String, FileOwner> owners) {
     var files = files();
     var copies = new ArrayList<FrozenFile>();
     try (var after = FrozenFile.open(producer, ProducerRows.APPLICATION_ID)) {
       files.stream()
           .skip(1)
           .forEach(copy -> copies.add(FrozenFile.open(copy, ConsumerRows.APPLICATION_ID)));
-      manifest.write(after, copies, Instant.now());
+      manifest.write(after, copies, owners);
       var id = Sources.idOf(after);
       var first = copies.getFirst();
       boolean isPipe = relay == ServiceCheck.Relay.UNKNOWN && ServiceCheck.isPipe(after, first);
@@ -150,59 +156,54 @@ public final class Backup {
   }
 
   /**
-   * A database that was replaced with its copy.
-   *
-   * @param before what the file is called now that was there, if one was
-   */
-  public record Restored(Path database, Optional<Path> before) {}
-
-  /**
    * Puts the copy of the producer's database back.
    *
-   * @throws DatabaseUnusable if the copy is not what it was, or of another database, or a program
-   *     serves that; then nothing is changed
+   * @throws DatabaseUnusable if the backup is incomplete, the copy has changed or is of another
+   *     database, or the database is in use; then nothing is changed
    */
   public Restored restoreProducer(Path producerDb) {
-    return restore(producer, producerDb, ProducerRows.APPLICATION_ID);
+    BackupDraft.requireComplete(folder);
+    return Restore.all(List.of(ofProducer(producerDb))).getFirst();
   }
 
   /** The same for every source that the backup has, the first source first. Others stay. */
   public List<Restored> restoreConsumer(Path consumerDb) {
+    BackupDraft.requireComplete(folder);
+    return Restore.all(ofAllSources(consumerDb));
+  }
+
+  /** The same for the producer and the consumer together. */
+  public List<Restored> restoreAll(Path producerDb, Path consumerDb) {
+    BackupDraft.requireComplete(folder);
+    return Restore.all(
+        Stream.concat(Stream.of(ofProducer(producerDb)), ofAllSources(consumerDb).stream())
+            .toList());
+  }
+
+  /** The same for one source, by its name or ID. */
+  public Restored restoreSource(Path consumerDb, String wanted) {
+    BackupDraft.requireComplete(folder);
+    return Restore.all(List.of(ofSource(consumerDb, wanted))).getFirst();
+  }
+
+  private List<Restore.Request> ofAllSources(Path consumerDb) {
     // The path may be that of one additional source.
     var named =
         sources().stream()
             .filter(id -> Sources.isId(id) && consumerDb.toString().endsWith("." + id))
             .findFirst();
     if (named.isPresent()) {
-      return List.of(restoreConsumer(Sources.file(consumer, named.get()), consumerDb));
+      return List.of(ofConsumer(Sources.file(consumer, named.get()), consumerDb));
     }
     manifest.requireAllPresent();
-    var done = new ArrayList<>(List.of(restoreConsumer(consumer, consumerDb)));
-    try {
-      for (var id : sources()) {
-        done.add(restoreConsumer(Sources.file(consumer, id), Sources.file(consumerDb, id)));
-      }
-    } catch (DatabaseUnusable e) {
-      done.reversed().forEach(Backup::rollBack);
-      throw e;
+    var requests = new ArrayList<>(List.of(ofConsumer(consumer, consumerDb)));
+    for (var id : sources()) {
+      requests.add(ofConsumer(Sources.file(consumer, id), Sources.file(consumerDb, id)));
     }
-    return done;
+    return requests;
   }
 
-  /** The same for the consumer and then the producer. */
-  public List<Restored> restoreAll(Path producerDb, Path consumerDb) {
-    var done = new ArrayList<>(restoreConsumer(consumerDb));
-    try {
-      done.addFirst(restoreProducer(producerDb));
-    } catch (DatabaseUnusable e) {
-      done.reversed().forEach(Backup::rollBack);
-      throw e;
-    }
-    return done;
-  }
-
-  /** The same for one source, by its name or ID. */
-  public Restored restoreSource(Path consumerDb, String wanted) {
+  private Restore.Request ofSource(Path consumerDb, String wanted) {
     var source =
         sources().stream()
             .filter(key ->
@@ -214,7 +215,7 @@ public final class Backup {
             .orElse(wanted);
 
     if (sources().contains(source)) {
-      return restoreConsumer(Sources.file(consumer, source), Sources.file(consumerDb, source));
+      return ofConsumer(Sources.file(consumer, source), Sources.file(consumerDb, source));
     }
     manifest.require(consumer);
     try (var first = FrozenFile.open(consumer, ConsumerRows.APPLICATION_ID)) {
@@ -224,73 +225,19 @@ public final class Backup {
     }
     // An older version copied an additional source on its own, under the first one's name.
     var additional = Sources.beside(consumerDb).contains(source);
-    return restoreConsumer(consumer, additional ? Sources.file(consumerDb, source) : consumerDb);
+    return ofConsumer(consumer, additional ? Sources.file(consumerDb, source) : consumerDb);
   }
 
-  private Restored restoreConsumer(Path copy, Path database) {
-    return restore(copy, database, ConsumerRows.APPLICATION_ID);
+  private Restore.Request ofProducer(Path database) {
+    return request(producer, database, ProducerRows.APPLICATION_ID);
   }
 
-  private Restored restore(Path copy, Path database, int applicationId) {
+  private Restore.Request ofConsumer(Path copy, Path database) {
+    return request(copy, database, ConsumerRows.APPLICATION_ID);
+  }
+
+  private Restore.Request request(Path copy, Path database, int applicationId) {
     manifest.require(copy);
-    var now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
-    var aside = Path.of(database + ".until-" + now);
-    return new Restored(database, Restore.putBack(copy, database, applicationId, aside));
-  }
-
-  /** The log goes first: the database must never be there without it. */
-  private static void rollBack(Restored restored) {
-    delete(restored.database);
-    for (var suffix : List.of("-shm", "-wal", "")) {
-      restored
-          .before
-          .map(before -> Path.of(before + suffix))
-          .filter(Files::exists)
-          .ifPresent(file ->
-              DatabaseUnusable.ifFails(
-                  "failed to move %s back after an incomplete restore".formatted(file),
-                  () -> Files.move(file, Path.of(restored.database + suffix))));
-    }
-  }
-
-  private static Path copy(Path source, Path to) {
-    try (var from = FrozenFile.open(source, ConsumerRows.APPLICATION_ID)) {
-      return copy(from, to);
-    }
-  }
-
-  private static Path copy(FrozenFile from, Path to) {
-    createPrivate(to);
-    try {
-      from.copyTo(to);
-      return to;
-    } catch (DatabaseUnusable e) {
-      delete(to);
-      throw e;
-    }
-  }
-
-  private static void requireAbsent(Path file) {
-    if (Files.exists(file)) {
-      throw new DatabaseUnusable(file + " already exists and will not be overwritten");
-    }
-  }
-
-  /** An empty file of the owner alone, which SQLite then writes into. */
-  private static void createPrivate(Path file) {
-    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    DatabaseUnusable.ifFails("failed to create " + file, () -> Files.createFile(file, owner));
-  }
-
-  private void createFolder() {
-    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-    DatabaseUnusable.ifFails(
-        folder + " is not a folder and cannot be created",
-        () -> Files.createDirectories(folder, owner));
-  }
-
-  private static void delete(Path file) {
-    DatabaseUnusable.ifFails(
-        "failed to delete the incomplete copy " + file, () -> Files.deleteIfExists(file));
+    return new Restore.Request(copy, database, applicationId, manifest.owner(copy));
   }
 }

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.Sha256;
+import dev.inorder.storage.sqlite.FileOwner;
 import dev.inorder.storage.sqlite.FrozenFile;
+import dev.inorder.storage.sqlite.Restore;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,8 @@ import java.security.DigestOutputStream;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * What lies beside the copies of a backup: the digest of each, which database it is of, and how far
@@ -34,8 +38,17 @@ final class Manifest {
     this.file = folder.resolve("manifest.json");
   }
 
-  void write(FrozenFile producer, List<FrozenFile> sources, Instant takenAt) {
-    var manifest = MAPPER.createObjectNode().put("taken_at", takenAt.toString());
+  Path file() {
+    return file;
+  }
+
+  /**
+   * Writes the manifest whole or not at all.
+   *
+   * @param owners of the original databases, by the names of their copies
+   */
+  void write(FrozenFile producer, List<FrozenFile> sources, Map<String, FileOwner> owners) {
+    var manifest = MAPPER.createObjectNode().put("taken_at", Instant.now().toString());
     var files = manifest.putArray("files");
     long epoch = producer.hasColumn("epoch", "number") ? number(producer, EPOCH) : 1;
     files.add(copy(producer).put("epoch", epoch).put("committed", number(producer, COMMITTED)));
@@ -48,8 +61,35 @@ final class Manifest {
       Sources.nameOf(consumer).ifPresent(name -> entry.put("name", name));
       files.add(entry);
     }
+    for (var entry : files) {
+      Optional.ofNullable(owners.get(entry.path("file").asText()))
+          .ifPresent(
+              owner -> ((ObjectNode) entry).put("uid", owner.user()).put("gid", owner.group()));
+    }
+    var text = manifest.toPrettyString() + "\n";
     DatabaseUnusable.ifFails(
-        "failed to write " + file, () -> Files.writeString(file, manifest.toPrettyString() + "\n"));
+        "failed to write " + file,
+        () -> Files.move(Restore.sync(Files.writeString(Path.of(file + ".tmp"), text)), file));
+  }
+
+  /** The names of the copies. */
+  List<String> names() {
+    return entries().valueStream().map(entry -> entry.path("file").asText()).toList();
+  }
+
+  /** Whether this file is one of the copies, unchanged. */
+  boolean describes(Path copy) {
+    return Files.exists(copy)
+        && entry(copy)
+            .filter(known -> known.path("sha256").asText().equals(digest(copy)))
+            .isPresent();
+  }
+
+  /** Who owned a copy's database. Older manifests do not say. */
+  Optional<FileOwner> owner(Path copy) {
+    return entry(copy)
+        .filter(known -> known.path("uid").isInt() && known.path("gid").isInt())
+        .map(known -> new FileOwner(known.path("uid").asInt(), known.path("gid").asInt(), 0600));
   }
 
   /**
@@ -58,12 +98,9 @@ final class Manifest {
    * @throws DatabaseUnusable if it was changed since
    */
   void require(Path copy) {
-    for (var known : entries()) {
-      if (known.path("file").asText().equals(String.valueOf(copy.getFileName()))
-          && !known.path("sha256").asText().equals(digest(copy))) {
-        throw new DatabaseUnusable(
-            copy + " has changed since the backup: its SHA-256 does not match " + file);
-      }
+    if (Files.exists(copy) && entry(copy).isPresent() && !describes(copy)) {
+      throw new DatabaseUnusable(
+          copy + " has changed since the backup: its SHA-256 does not match " + file);
     }
   }
 
@@ -81,6 +118,14 @@ final class Manifest {
                 .formatted(file.resolveSibling(name), file));
       }
     }
+  }
+
+  private Optional<JsonNode> entry(Path copy) {
+    var name = String.valueOf(copy.getFileName());
+    return entries()
+        .valueStream()
+        .filter(known -> known.path("file").asText().equals(name))
+        .findFirst();
   }
 
   private JsonNode entries() {

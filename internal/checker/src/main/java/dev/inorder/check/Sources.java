@@ -9,8 +9,8 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.service.Storage;
+import dev.inorder.storage.sqlite.Links;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,24 +62,11 @@ public final class Sources {
    * A restored first database may not list a name yet, so a file that knows its name counts too.
    */
   private static List<String> filesBeside(Path first) {
-    var folder = first.toAbsolutePath().resolveSibling(".");
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    var prefix = first.getFileName() + ".";
-    return DatabaseUnusable.ifFails(
-        "failed to list the files beside " + first,
-        () -> {
-          try (var files = Files.list(folder)) {
-            return files
-                .map(file -> file.getFileName().toString())
-                .filter(name -> name.startsWith(prefix))
-                .map(name -> name.substring(prefix.length()).replaceFirst("\\.lock$", ""))
-                .distinct()
-                .filter(key -> isId(key) || isNamedFile(first, key))
-                .toList();
-          }
-        });
+    return Links.suffixes(first).stream()
+        .map(suffix -> suffix.replaceFirst("\\.lock$", ""))
+        .distinct()
+        .filter(key -> isId(key) || isNamedFile(first, key))
+        .toList();
   }
 
   /** Opening a lock file or a log would drop the locks that this process has on it. */
@@ -92,7 +79,7 @@ public final class Sources {
 
   /** The file of an additional source. */
   public static Path file(Path first, String key) {
-    return Path.of(first + "." + key);
+    return Links.beside(first, key);
   }
 
   static Storage storage(Storage firstDb, FrozenDatabase first, String key) {

@@ -16,9 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup that cannot be made whole. */
 class BackupTest {
@@ -42,7 +46,7 @@ class BackupTest {
     var older = Files.writeString(to.resolve("producer.db"), "an older one");
     assertThatThrownBy(this::make)
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessage(older + " already exists and will not be overwritten");
+        .hasMessageStartingWith(older + " already exists and will not be overwritten; choose");
     assertThat(to).isDirectoryNotContaining(file -> !file.equals(older));
     assertThat(older).hasContent("an older one");
   }
@@ -57,6 +61,48 @@ class BackupTest {
         .isInstanceOf(DatabaseUnusable.class)
         .hasMessageContaining("consumer.db cannot be copied");
     assertThat(to).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "manifest.json", "manifest.json consumer.db"})
+  void killedBackupIsNeverRestoredAndCanBeRepeated(String unpublished) throws IOException {
+    var draft = BackupDraft.in(to);
+    if (!unpublished.isEmpty()) {
+      make();
+    }
+    Files.createDirectory(draft);
+    for (var name : unpublished.lines().flatMap(line -> Stream.of(line.split(" "))).toList()) {
+      Files.move(to.resolve(name), draft.resolve(name));
+    }
+    Files.writeString(draft.resolve("producer.db-journal"), "partial");
+    var restored = folder.resolve("restored.db");
+    assertThatThrownBy(() -> new Backup(to).restoreProducer(restored))
+        .hasMessageContaining("is incomplete");
+
+    make();
+
+    assertThat(to.toFile().list())
+        .containsExactlyInAnyOrder("producer.db", "consumer.db", "manifest.json");
+    assertThat(new Backup(to).restoreProducer(restored).database()).exists();
+    assertThatThrownBy(this::make).hasMessageContaining("holds a complete backup");
+  }
+
+  @Test
+  void secondBackupIntoTheSameFolderIsRefused() {
+    try (var _ = BackupDraft.begin(to)) {
+      assertThatThrownBy(this::make).hasMessageContaining("another backup is being written");
+    }
+  }
+
+  @Test
+  void lostFileOfASourceFailsTheBackup() throws IOException {
+    Files.writeString(folder.resolve("consumer.db." + UUID.randomUUID() + ".lock"), "id 1");
+    assertThat(
+            new Backup(to)
+                .make(folder.resolve("producer.db"), folder.resolve("consumer.db"))
+                .faults())
+        .extracting(Fault::kind)
+        .containsExactly(Fault.Kind.MISSING_SOURCE);
   }
 
   private long pageOfEffects() {

@@ -22,7 +22,8 @@ public @Command(
     description = {
       "Copy the producer's database, and the consumer's for every source, into a folder and check"
           + " the copies. The services may be running.",
-      "An existing copy is never overwritten. Exit code 1 if the check fails or a source's file is missing."
+      "An existing copy is never overwritten, and an interrupted backup can be repeated.",
+      "Exit code 1 if the check fails or a source's file is missing."
     },
     footer = {"", "Example: ./inorder backup backup/$(date +%%F)"}) final class BackupCommand
     implements Callable<Integer> {
@@ -45,8 +46,7 @@ public @Command(
     var report =
         Progress.watch(
             "copying, then checking",
-            () ->
-                (double) backup.files(sources).stream().mapToLong(BackupCommand::size).sum() / all,
+            () -> (double) backup.bytesCopied(sources) / all,
             () -> backup.make(producer, consumer, databases.relay()));
     output.print(json(backup, report), () -> lines(backup, report));
     return CheckCommand.exitCode(report).code();

@@ -11,6 +11,7 @@ import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.service.Storage;
+import dev.inorder.storage.sqlite.Links;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -133,7 +134,7 @@ public @Command(
   /** It may have been brought before, and have another name since. */
   private static Service service(Path file) {
     return owner(file)
-        .or(() -> owner(Path.of(file + ".moved")))
+        .or(() -> owner(Path.of(Links.follow(file) + ".moved")))
         .orElseThrow(() -> wrongUse(file + " is not an Inorder database"));
   }
 

@@ -4,7 +4,6 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.check.Backup;
-import dev.inorder.check.Backup.Restored;
 import dev.inorder.check.Sources;
 import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.SourceOption;
@@ -12,6 +11,7 @@ import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output;
+import dev.inorder.storage.sqlite.Restore.Restored;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

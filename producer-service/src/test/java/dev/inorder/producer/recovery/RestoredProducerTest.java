@@ -238,7 +238,6 @@ class RestoredProducerTest {
   }
 
   private void putBack() {
-    var aside = Path.of(producer.database() + ".before");
-    Restore.putBack(backup, producer.database(), APPLICATION_ID, aside);
+    Restore.one(backup, producer.database(), APPLICATION_ID);
   }
 }

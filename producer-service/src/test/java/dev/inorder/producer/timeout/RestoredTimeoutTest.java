@@ -153,7 +153,6 @@ class RestoredTimeoutTest {
 
   private void restore() {
     var file = producer.running.database();
-    producer.running.restart(
-        () -> Restore.putBack(backup, file, APPLICATION_ID, Path.of(file + ".before")));
+    producer.running.restart(() -> Restore.one(backup, file, APPLICATION_ID));
   }
 }

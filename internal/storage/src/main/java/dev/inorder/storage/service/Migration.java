@@ -8,6 +8,7 @@ import dev.inorder.kit.text.Printable;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.postgres.schema.Transfer;
+import dev.inorder.storage.sqlite.Links;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,9 @@ public record Migration(Schema ofFile, Schema ofServer) {
    *     brought stays
    */
   public void run(Storage.LocalFile from, Storage.Server to, Consumer<String> told) {
-    var moved = Path.of(from + ".moved");
+    // A symbolic link stays, and then leads a service to the lock file and the renamed database.
+    var target = Links.follow(from.path());
+    var moved = Path.of(target + ".moved");
     if (!Files.exists(from.path())) {
       if (!Files.exists(moved)) {
         throw new DatabaseUnusable(from + " does not exist");
@@ -87,7 +90,7 @@ public record Migration(Schema ofFile, Schema ofServer) {
       told.accept("migrating %s to %s".formatted(from, to));
       fill(server, file, told);
     }
-    DatabaseUnusable.ifFails(from + " cannot be renamed", () -> Files.move(from.path(), moved));
+    DatabaseUnusable.ifFails(from + " cannot be renamed", () -> Files.move(target, moved));
     told.accept("migration complete; the SQLite file was renamed to %s".formatted(moved));
   }
 

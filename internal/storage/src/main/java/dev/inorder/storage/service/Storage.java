@@ -6,6 +6,7 @@ import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
+import dev.inorder.storage.sqlite.Links;
 import java.nio.file.Path;
 
 /** Where a service keeps a database. */
@@ -59,7 +60,7 @@ public sealed interface Storage {
   record LocalFile(Path path) implements Storage {
     @Override
     public Storage beside(String name) {
-      return new LocalFile(Path.of(path + "." + name));
+      return new LocalFile(Links.beside(path, name));
     }
 
     @Override

@@ -42,6 +42,10 @@ record DatabaseFile(Path file, Schema schema, DatabaseLock lock, Consumer<Databa
     if (Files.exists(file)) {
       return openExisting(clock);
     }
+    if (!Restore.interrupted(file).isEmpty()) {
+      throw new DatabaseUnusable(
+          file + " is missing, because a restore was interrupted; repeat it");
+    }
     lock.identity()
         .ifPresent(served -> {
           if (Files.exists(Path.of(file + ".moved"))) {
@@ -57,6 +61,7 @@ record DatabaseFile(Path file, Schema schema, DatabaseLock lock, Consumer<Databa
   }
 
   private Ready openExisting(InstantSource clock) {
+    FileUse.requireOwnLog(file);
     if (lock.identity().isPresent()) {
       // SQLite would delete the log that lies beside an empty file, and play it into any other one.
       requireApplicationId(applicationIdInHeader());

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,7 +28,11 @@ record DatabaseLock(Path file, FileChannel channel) implements AutoCloseable {
    * @throws DatabaseUnusable if another process holds it, or the file cannot be made
    */
   static DatabaseLock of(Path database) {
-    var file = Path.of(database + ".lock");
+    var file = path(database);
+    // Closing a second channel would drop the lock that this process holds.
+    if (FileUse.isServedHere(database)) {
+      throw new DatabaseUnusable(database + " is in use by another process");
+    }
     return DatabaseUnusable.ifFails(
         "the lock file " + file + " cannot be used",
         () -> {
@@ -42,8 +47,26 @@ record DatabaseLock(Path file, FileChannel channel) implements AutoCloseable {
             channel.close();
             throw new DatabaseUnusable(database + " is in use by another process");
           }
-          return new DatabaseLock(file, channel);
+          var lock = new DatabaseLock(file, channel);
+          lock.shareOwner(database);
+          return lock;
         });
+  }
+
+  static Path path(Path database) {
+    return Path.of(database + ".lock");
+  }
+
+  /** Whether a service has written the lock file beside this name. It opens nothing. */
+  static boolean wasServed(Path database) {
+    return path(database).toFile().length() > 0;
+  }
+
+  /** A command that runs as root must not leave a lock file that the service cannot open. */
+  private void shareOwner(Path database) throws IOException {
+    if (channel.size() == 0 && Files.exists(database)) {
+      var _ = FileOwner.of(database).tryToOwn(file);
+    }
   }
 
   /** The id of the database that was last served here. */

@@ -7,6 +7,7 @@ import dev.inorder.storage.Row;
 import dev.inorder.storage.Rows;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -36,12 +37,40 @@ public final class FrozenFile implements FrozenDatabase {
    */
   public static FrozenFile open(Path path, int applicationId) {
     NativeLibrary.locate();
-    var file = path.toAbsolutePath();
+    var file = Links.follow(path.toAbsolutePath());
     if (!Files.isRegularFile(file)) {
       throw new DatabaseUnusable(file + " does not exist");
     }
-    LeftLog.requireWhole(file);
+    FileUse.requireOwnLog(file);
+    if (!FileUse.isServedHere(file)) {
+      LeftLog.requireWhole(file);
+      DatabaseUnusable.ifFails(file + " cannot be read", () -> requireUsableLog(file));
+    }
     return freeze(file, applicationId);
+  }
+
+  /**
+   * SQLite creates the log's files for a reader too, and leaves them. They get the database's owner
+   * only if the reader is that user or root. A test file shows whether the service could open them.
+   */
+  private static Path requireUsableLog(Path file) throws IOException {
+    var folder = file.resolveSibling(".");
+    if (!Files.exists(Path.of(file + "-shm"))
+        && Files.isWritable(folder)
+        && FileUse.isInWalMode(file)) {
+      var owner = FileOwner.of(file);
+      var test = Files.createTempFile(folder, "inorder", ".tmp");
+      try {
+        var created = FileOwner.of(test);
+        if (!created.isRoot()
+            && !owner.canOpen(new FileOwner(created.user(), created.group(), owner.mode()))) {
+          throw owner.mustOwn(Path.of(file + "-wal"));
+        }
+      } finally {
+        Files.delete(test);
+      }
+    }
+    return file;
   }
 
   @Override
@@ -61,8 +90,9 @@ public final class FrozenFile implements FrozenDatabase {
   public void copyTo(Path copy) {
     var copying = new Connections(file).copying();
     try {
-      new Statements(copying, Dialect.SQLITE).change("VACUUM INTO ?", copy.toString());
-      mark(copy);
+      new Statements(copying, Dialect.SQLITE)
+          .change("VACUUM INTO ?", copy.toAbsolutePath().toString());
+      mark(copy.toAbsolutePath());
     } catch (SqlFailure e) {
       throw new DatabaseUnusable(
           "%s cannot be copied to %s: %s".formatted(file, copy, e.getMessage()), e);
@@ -72,7 +102,7 @@ public final class FrozenFile implements FrozenDatabase {
   }
 
   /** Whoever serves the copy later has to know that it is one. */
-  static void mark(Path copy) {
+  private static void mark(Path copy) {
     var connection = new Connections(copy).writing();
     try {
       Identity.migrate(connection);

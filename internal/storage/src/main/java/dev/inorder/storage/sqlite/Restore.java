@@ -1,92 +1,225 @@
 package dev.inorder.storage.sqlite;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
 import dev.inorder.kit.database.DatabaseUnusable;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Puts a copy of a database in the place of that database, while no program serves it. */
+/**
+ * Replaces databases with their copies while no service uses them. All are locked and all copies
+ * are written before the first is replaced. The previous files are renamed and stay usable.
+ */
 public final class Restore {
   /** The database itself first: it must never be there without its log. */
-  private static final List<String> FILES = List.of("", "-wal", "-shm");
+  private static final List<String> FILES = List.of("", "-wal", "-shm", "-journal");
 
-  private Restore() {}
+  /** A source's name has no dot, so this is never a source's file. */
+  private static final String STAGED = ".restoring.tmp";
+
+  /** While files are renamed, the copy has their new name with this suffix. */
+  private static final String NEXT = ".next";
+
+  private final Request request;
+  private final Path file;
+  private final Path staged;
+  private final DatabaseLock lock;
+  private final RestoreOwner owner;
 
   /**
-   * Puts a copy in its place. What was there is moved away whole and stays usable.
+   * One database to restore.
    *
-   * @param copy that was made by {@link FrozenFile#copyTo}, or by SQLite itself
-   * @param aside the name that the file gets that was there
-   * @return {@code aside}, or nothing where there was no file
-   * @throws DatabaseUnusable if the copy is damaged or of another database, or a process serves the
-   *     database; then nothing is changed
+   * @param copy made by {@link FrozenFile#copyTo}, by SQLite itself, or as a snapshot with its log
+   * @param database may be a symbolic link, whose target is then restored
+   * @param owner of the database when it was copied, if that is known
    */
-  public static Optional<Path> putBack(Path copy, Path database, int applicationId, Path aside) {
-    var id = soundIdentity(copy, applicationId);
-    makeFolder(database);
-    try (var lock = DatabaseLock.of(database)) {
-      lock.identity()
-          .filter(served -> !served.equals(id))
-          .ifPresent(served -> {
-            throw new DatabaseUnusable(
-                "%s is a backup of another database (found %s, expected %s)"
-                    .formatted(copy, id, served));
-          });
-      var ready = Path.of(database + ".restoring");
-      copy(copy, ready);
-      FrozenFile.mark(ready);
-      boolean wasThere = Files.exists(database);
-      // Also what an attempt left that was broken off: an old log would be played into the copy.
-      for (var suffix : FILES) {
-        var file = Path.of(database + suffix);
-        if (Files.exists(file)) {
-          Files.move(file, Path.of(aside + suffix));
-        }
-      }
-      Files.move(ready, database, StandardCopyOption.ATOMIC_MOVE);
-      sync(database.resolveSibling("."));
-      return wasThere ? Optional.of(aside) : Optional.empty();
-    } catch (IOException e) {
-      throw new DatabaseUnusable("%s cannot be restored: %s".formatted(database, e), e);
+  public record Request(Path copy, Path database, int applicationId, Optional<FileOwner> owner) {}
+
+  /**
+   * A database that was replaced with its copy.
+   *
+   * @param before the new name of the file that was there, if there was one
+   */
+  public record Restored(Path database, Optional<Path> before) {}
+
+  private Restore(Request request) {
+    this.request = request;
+    this.file = Links.follow(request.database);
+    this.staged = Path.of(file + STAGED);
+    if (Files.isDirectory(file)) {
+      throw new DatabaseUnusable(file + " is a directory; expected a file");
+    }
+    this.owner =
+        DatabaseUnusable.ifFails(
+            "the directory of " + file + " cannot be used",
+            () -> RestoreOwner.prepare(file, request.owner));
+    this.lock = DatabaseLock.of(file);
+  }
+
+  /** Restores one database, like {@link #all}. */
+  public static Restored one(Path copy, Path database, int applicationId) {
+    return all(List.of(new Request(copy, database, applicationId, Optional.empty()))).getFirst();
+  }
+
+  /**
+   * Restores all of these databases or none.
+   *
+   * @throws DatabaseUnusable if a copy is damaged or of another database, or a database is in use
+   */
+  public static List<Restored> all(List<Request> requests) {
+    requests.forEach(Restore::requireSound);
+    var restores = new ArrayList<Restore>();
+    try {
+      requests.forEach(request -> restores.add(new Restore(request)));
+      restores.forEach(restore -> restore.attempt(restore::prepare));
+      restores.forEach(restore -> restore.attempt(restore::stage));
+      return replace(restores);
+    } finally {
+      restores.forEach(Restore::close);
     }
   }
 
-  private static String soundIdentity(Path copy, int applicationId) {
-    try (var database = FrozenFile.open(copy, applicationId)) {
-      var said = database.soundness();
-      if (!said.equals("ok")) {
-        throw new DatabaseUnusable(copy + " is damaged: " + said);
-      }
-      return database.identity();
-    }
+  /** The new names of a database's files in restores that were killed while renaming them. */
+  static List<Path> interrupted(Path file) {
+    return Links.suffixes(file).stream()
+        .filter(suffix -> suffix.matches("until-[^.]+\\" + NEXT))
+        .map(suffix -> Path.of(file + "." + suffix.substring(0, suffix.indexOf('.'))))
+        .toList();
   }
 
-  private static void makeFolder(Path database) {
-    DatabaseUnusable.ifFails(
-        "the directory of " + database + " cannot be created",
-        () -> Files.createDirectories(database.toAbsolutePath().resolveSibling(".")));
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    Files.deleteIfExists(to);
-    Files.createFile(
-        to, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    try (var target = FileChannel.open(to, StandardOpenOption.WRITE)) {
-      Files.copy(from, Channels.newOutputStream(target));
-      target.force(true);
-    }
-  }
-
-  private static void sync(Path folder) throws IOException {
-    try (var channel = FileChannel.open(folder)) {
+  /** Writes a file, or a folder's entries, to disk. */
+  public static Path sync(Path file) throws IOException {
+    try (var channel = FileChannel.open(file)) {
       channel.force(true);
+      return file;
     }
+  }
+
+  private static void requireSound(Request request) {
+    try (var copy = FrozenFile.open(request.copy, request.applicationId)) {
+      var said = copy.soundness();
+      if (!said.equals("ok")) {
+        throw new DatabaseUnusable(request.copy + " is damaged: " + said);
+      }
+    }
+  }
+
+  private static List<Restored> replace(List<Restore> restores) {
+    var done = new ArrayList<Restored>();
+    var rollBacks = new ArrayList<Runnable>();
+    try {
+      for (var restore : restores) {
+        var aside = restore.unusedName();
+        rollBacks.addFirst(() -> restore.attempt(() -> restore.rollBack(aside)));
+        done.add(restore.attempt(() -> restore.replace(aside)));
+      }
+      return done;
+    } catch (DatabaseUnusable e) {
+      rollBacks.forEach(Runnable::run);
+      throw e;
+    }
+  }
+
+  private Path prepare() throws IOException {
+    FileUse.requireUnused(file);
+    try (var copy = FrozenFile.open(request.copy, request.applicationId)) {
+      var id = copy.identity();
+      if (!lock.identity().orElse(id).equals(id)) {
+        throw new DatabaseUnusable(
+            "%s is a backup of another database (found %s, expected %s)"
+                .formatted(request.copy, id, lock.identity().orElseThrow()));
+      }
+    }
+    if (lock.identity().isEmpty()) {
+      owner.own(lock.file());
+    }
+    for (var aside : interrupted(file)) {
+      moveBack(aside);
+    }
+    return file;
+  }
+
+  private Path stage() throws IOException {
+    deleteStaged();
+    try (var copy = FrozenFile.open(request.copy, request.applicationId)) {
+      copy.copyTo(FileOwner.createPrivate(staged));
+    }
+    owner.own(staged);
+    return sync(staged);
+  }
+
+  private Restored replace(Path aside) throws IOException {
+    boolean wasThere = Files.exists(file);
+    var next = Files.move(staged, Path.of(aside + NEXT), ATOMIC_MOVE);
+    // Also a log without its database, which SQLite would play into the copy.
+    for (var suffix : FILES) {
+      moveIfPresent(Path.of(file + suffix), Path.of(aside + suffix));
+    }
+    Files.move(next, file, ATOMIC_MOVE);
+    sync(file.toAbsolutePath().resolveSibling("."));
+    return new Restored(request.database, Optional.of(aside).filter(_ -> wasThere));
+  }
+
+  /** Undoes {@link #replace}, however far that came. */
+  private Path rollBack(Path aside) throws IOException {
+    var next = Path.of(aside + NEXT);
+    if (!Files.exists(staged) && !Files.exists(next)) {
+      Files.move(file, next, ATOMIC_MOVE);
+    }
+    moveBack(aside);
+    return file;
+  }
+
+  private void moveBack(Path aside) throws IOException {
+    if (!Files.exists(file)) {
+      for (var suffix : FILES.reversed()) {
+        moveIfPresent(Path.of(aside + suffix), Path.of(file + suffix));
+      }
+    }
+    Files.deleteIfExists(Path.of(aside + NEXT));
+  }
+
+  private Path unusedName() {
+    var now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
+    return Stream.iterate(1, number -> number + 1)
+        .map(number -> Path.of(file + ".until-" + now + (number == 1 ? "" : "-" + number)))
+        .filter(name -> FILES.stream().noneMatch(suffix -> exists(Path.of(name + suffix))))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void close() {
+    try (lock) {
+      attempt(this::deleteStaged);
+    }
+  }
+
+  /** A journal that a killed attempt left would be rolled back into the next copy. */
+  private boolean deleteStaged() throws IOException {
+    Files.deleteIfExists(Path.of(staged + "-journal"));
+    return Files.deleteIfExists(staged);
+  }
+
+  private <T> T attempt(DatabaseUnusable.FileWork<T> work) {
+    return DatabaseUnusable.ifFails(request.database + " cannot be restored", work);
+  }
+
+  private static void moveIfPresent(Path from, Path to) throws IOException {
+    if (exists(from)) {
+      Files.move(from, to);
+    }
+  }
+
+  private static boolean exists(Path file) {
+    return Files.exists(file, NOFOLLOW_LINKS);
   }
 }

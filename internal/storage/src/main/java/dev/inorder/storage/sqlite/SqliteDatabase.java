@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class SqliteDatabase implements Database {
   private static final int READERS = 2;
-  private static final String LOCK = ".lock";
+  private static final Pattern OTHER = Pattern.compile("([0-9a-f-]{36})(?:\\.lock)?");
 
   /** For how long readers may keep a scrub from advancing. */
   private static final Duration SCRUB_PATIENCE = Duration.ofSeconds(10);
@@ -44,6 +44,7 @@ public final class SqliteDatabase implements Database {
   /** A few pages, since others wait to write meanwhile. */
   private static final String GIVE_BACK = "PRAGMA incremental_vacuum(100)";
 
+  private final Path path;
   private final Path file;
   private final DatabaseLock lock;
   private final GroupWriter writer;
@@ -51,7 +52,13 @@ public final class SqliteDatabase implements Database {
   private final Scrubber scrubber;
 
   private SqliteDatabase(
-      Path file, DatabaseLock lock, GroupWriter writer, Readers readers, Scrubber scrubber) {
+      Path path,
+      Path file,
+      DatabaseLock lock,
+      GroupWriter writer,
+      Readers readers,
+      Scrubber scrubber) {
+    this.path = path;
     this.file = file;
     this.scrubber = scrubber;
     this.lock = lock;
@@ -82,7 +89,8 @@ public final class SqliteDatabase implements Database {
           new Checkpoints(ready.connection(), connections.checkpointing(), name, events);
       var writer = new GroupWriter(ready.connection(), files, checkpoints, name, events);
       var scrubber = new Scrubber(file, ready.connection(), writer, checkpoints);
-      return new SqliteDatabase(file, lock, writer, new Readers(reading, name), scrubber);
+      FileUse.startServing(file);
+      return new SqliteDatabase(path, file, lock, writer, new Readers(reading, name), scrubber);
     } catch (SqlFailure e) {
       // No connection is closed: SQLite would bring the log into the damaged file, and delete it.
       lock.close();
@@ -148,24 +156,12 @@ public final class SqliteDatabase implements Database {
   @Override
   public List<String> others() {
     // A missing file leaves its lock file, and a copied folder may have none.
-    var name =
-        Pattern.compile(
-            Pattern.quote(file.getFileName() + ".")
-                + "([0-9a-f-]{36})(?:"
-                + Pattern.quote(LOCK)
-                + ")?");
-    return DatabaseUnusable.ifFails(
-        file.getParent() + " cannot be read",
-        () -> {
-          try (var files = Files.list(file.resolveSibling("."))) {
-            return files
-                .map(other -> name.matcher(other.getFileName().toString()))
-                .filter(Matcher::matches)
-                .map(found -> found.group(1))
-                .distinct()
-                .toList();
-          }
-        });
+    return Links.suffixes(path).stream()
+        .map(OTHER::matcher)
+        .filter(Matcher::matches)
+        .map(found -> found.group(1))
+        .distinct()
+        .toList();
   }
 
   @Override
@@ -194,9 +190,13 @@ public final class SqliteDatabase implements Database {
 
   @Override
   public void close() {
-    readers.close();
-    writer.close();
-    scrubber.close();
+    try {
+      readers.close();
+      writer.close();
+      scrubber.close();
+    } finally {
+      FileUse.stopServing(file);
+    }
     lock.close();
   }
 
@@ -211,10 +211,12 @@ public final class SqliteDatabase implements Database {
       throw new DatabaseUnusable(file + " is a directory; expected a file");
     }
     try {
-      var folder = Files.createDirectories(parent);
-      return Files.exists(file)
-          ? file.toRealPath()
-          : folder.toRealPath().resolve(file.getFileName());
+      Files.createDirectories(parent);
+      // The folder of a link's target is not created: it may be a volume that is not mounted.
+      var target = Links.follow(file);
+      return Files.exists(target)
+          ? target.toRealPath()
+          : target.resolveSibling(".").toRealPath().resolve(target.getFileName());
     } catch (IOException e) {
       throw new DatabaseUnusable("the directory of " + file + " cannot be used: " + e, e);
     }
