@@ -87,7 +87,7 @@ public record ConsumerSettings(
             List.of()),
         FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"),
         subscriptions,
-        WebhookHosts.fromSetting(settings),
+        WebhookHosts.fromSetting(settings, subscriptions),
         upstreams,
         RetentionSetting.read(settings, "CONSUMER_RETENTION"));
   }

@@ -8,6 +8,7 @@ import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.LogSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -18,6 +19,7 @@ import dev.inorder.types.FlowType;
 import dev.inorder.types.internal.KindCheck;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +44,7 @@ public final class GuestNode implements AutoCloseable {
   }
 
   /**
-   * Starts to serve. It reads no variables, because those of the process are the application's.
+   * Starts to serve. It reads only the proxy variables, because the others are the application's.
    *
    * @param file what a node's file would have
    * @throws IllegalArgumentException if a property, a flow type, a port or the database prevents it
@@ -56,7 +58,9 @@ public final class GuestNode implements AutoCloseable {
     var kit = new KitTelemetry(() -> {}, Optional.empty());
     try {
       var document = new ObjectMapper().writeValueAsBytes(file);
-      var read = NodeFile.of(PROPERTIES, document, new Settings(Map.of(), kit.log()::warn));
+      var variables = new HashMap<>(System.getenv());
+      variables.keySet().removeIf(name -> !Proxies.isVariable(name));
+      var read = NodeFile.of(PROPERTIES, document, new Settings(variables, kit.log()::warn));
       var settings = NodeSettings.from(read);
       if (!(settings.producer().database() instanceof Storage.Server)) {
         throw read.get("database").invalid("must be a PostgreSQL URL");

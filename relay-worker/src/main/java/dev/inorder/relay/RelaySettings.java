@@ -3,6 +3,7 @@ package dev.inorder.relay;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Tokens;
+import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.peer.Contact;
@@ -33,14 +34,17 @@ public record RelaySettings(
    * @throws dev.inorder.kit.service.SettingsInvalid if a variable has no meaning
    */
   public static RelaySettings from(Settings settings) {
+    var proxies = Proxies.from(settings);
     return new RelaySettings(
         EntranceSettings.read(settings, "RELAY", 8083),
-        contact(settings, "RELAY_PRODUCER", "http://127.0.0.1:8081", Optional.empty()),
+        contact(settings, "RELAY_PRODUCER", "http://127.0.0.1:8081", Optional.empty())
+            .through(proxies),
         contact(
-            settings,
-            "RELAY_CONSUMER",
-            "http://127.0.0.1:8082",
-            settings.secret("RELAY_CONSUMER_SECRET", SealingSecret.RULE, SealingSecret::parse)),
+                settings,
+                "RELAY_CONSUMER",
+                "http://127.0.0.1:8082",
+                settings.secret("RELAY_CONSUMER_SECRET", SealingSecret.RULE, SealingSecret::parse))
+            .through(proxies),
         topic(settings));
   }
 

@@ -76,6 +76,7 @@ public record SqlUnhandled(Database database, InstantSource clock) {
             .or(() -> subscription.outage().map(_ -> Cause.DOWN))
             .orElse(ifActive);
     var condition = subscription.pause().or(subscription::outage).map(Condition::reason);
+    var secrets = subscription.definition().secrets();
     Row.Reader<Unhandled> reader =
         row ->
             new Unhandled(
@@ -84,7 +85,7 @@ public record SqlUnhandled(Database database, InstantSource clock) {
                 subscription.name(),
                 cause,
                 row.time(3).orElse(Instant.EPOCH),
-                (condition.isPresent() ? condition : row.optionalText(4))
+                (condition.isPresent() ? condition : row.optionalText(4).map(secrets::hide))
                     .map(SqlUnhandled::shorten));
     return view.list(sql, reader, subscription.id(), UnhandledFeed.LIMIT).stream();
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.inorder.event.Word;
+import dev.inorder.kit.text.Secrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +57,9 @@ public record Definition(
       int concurrency,
       Duration timeout,
       boolean isTemporary) {
-    /** The URL without its query, which may hold a token. */
+    /** The URL without the parts that may hold a key. */
     public String publicUrl() {
-      return url.newBuilder().query(null).fragment(null).toString();
+      return WebhookSecrets.shown(url);
     }
 
     @Override
@@ -78,6 +79,11 @@ public record Definition(
             pattern.endsWith("*")
                 ? !kind.contains("@") && kind.regionMatches(0, pattern, 0, pattern.length() - 1)
                 : kind.equals(pattern));
+  }
+
+  /** What to hide in a stored error, which an earlier release may have written. */
+  public Secrets secrets() {
+    return webhook.map(WebhookSecrets::of).map(Secrets::new).orElse(Secrets.NONE);
   }
 
   Optional<String> predecessor() {

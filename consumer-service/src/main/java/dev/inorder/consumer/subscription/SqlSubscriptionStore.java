@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.consumer.recovery.OperatorActionTable;
 import dev.inorder.consumer.recovery.OperatorActions.What;
 import dev.inorder.consumer.subscription.Subscription.Condition;
+import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.event.Signature;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
@@ -242,6 +243,11 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
     return view.list(LIST, SqlSubscriptionStore::subscription, name);
   }
 
+  /** An earlier release stored the receiver's text with a pause by 410. */
+  private static String pauseReason(String stored) {
+    return stored.startsWith(Runner.GONE) ? Runner.GONE : stored;
+  }
+
   private static Subscription subscription(Row row) {
     try {
       var definition = DefinitionReader.read(row.text(1), row.text(3));
@@ -250,12 +256,12 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
           definition,
           row.integer(4) == 1,
           JSON.readValue(row.text(5), new TypeReference<Map<String, Long>>() {}),
-          row.time(6).map(since -> new Condition(since, row.text(7))),
+          row.time(6).map(since -> new Condition(since, pauseReason(row.text(7)))),
           // A successor in SQL has no endpoint, whatever its predecessor recorded.
           definition
               .webhook()
               .flatMap(_ -> row.time(8))
-              .map(since -> new Condition(since, row.text(9))));
+              .map(since -> new Condition(since, definition.secrets().hide(row.text(9)))));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }

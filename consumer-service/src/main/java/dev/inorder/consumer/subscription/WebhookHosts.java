@@ -1,5 +1,7 @@
 package dev.inorder.consumer.subscription;
 
+import dev.inorder.kit.proxy.ForwardProxy;
+import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;
 import java.util.List;
 import java.util.Objects;
@@ -12,22 +14,45 @@ import okhttp3.HttpUrl;
  * parses them, and are not resolved.
  *
  * @param patterns empty to allow loopback only
+ * @param proxies by which hosts are reached; they have no say in which are allowed
  */
-public record WebhookHosts(List<String> patterns) {
+public record WebhookHosts(List<String> patterns, Proxies proxies) {
   public static final String VARIABLE = "CONSUMER_WEBHOOK_HOSTS";
-  public static final WebhookHosts LOOPBACK = new WebhookHosts(List.of());
+  public static final WebhookHosts LOOPBACK = new WebhookHosts(List.of(), Proxies.NONE);
 
   private static final Pattern IS_LOOPBACK =
       Pattern.compile("localhost|::1|127(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
   private static final Pattern ENTRY =
       Pattern.compile("(\\*\\.)?(\\[[^\\]]+]|[^\\s:/?#@*\\\\]+)(:\\d{1,5})?");
 
-  public static WebhookHosts fromSetting(Settings settings) {
-    return new WebhookHosts(
-        settings.list(
-            VARIABLE,
-            "hosts such as stock, stock:8080, *.example.com or [::1], without a scheme or path",
-            WebhookHosts::pattern));
+  /**
+   * Reads the variables.
+   *
+   * @throws dev.inorder.kit.service.SettingsInvalid also if an allowed host or a declared webhook
+   *     needs a proxy that cannot be used
+   */
+  public static WebhookHosts fromSetting(Settings settings, List<Definition> declared) {
+    var hosts =
+        new WebhookHosts(
+            settings.list(
+                VARIABLE,
+                "hosts such as stock, stock:8080, *.example.com or [::1], without a scheme or path",
+                WebhookHosts::pattern),
+            Proxies.from(settings));
+    hosts.patterns.forEach(hosts::requireUsableProxies);
+    declared.forEach(each -> each.webhook().ifPresent(webhook -> hosts.proxy(webhook.url())));
+    return hosts;
+  }
+
+  public Optional<ForwardProxy> proxy(HttpUrl url) {
+    return proxies.select(url.scheme(), url.host(), url.port());
+  }
+
+  private void requireUsableProxies(String pattern) {
+    var parts = (pattern + " 0").split(" ", -1);
+    for (var scheme : List.of("http", "https")) {
+      var _ = proxies.select(scheme, parts[0], Integer.parseInt(parts[1]));
+    }
   }
 
   public boolean allows(HttpUrl url) {

@@ -44,7 +44,11 @@ public final class HttpFeed implements Feed {
             .map(remote ->
                 new ServiceClient(
                     new Contact(
-                        remote.url(), remote.token(), remote.authorities(), Optional.empty())));
+                        remote.url(),
+                        remote.token(),
+                        remote.authorities(),
+                        Optional.empty(),
+                        remote.proxy())));
   }
 
   @Override
@@ -141,6 +145,9 @@ public final class HttpFeed implements Feed {
       return (". Correct the URL, or restore the producer's database. To start over with the new one, stop this service"
               + " once it has handled what it has, and remove %s")
           .formatted(request.state().place());
+    }
+    if (reply.proxy().isPresent()) {
+      return ". Check that the proxy may reach it, or add its host to NO_PROXY";
     }
     return switch (reply.status()) {
       case 401, 403 ->

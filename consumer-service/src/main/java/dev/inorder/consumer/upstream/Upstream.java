@@ -2,6 +2,7 @@ package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.event.SourceId;
+import dev.inorder.kit.proxy.ForwardProxy;
 import dev.inorder.kit.tls.Authorities;
 import java.net.URI;
 import java.util.Optional;
@@ -35,5 +36,8 @@ public record Upstream(
    * @param url may have a path, for a producer behind a proxy
    */
   public record Remote(
-      URI url, Optional<Supplier<String>> token, Optional<Authorities> authorities) {}
+      URI url,
+      Optional<Supplier<String>> token,
+      Optional<Authorities> authorities,
+      Optional<ForwardProxy> proxy) {}
 }

@@ -2,6 +2,7 @@ package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.event.SourceId;
+import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -79,7 +80,11 @@ public final class UpstreamFile {
     if (entry.get("url").isPresent()) {
       var url = url(entry.get("url"));
       return Optional.of(
-          new Upstream.Remote(url, token(entry), authorities(entry.get("authorities"), url)));
+          new Upstream.Remote(
+              url,
+              token(entry),
+              authorities(entry.get("authorities"), url),
+              Proxies.select(entry.settings(), url)));
     }
     // A source ID is that of the node's own producer, whose events a relay used to deliver.
     boolean isId = SourceId.parse(entry.key()).isPresent();

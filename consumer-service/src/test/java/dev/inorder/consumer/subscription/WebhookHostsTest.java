@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.kit.service.Settings;
+import java.util.List;
 import java.util.Map;
 import okhttp3.HttpUrl;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class WebhookHostsTest {
   }
 
   private static WebhookHosts hosts(String list) {
-    return WebhookHosts.fromSetting(new Settings(Map.of("CONSUMER_WEBHOOK_HOSTS", list)));
+    return WebhookHosts.fromSetting(
+        new Settings(Map.of("CONSUMER_WEBHOOK_HOSTS", list)), List.of());
   }
 }

@@ -2,6 +2,8 @@ package dev.inorder.peer;
 
 import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
+import dev.inorder.kit.proxy.ForwardProxy;
+import dev.inorder.kit.text.Secrets;
 import dev.inorder.peer.PeerFailed.Kind;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,11 +15,25 @@ import java.util.regex.Pattern;
  * @param type of the body, as it was given
  * @param text the body as it came
  * @param body the JSON that it is, by its type and by its text; nothing where it is none
+ * @param proxy present if the response may be this proxy's instead of the service's
+ * @param secrets those of the request, which an error page may quote
  */
 public record Reply(
-    int status, String type, Optional<Duration> retryAfter, String text, Optional<Json> body) {
+    int status,
+    String type,
+    Optional<Duration> retryAfter,
+    String text,
+    Optional<Json> body,
+    Optional<ForwardProxy> proxy,
+    Secrets secrets) {
 
   private static final Pattern TITLE = Pattern.compile("<title>([ -;=-~]{1,200})</title>");
+
+  /** A response to a request that had neither a proxy nor credentials. */
+  public Reply(
+      int status, String type, Optional<Duration> retryAfter, String text, Optional<Json> body) {
+    this(status, type, retryAfter, text, body, Optional.empty(), Secrets.NONE);
+  }
 
   /**
    * The answer as JSON.
@@ -59,7 +75,8 @@ public record Reply(
   }
 
   public PeerFailed failed(String what) {
-    var line = "status %d, %s%s".formatted(status, what, reason());
+    var sender = proxy.map(" or from %s"::formatted).orElse("");
+    var line = "status %d, %s%s%s".formatted(status, what, sender, secrets.hide(reason()));
     return new PeerFailed(line, kind(), retryAfter);
   }
 

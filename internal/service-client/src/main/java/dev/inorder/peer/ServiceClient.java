@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.inorder.event.Json;
 import dev.inorder.event.StrictJson;
 import dev.inorder.kit.http.NoDelaySockets;
+import dev.inorder.kit.text.Secrets;
 import dev.inorder.kit.tls.Authorities;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
@@ -66,6 +68,7 @@ public final class ServiceClient implements AutoCloseable {
 
   private final String base;
   private final OkHttpClient client;
+  private final Optional<ProxyRoute> route;
   private final Supplier<Optional<String>> authorization;
   private final Set<Call> underWay;
   private final AtomicBoolean closed;
@@ -73,7 +76,9 @@ public final class ServiceClient implements AutoCloseable {
   public ServiceClient(Contact contact) {
     var url = HttpUrl.get(contact.url().toString());
     this.base = url.toString().replaceFirst("/*$", "/");
-    this.client = url.isHttps() ? withTls(contact.authorities()) : CLIENT;
+    var direct = url.isHttps() ? withTls(contact.authorities()) : CLIENT;
+    this.route = contact.proxy().map(ProxyRoute::new);
+    this.client = route.map(via -> via.configure(direct.newBuilder()).build()).orElse(direct);
     this.authorization = () -> contact.token().map(token -> "Bearer " + token.get());
     this.underWay = ConcurrentHashMap.newKeySet();
     this.closed = new AtomicBoolean();
@@ -82,6 +87,7 @@ public final class ServiceClient implements AutoCloseable {
   private ServiceClient(ServiceClient same, Optional<String> authorization) {
     this.base = same.base;
     this.client = same.client;
+    this.route = same.route;
     this.authorization = () -> authorization;
     this.underWay = same.underWay;
     this.closed = same.closed;
@@ -196,11 +202,24 @@ public final class ServiceClient implements AutoCloseable {
     }
   }
 
-  private static PeerFailed noAnswer(Call call, @Nullable String why) {
-    return new PeerFailed("no response from " + call.request().url() + ": " + why);
+  private PeerFailed noAnswer(Call call, @Nullable String why) {
+    var cause = route.map(via -> via.explain(String.valueOf(why))).orElse(String.valueOf(why));
+    return new PeerFailed(
+        "no response from " + call.request().url() + ": " + secrets(call.request()).hide(cause));
   }
 
-  private static Reply reply(Response response) throws IOException {
+  private Secrets secrets(Request request) {
+    var tokens =
+        request.headers("Authorization").stream().map(value -> value.replaceFirst("^\\w+ ", ""));
+    var logins = route.stream().flatMap(via -> via.proxy().secrets().stream());
+    return new Secrets(Stream.concat(tokens, logins).toList());
+  }
+
+  private Reply reply(Response response) throws IOException {
+    var refusing = route.filter(via -> via.hasSent(response));
+    if (refusing.isPresent()) {
+      throw new PeerFailed(refusing.get().proxy().refusal(response.code()));
+    }
     var body = response.peekBody(LARGEST_ANSWER).bytes();
     var type = Optional.ofNullable(response.header("Content-Type")).orElse("");
     boolean saysJson = JSON_TYPES.contains(type.split(";", 2)[0].strip());
@@ -209,7 +228,12 @@ public final class ServiceClient implements AutoCloseable {
             ? Optional.of(value)
             : Optional.empty();
     var text = new String(body, UTF_8);
-    return new Reply(response.code(), type, retryAfter(response), text, json);
+    // The services' own errors are JSON.
+    var proxy =
+        route.filter(via -> json.isEmpty() && via.mayHaveSent(response)).map(ProxyRoute::proxy);
+    var secrets =
+        response.isSuccessful() && json.isPresent() ? Secrets.NONE : secrets(response.request());
+    return new Reply(response.code(), type, retryAfter(response), text, json, proxy, secrets);
   }
 
   private static Optional<Duration> retryAfter(Response response) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.kit.proxy.ForwardProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -27,17 +28,28 @@ public final class Client {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
+  static {
+    // Before its first connection, the JDK must be allowed to log in to a proxy for a tunnel.
+    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
+  }
+
   private final URI url;
+  private final Optional<ForwardProxy> proxy;
   private final ObjectMapper mapper;
   private final Consumer<HttpURLConnection> configure;
 
   public Client(URI url) {
-    this(url, MAPPER, _ -> {});
+    this(url, Optional.empty(), MAPPER, _ -> {});
   }
 
   /** A client that reads with this mapper, and lets the caller configure each connection. */
-  public Client(URI url, ObjectMapper mapper, Consumer<HttpURLConnection> configure) {
+  public Client(
+      URI url,
+      Optional<ForwardProxy> proxy,
+      ObjectMapper mapper,
+      Consumer<HttpURLConnection> configure) {
     this.url = url;
+    this.proxy = proxy;
     this.mapper = mapper;
     this.configure = configure;
   }
@@ -91,7 +103,7 @@ public final class Client {
       return read(connection);
     } catch (HttpRetryException e) {
       // The JDK throws this when a request with a body is not authorized.
-      return new Reply(401, mapper.missingNode());
+      return new Reply(e.responseCode() == 407 ? 407 : 401, mapper.missingNode());
     } catch (IOException e) {
       throw new UncheckedIOException("no response", e);
     }
@@ -116,7 +128,11 @@ public final class Client {
 
   private HttpURLConnection open(String method, String path) throws IOException {
     var prefix = url.getRawPath().replaceFirst("/+$", "");
-    var connection = (HttpURLConnection) url.resolve(prefix + path).toURL().openConnection();
+    var target = url.resolve(prefix + path).toURL();
+    var connection =
+        proxy.isPresent()
+            ? ProxiedConnection.open(target, proxy.get())
+            : (HttpURLConnection) target.openConnection();
     connection.setRequestMethod(method);
     connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
     connection.setReadTimeout(WAIT_TIMEOUT_MS);

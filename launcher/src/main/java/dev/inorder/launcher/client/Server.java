@@ -7,6 +7,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.http.Tokens;
+import dev.inorder.kit.proxy.ForwardProxy;
+import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.stack.Service;
@@ -36,15 +38,17 @@ public final class Server {
   static final String TOKEN = "INORDER_TOKEN";
 
   private final Service service;
+  private final Optional<ForwardProxy> proxy;
   private final List<Client> clients;
 
   /** The next credentials are tried where those before lack a route's role. */
   Server(Service service, URI url, List<Settings> credentials) {
     this.service = service;
+    this.proxy = Proxies.select(credentials.getFirst(), url);
     this.clients =
         credentials.stream()
             .map(each ->
-                new Client(url, ExactJson.MAPPER, connection -> configure(connection, each)))
+                new Client(url, proxy, ExactJson.MAPPER, connection -> configure(connection, each)))
             .toList();
   }
 
@@ -91,6 +95,7 @@ public final class Server {
     var answer = ask("GET", list, Optional.empty());
     if (answer.status() == 401
         || answer.status() == 429
+        || isFromProxy(answer)
         || (answer.status() == 403 && !code(answer).isEmpty())) {
       requireDone(answer);
     }
@@ -164,6 +169,9 @@ public final class Server {
     if (200 <= answer.status() && answer.status() < 300) {
       return answer;
     }
+    if (isFromProxy(answer)) {
+      throw unreachable(proxy.orElseThrow().refusal(answer.status()));
+    }
     if (answer.status() == 401) {
       throw refused(
           "the %s requires a valid token; set the environment variable %s"
@@ -181,6 +189,20 @@ public final class Server {
     var body = answer.body();
     var line = body.path("title").asText() + ": " + body.path("detail").asText();
     throw new CommandFailed(exitCode(answer.status()), line, Optional.of(body));
+  }
+
+  private boolean isFromProxy(Reply answer) {
+    return proxy.isPresent()
+        && url().getScheme().equals("http")
+        && ForwardProxy.isOwnStatus(answer.status())
+        && code(answer).isEmpty();
+  }
+
+  private CommandFailed unreachable(String cause) {
+    return new CommandFailed(
+        ExitCode.UNAVAILABLE,
+        "cannot reach the %s at %s: %s; to connect directly, add its host to NO_PROXY"
+            .formatted(service.word(), url(), cause));
   }
 
   private static ExitCode exitCode(int status) {
@@ -203,9 +225,13 @@ public final class Server {
             : "no response from the %1$s at %2$s (%3$s); start all services with ./inorder up,"
                 + " or only this one with ./inorder up %1$s, or set the address with --%1$s URL";
     var failure =
-        new CommandFailed(
-            ExitCode.UNAVAILABLE,
-            Hint.of(line).formatted(service.word(), url(), cause.getMessage()));
+        proxy
+            .filter(_ -> cause instanceof ConnectException)
+            .map(via -> unreachable("through %s: %s".formatted(via, cause.getMessage())))
+            .orElseGet(() ->
+                new CommandFailed(
+                    ExitCode.UNAVAILABLE,
+                    Hint.of(line).formatted(service.word(), url(), cause.getMessage())));
     failure.initCause(cause);
     return failure;
   }

@@ -2,6 +2,7 @@ package dev.inorder.launcher.stack;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.VariableNames;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -53,6 +54,7 @@ public record Surroundings(
 
   private static boolean isSetting(String variable) {
     return VariableNames.meant(variable).isPresent()
+        || Proxies.isVariable(variable)
         || variable.startsWith("LOG_")
         || variable.startsWith("OTEL_")
         || Arrays.stream(Service.values()).anyMatch(of -> variable.startsWith(of.prefix()));

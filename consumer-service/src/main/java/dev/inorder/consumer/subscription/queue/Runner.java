@@ -38,6 +38,9 @@ public final class Runner implements AutoCloseable {
       "the consumer's database was restored or lost, so events that were already delivered may be applied again;"
           + " resume to deliver them again, or delete and recreate the subscription after the refill";
 
+  /** Why a subscription pauses after status 410. */
+  public static final String GONE = "the receiver responded with status 410";
+
   private final Context context;
   private final Optional<Sender> sender;
   private volatile @Nullable Loop loop;

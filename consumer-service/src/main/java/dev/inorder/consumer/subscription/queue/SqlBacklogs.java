@@ -127,6 +127,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
 
   private List<Failure> failures(String sql, Object... arguments) {
     var source = SourceTable.label(view);
+    var secrets = subscription.definition().secrets();
     return view.list(
         sql,
         row ->
@@ -135,7 +136,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
                 new FlowId(row.text(1)),
                 row.integer(2),
                 row.integer(3),
-                row.text(4),
+                secrets.hide(row.text(4)),
                 row.time(5).orElseThrow(),
                 row.time(6).orElseThrow()),
         arguments);

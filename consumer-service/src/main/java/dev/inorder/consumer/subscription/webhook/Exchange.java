@@ -128,13 +128,13 @@ final class Exchange extends EventListener {
   }
 
   private Response failure(IOException failure) {
-    // OkHttp's own messages can quote what the receiver sent.
     var cause =
-        endpoint.reader.printable(
-            Objects.toString(failure.getMessage(), failure.getClass().getSimpleName()));
+        endpoint.reader.cause(
+            timer.hasExpired
+                ? "timeout"
+                : Objects.toString(failure.getMessage(), failure.getClass().getSimpleName()));
     if (!isConnected) {
-      return Response.of(
-          Result.UNREACHABLE, "cannot connect: " + (timer.hasExpired ? "timeout" : cause));
+      return Response.of(Result.UNREACHABLE, "cannot connect: " + cause);
     }
     if (timer.hasExpired) {
       return Response.of(

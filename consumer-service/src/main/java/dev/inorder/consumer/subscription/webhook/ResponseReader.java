@@ -2,13 +2,15 @@ package dev.inorder.consumer.subscription.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inorder.consumer.subscription.Definition.Webhook;
+import dev.inorder.consumer.subscription.WebhookSecrets;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.kit.text.Printable;
+import dev.inorder.kit.text.Secrets;
+import dev.inorder.peer.ProxyRoute;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -26,29 +28,18 @@ final class ResponseReader {
   /** A body that takes longer costs more than a new connection. */
   private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(100);
 
-  /** Shorter words of a header, such as {@code Bearer}, are too common to hide in an error. */
-  private static final int SECRET_WORD_LENGTH = 7;
-
-  private static final int SECRET_VALUE_LENGTH = 4;
+  /** Enough to recognise an escaped secret that the excerpt would cut in two. */
+  private static final int LOOKAHEAD_BYTES = 200;
 
   private final InstantSource clock;
-  private final List<String> secrets;
+  private final Optional<ProxyRoute> route;
+  private final Secrets secrets;
 
-  /** The values of the headers are hidden in errors, because receivers quote them. */
-  ResponseReader(Map<String, String> headers, InstantSource clock) {
+  ResponseReader(Webhook webhook, Optional<ProxyRoute> route, InstantSource clock) {
     this.clock = clock;
-    this.secrets =
-        headers.values().stream()
-            .filter(value -> value.length() >= SECRET_VALUE_LENGTH)
-            .flatMap(value ->
-                Stream.concat(
-                    Stream.of(value),
-                    Stream.of("[ ;,\"]", "[ ;,\"=:]")
-                        .flatMap(separator -> Stream.of(value.split(separator)))
-                        .filter(word -> word.length() >= SECRET_WORD_LENGTH)))
-            .flatMap(secret -> Stream.of(secret, secret.replace("/", "\\/")))
-            .distinct()
-            .toList();
+    this.route = route;
+    var logins = route.stream().flatMap(via -> via.proxy().secrets().stream());
+    this.secrets = new Secrets(Stream.concat(WebhookSecrets.of(webhook).stream(), logins).toList());
   }
 
   /** The result of a status and its headers, with the start of the body if that is known. */
@@ -56,7 +47,15 @@ final class ResponseReader {
     if (head.isSuccessful()) {
       return Response.SUCCESS;
     }
-    var note = head.isRedirect() ? " (redirects are not followed)" : "";
+    var suspect = route.filter(via -> via.mayHaveSent(head));
+    if (suspect.isPresent() && suspect.get().hasSent(head)) {
+      return Response.of(
+          Result.UNREACHABLE, "cannot connect: " + suspect.get().proxy().refusal(head.code()));
+    }
+    var note =
+        suspect
+            .map(via -> " from the receiver or from " + via.proxy())
+            .orElse(head.isRedirect() ? " (redirects are not followed)" : "");
     return new Response(
         head.code() == 410 ? Result.GONE : Result.FAILURE,
         "status " + head.code() + note + (excerpt.isEmpty() ? "" : ": " + excerpt),
@@ -70,11 +69,10 @@ final class ResponseReader {
     }
     var body = response.body().source();
     var start = new Buffer();
-    // A secret that the excerpt would cut in two must be read whole to be recognised.
-    int wanted = EXCERPT_BYTES + secrets.stream().mapToInt(String::length).max().orElse(0);
+
     try {
       body.timeout().deadline(EXCERPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      body.readFully(start, wanted);
+      body.readFully(start, EXCERPT_BYTES + LOOKAHEAD_BYTES);
     } catch (IOException _) {
       start.write(body.getBuffer(), body.getBuffer().size());
     }
@@ -95,19 +93,17 @@ final class ResponseReader {
     }
   }
 
+  /** Why there is no response. OkHttp's own messages can quote what the receiver sent. */
+  String cause(String message) {
+    return printable(route.map(via -> via.explain(message)).orElse(message));
+  }
+
   /** The start of a receiver's text, on one line and without secrets. */
-  String printable(String text) {
-    var shown = new StringBuilder(text);
-    for (var secret : secrets) {
-      for (int at = text.indexOf(secret);
-          at >= 0;
-          at = text.indexOf(secret, at + secret.length())) {
-        shown.replace(at, at + secret.length(), "*".repeat(secret.length()));
-      }
-    }
-    var bytes = shown.toString().getBytes(UTF_8);
-    var start = new String(bytes, 0, Math.min(bytes.length, EXCERPT_BYTES), UTF_8);
-    return Printable.escape(start.strip().replaceAll("\\s+", " ").replaceAll("\\*{4,}", "***"));
+  private String printable(String text) {
+    var bytes = text.getBytes(UTF_8);
+    int shown = new String(bytes, 0, Math.min(bytes.length, EXCERPT_BYTES), UTF_8).length();
+    var known = text.substring(0, Math.min(text.length(), shown + LOOKAHEAD_BYTES));
+    return Printable.escape(secrets.hide(known, shown).strip().replaceAll("\\s+", " "));
   }
 
   private static boolean has(okhttp3.Response response, String header, String pattern) {

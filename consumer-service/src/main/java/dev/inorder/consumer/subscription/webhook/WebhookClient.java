@@ -5,6 +5,7 @@ import dev.inorder.consumer.subscription.webhook.Exchange.Endpoint;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.TraceParent;
+import dev.inorder.peer.ProxyRoute;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -31,11 +32,15 @@ final class WebhookClient implements AutoCloseable {
   private final OkHttpClient unpooled;
 
   /**
-   * Makes a client that has no connection yet.
+   * How the receiver is reached.
    *
    * @param base has the TLS settings
    */
-  WebhookClient(Webhook webhook, RateLimit limit, InstantSource clock, OkHttpClient.Builder base) {
+  record Network(OkHttpClient.Builder base, Optional<ProxyRoute> route) {}
+
+  /** Makes a client that has no connection yet. */
+  WebhookClient(Webhook webhook, RateLimit limit, InstantSource clock, Network network) {
+    var base = network.route.map(via -> via.configure(network.base)).orElse(network.base);
     this.clock = clock;
     this.secrets =
         webhook.secrets().stream().flatMap(text -> SealingSecret.parse(text).stream()).toList();
@@ -56,7 +61,7 @@ final class WebhookClient implements AutoCloseable {
     this.unpooled = pooled.newBuilder().connectionPool(pool(0)).build();
     this.endpoint =
         new Endpoint(
-            webhook, limit, new Reuse(pooled), new ResponseReader(webhook.headers(), clock));
+            webhook, limit, new Reuse(pooled), new ResponseReader(webhook, network.route, clock));
   }
 
   private static ConnectionPool pool(int size) {
@@ -78,7 +83,8 @@ final class WebhookClient implements AutoCloseable {
   Response send(Message message, Optional<String> traceParent, Via via) {
     var request =
         new Request.Builder()
-            .url(webhook().url())
+            // A proxy is sent the whole URL.
+            .url(webhook().url().newBuilder().fragment(null).build())
             .header("User-Agent", "inorder")
             .header("Accept-Encoding", "identity")
             .post(RequestBody.create(message.body(), JSON));

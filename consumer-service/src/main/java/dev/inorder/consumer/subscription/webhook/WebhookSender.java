@@ -12,6 +12,7 @@ import dev.inorder.consumer.subscription.queue.SourceQueue.Selection;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.event.SourceId;
+import dev.inorder.peer.ProxyRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -209,7 +210,7 @@ final class WebhookSender implements Sender {
     }
     window.finish(outgoing.queue(), attempt.get());
     if (response.result() == Result.GONE) {
-      gone = Optional.of("the receiver responded with " + response.summary());
+      gone = Optional.of(Runner.GONE);
     } else {
       breaker.record(response, event.attempts(), now);
     }
@@ -288,7 +289,12 @@ final class WebhookSender implements Sender {
 
   private WebhookClient newClient() {
     limit.set(webhook().rateLimit());
-    return new WebhookClient(webhook(), limit, webhooks.clock(), new OkHttpClient.Builder());
+    var proxy = webhooks.targets().proxy(runner.subscription(), webhook().url());
+    return new WebhookClient(
+        webhook(),
+        limit,
+        webhooks.clock(),
+        new WebhookClient.Network(new OkHttpClient.Builder(), proxy.map(ProxyRoute::new)));
   }
 
   private Webhook webhook() {

@@ -4,6 +4,7 @@ import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.subscription.Subscription;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.kit.proxy.ForwardProxy;
 import java.util.List;
 import java.util.Optional;
 import okhttp3.HttpUrl;
@@ -25,6 +26,11 @@ public record WebhookTargets(WebhookHosts hosts, List<Definition> declared) {
             ? ", and is from a file that is not this consumer's " + SubscriptionFile.VARIABLE
             : "";
     return Optional.of("the URL " + hosts.refusal(url) + origin);
+  }
+
+  /** A refused URL needs no proxy, because nothing is sent to it. */
+  Optional<ForwardProxy> proxy(Subscription subscription, HttpUrl url) {
+    return refusal(subscription, url).isPresent() ? Optional.empty() : hosts.proxy(url);
   }
 
   private boolean declares(String name, HttpUrl url) {

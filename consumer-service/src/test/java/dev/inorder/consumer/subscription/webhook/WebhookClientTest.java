@@ -10,6 +10,10 @@ import dev.inorder.consumer.subscription.Definition.Webhook;
 import dev.inorder.consumer.subscription.Receiver;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
+import dev.inorder.fixtures.MockProxy;
+import dev.inorder.kit.proxy.Proxies;
+import dev.inorder.kit.service.Settings;
+import dev.inorder.peer.ProxyRoute;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -63,7 +67,8 @@ class WebhookClientTest {
   static void makeCertificate(@TempDir Path folder) throws Exception {
     var file = folder.resolve("receiver.p12");
     var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
-    var options = "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storepass changeit";
+    var options =
+        "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1,dns:hooks.test -storepass changeit";
     command.addAll(List.of(options.split(" ")));
     command.addAll(List.of("-keystore", file.toString()));
     assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
@@ -333,19 +338,73 @@ class WebhookClientTest {
     assertThat(send().error()).isEqualTo("status 401: ***, ***");
   }
 
+  @Test
+  void tunnelIsReusedAndNeverCarriesTheProxysLogin() throws IOException {
+    var challenge = "HTTP/1.1 407 No\r\nContent-Length: 0\r\n\r\n";
+    start(Scheme.HTTPS, (number, socket) -> write(socket, number == 1 ? OK : challenge));
+    try (var proxy = new MockProxy(receiver.port())) {
+      connect("https://hooks.test/in?key=1234", Map.of("HTTPS_PROXY", proxy.url()));
+
+      assertThat(send()).isEqualTo(Response.SUCCESS);
+      assertThat(send().error()).isEqualTo("status 407");
+      assertThat(proxy.heads())
+          .singleElement()
+          .asString()
+          .startsWith("CONNECT hooks.test:443 ")
+          .doesNotContain("1234");
+      assertThat(receiver.requests)
+          .hasSize(2)
+          .noneMatch(head -> head.toString().contains("Proxy-"));
+    }
+  }
+
+  @Test
+  void certificateIsVerifiedAgainstTheReceiversNameInATunnel() throws IOException {
+    start(Scheme.HTTPS, (_, socket) -> write(socket, OK));
+    try (var proxy = new MockProxy(receiver.port())) {
+      connect("https://other.test", Map.of("HTTPS_PROXY", proxy.url()));
+
+      assertThat(send().error()).contains("other.test not verified");
+      assertThat(receiver.requests).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {403, 407, 410, 502})
+  void refusedTunnelIsAnOutageThatNamesTheProxy(int status) throws IOException {
+    start(Scheme.HTTPS, (_, socket) -> write(socket, OK));
+    try (var proxy = new MockProxy(receiver.port())) {
+      proxy.refuseWith(status);
+      connect("https://hooks.test", Map.of("HTTPS_PROXY", proxy.url()));
+
+      var response = send();
+
+      assertThat(response.result()).isEqualTo(Response.Result.UNREACHABLE);
+      assertThat(response.error())
+          .contains(proxy.address() + " (HTTPS_PROXY) refused the request with status " + status);
+      assertThat(proxy.heads()).hasSize(1);
+    }
+  }
+
   private void start(Scheme scheme, RawReceiver.Script script) throws IOException {
     receiver =
         new RawReceiver(
             scheme == Scheme.HTTP ? ServerSocketFactory.getDefault() : tls.getServerSocketFactory(),
             script);
-    var url = HttpUrl.get(scheme + "://127.0.0.1:" + receiver.port());
+    connect(scheme + "://127.0.0.1:" + receiver.port(), Map.of());
+  }
+
+  private void connect(String target, Map<String, String> variables) {
+    var url = HttpUrl.get(target);
+    var route = Proxies.select(new Settings(variables), url.uri()).map(ProxyRoute::new);
     client =
         new WebhookClient(
             new Webhook(
                 url, List.of(Receiver.SECRET), headers, OptionalDouble.empty(), 4, timeout, false),
             limit,
             InstantSource.system(),
-            new OkHttpClient.Builder().sslSocketFactory(tls.getSocketFactory(), trust));
+            new WebhookClient.Network(
+                new OkHttpClient.Builder().sslSocketFactory(tls.getSocketFactory(), trust), route));
   }
 
   private Response send() {

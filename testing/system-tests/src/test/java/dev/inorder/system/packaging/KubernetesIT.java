@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -179,6 +180,7 @@ class KubernetesIT {
   private static Client client(String container, int port, String token) throws Exception {
     return new Client(
         url(container, port),
+        Optional.empty(),
         new ObjectMapper(),
         connection -> connection.setRequestProperty("Authorization", "Bearer " + token));
   }

@@ -1,0 +1,115 @@
+package dev.inorder.kit.proxy;
+
+import dev.inorder.kit.service.Setting;
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.text.Redaction;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the proxy for a request by {@code HTTP_PROXY}, {@code HTTPS_PROXY}, {@code ALL_PROXY} and
+ * {@code NO_PROXY}. Names are compared, and never resolved.
+ */
+public final class Proxies {
+  public static final Proxies NONE = new Proxies(Optional.empty(), Optional.empty(), List.of());
+
+  private final Optional<ForwardProxy> http;
+  private final Optional<ForwardProxy> https;
+  private final List<Exemption> exemptions;
+
+  private Proxies(
+      Optional<ForwardProxy> http, Optional<ForwardProxy> https, List<Exemption> exemptions) {
+    this.http = http;
+    this.https = https;
+    this.exemptions = exemptions;
+  }
+
+  /**
+   * Reads the variables.
+   *
+   * @throws SettingsInvalid if one is not a proxy's URL
+   */
+  public static Proxies from(Settings settings) {
+    var http = proxy(settings, "HTTP_PROXY");
+    var https = proxy(settings, "HTTPS_PROXY");
+    return http.isEmpty() && https.isEmpty()
+        ? NONE
+        : new Proxies(http, https, exemptions(settings));
+  }
+
+  /** The proxy for one URL. No variable is read, and so none is refused, if the URL is local. */
+  public static Optional<ForwardProxy> select(Settings settings, URI url) {
+    return Hosts.isLocal(host(url)) ? Optional.empty() : from(settings).select(url);
+  }
+
+  /** Whether this class reads the variable. */
+  public static boolean isVariable(String name) {
+    return name.matches("(HTTPS?|ALL|NO)_PROXY|(https?|all|no)_proxy");
+  }
+
+  /** The proxy for an http or https URL; throws like the other form. */
+  public Optional<ForwardProxy> select(URI url) {
+    var port = url.getRawAuthority().replaceFirst(".*?(?::(\\d*))?$", "$1");
+    int usual = url.getScheme().equals("https") ? 443 : 80;
+    return select(url.getScheme(), host(url), port.isEmpty() ? usual : Integer.parseInt(port));
+  }
+
+  /**
+   * The proxy for a target, or nothing for a direct connection.
+   *
+   * @throws SettingsInvalid if it is not an HTTP proxy. Other programs read the same variables, so
+   *     such a value is refused only where it would be used.
+   */
+  public Optional<ForwardProxy> select(String scheme, String host, int port) {
+    var proxy =
+        (scheme.equals("https") ? https : http)
+            .filter(_ -> !Hosts.isLocal(host))
+            .filter(_ -> exemptions.stream().noneMatch(each -> each.covers(host, port)));
+    if (proxy.isPresent() && !proxy.get().url().getScheme().equals("http")) {
+      throw new SettingsInvalid(
+          "%s has the scheme %s, but only http:// proxies are supported, which also tunnel HTTPS; change it, or add %s to NO_PROXY"
+              .formatted(proxy.get().variable(), proxy.get().url().getScheme(), host));
+    }
+    return proxy;
+  }
+
+  /** {@link URI#getHost} is null if the host has an underscore. */
+  private static String host(URI url) {
+    return url.getRawAuthority().replaceAll("^.*@|:\\d*$", "");
+  }
+
+  private static Optional<ForwardProxy> proxy(Settings settings, String name) {
+    return Stream.of(name, "ALL_PROXY")
+        .flatMap(each -> spellings(settings, each))
+        .findFirst()
+        .map(ForwardProxy::parse);
+  }
+
+  private static List<Exemption> exemptions(Settings settings) {
+    List<Exemption> exemptions = new ArrayList<>();
+    for (var setting : spellings(settings, "NO_PROXY").toList()) {
+      Stream.of(setting.text().split("[,;\\s]+"))
+          .filter(entry -> !entry.isEmpty())
+          .forEach(entry ->
+              Exemption.parse(entry)
+                  .ifPresentOrElse(
+                      exemptions::add,
+                      () ->
+                          setting.warn(
+                              "has the entry \"%s\", which is ignored; write a domain, an address or a range such as 10.0.0.0/8"
+                                  .formatted(Redaction.of(entry)))));
+    }
+    return List.copyOf(exemptions);
+  }
+
+  /** The lower-case one comes first, as in curl. */
+  private static Stream<Setting> spellings(Settings settings, String name) {
+    return Stream.of(name.toLowerCase(Locale.ROOT), name)
+        .flatMap(each -> settings.find(each).stream());
+  }
+}
