@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
+import dev.inorder.event.Digest;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -174,6 +175,46 @@ class ReaderTokenTest extends Network {
     eventually(
         () -> assertThat(orders.producer("GET", "/outbox/R-1", "").status()).isNotEqualTo(200));
     assertThat(orders.producer("GET", "/outbox/A-1", "").status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void fetchNeitherChangesNorRevealsFlowsOfOtherTypes(Engine engine) throws Exception {
+    var orders = guarded(engine, "shop:order", "audit");
+    orders.append("order.noted", "A", 1);
+    orders.append("refund.noted", "R", 1);
+    var stalled =
+        "{'flow_id':'%s','seq':1,'accepted':1,'applied':0,'cause':'blocked','reason':'invalid_payload','since':'2026-01-01T00:00:00Z'}";
+    var voided =
+        "{'act':'void','flow_id':'%s','seq':1,'digest':'%s','actor':'ann','reason':'a test'}";
+    var digest = Digest.of("any").value();
+    var body =
+        "{'consumer':'c','from':'beginning','complete':true,'stalled_flows':3,'behind':[%s,%s,%s],'decisions':[%s,%s],'flows':[{'flow_id':'R','after_seq':0}]}"
+            .formatted(
+                stalled.formatted("A"),
+                stalled.formatted("R"),
+                stalled.formatted("Later"),
+                voided.formatted("A", digest),
+                voided.formatted("R", digest));
+
+    orders.variables.put("TEST_TOKEN", tokenOf("shop"));
+    assertThat(orders.producer("POST", "/readers/audit/fetch", body).status()).isEqualTo(403);
+    var page = orders.producer("POST", "/readers/shop/fetch", body).json();
+    assertThat(page.path("definitions").findValuesAsText("type")).containsExactly("order");
+    assertThat(page.path("events")).isEmpty();
+    assertThat(page.at("/ends/0/seq").asInt(-1)).isZero();
+
+    orders.variables.put("TEST_TOKEN", OPERATOR);
+    assertThat(orders.producer("/readers/shop").findValuesAsText("flow_id")).containsExactly("A");
+    // A void that had been stored would show once the reader reads the type.
+    orders.start(tokens(orders, "shop"));
+    orders.variables.put("TEST_TOKEN", tokenOf("shop"));
+    orders.producer("POST", "/readers/shop/fetch", "{'consumer':'c','from':'beginning'}");
+    orders.variables.put("TEST_TOKEN", OPERATOR);
+    assertThat(orders.producer("/flows/A").path("readers").toString()).contains("voided");
+    assertThat(orders.producer("/flows/R").path("readers").toString())
+        .contains("shop")
+        .doesNotContain("voided");
   }
 
   @Test

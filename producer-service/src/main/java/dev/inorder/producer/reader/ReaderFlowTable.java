@@ -8,10 +8,8 @@ import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The tables {@code reader_flow} and {@code reader_decision}. */
 final class ReaderFlowTable {
@@ -27,7 +25,8 @@ final class ReaderFlowTable {
   private static final String REMOVE_RANGE = "DELETE FROM reader_flow" + RANGE;
   private static final String REMOVE_ALL = "DELETE FROM reader_flow WHERE reader = ?";
   private static final String AMONG = SELECT + " WHERE flow_id IN (?) AND reader || '' = ?";
-  private static final String KNOWN = "SELECT flow_id FROM flow WHERE flow_id IN (?)";
+  private static final String TYPES =
+      "SELECT flow_id, coalesce(type, '') FROM flow WHERE flow_id IN (?)";
 
   /** No flow ID sorts after this text. */
   private static final String END =
@@ -78,13 +77,11 @@ final class ReaderFlowTable {
     return flows.isEmpty() ? Map.of() : byFlow(view, AMONG, ids(flows), reader);
   }
 
-  /** Those of the flows that the producer does not have. */
-  static Set<FlowId> unknown(Snapshot view, List<FlowId> flows) {
-    var unknown = new HashSet<>(flows);
-    if (!flows.isEmpty()) {
-      view.list(KNOWN, row -> new FlowId(row.text(1)), ids(flows)).forEach(unknown::remove);
-    }
-    return unknown;
+  /** The types of those flows that the producer has, with an empty text for the built-in flow. */
+  static Map<FlowId, String> types(Snapshot view, List<FlowId> flows) {
+    return flows.isEmpty()
+        ? Map.of()
+        : view.map(TYPES, row -> new FlowId(row.text(1)), row -> row.text(2), ids(flows));
   }
 
   static void removeRange(Transaction tx, String reader, ReaderReport.Part part) {

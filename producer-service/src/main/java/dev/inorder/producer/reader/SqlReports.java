@@ -11,6 +11,7 @@ import dev.inorder.storage.Transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Stores one report of a reader: its high-water mark, and the flows that are exceptions to it. */
@@ -27,7 +28,10 @@ record SqlReports(Transaction tx, Reader reader, Readers.Contact contact) {
     if (contact.fetched() != stored.fetched()) {
       FeedRunTable.require(tx, contact.anchor());
     }
-    var listed = withoutErasedErrors(tx, report.behind());
+    var isRead = readFlows();
+    var listed =
+        withoutErasedErrors(
+            tx, report.behind().stream().filter(flow -> isRead.test(flow.flow())).toList());
     var receipt = report.part().map(part -> Receipt.of(stored, contact, part));
     var progress =
         receipt.map(each -> each.progress(report.stalledFlows())).orElseGet(this::progressOfWhole);
@@ -39,10 +43,33 @@ record SqlReports(Transaction tx, Reader reader, Readers.Contact contact) {
         report.part().map(part -> storePart(part, listed)).orElseGet(() -> storeWhole(listed));
     report.decisions().stream()
         .filter(decision -> ReaderProgress.ACTS.contains(decision.act()))
+        .filter(decision -> isRead.test(decision.flow()))
         .forEach(decision -> ReaderFlowTable.decide(tx, reader.name(), decision));
     return new Readers.Recorded(
         progress.proven() != stored.proven() || hasOtherFlows || !report.decisions().isEmpty(),
         receipt);
+  }
+
+  /**
+   * Which of the reported flows the reader may speak about: those of the types that it fetches,
+   * which its token bounds. A flow that does not exist yet could get any type.
+   */
+  private Predicate<FlowId> readFlows() {
+    var report = contact.report();
+    var types =
+        ReaderFlowTable.types(
+            tx,
+            Stream.concat(
+                    report.behind().stream().map(BehindFlow::flow),
+                    report.decisions().stream().map(ReaderReport.Decision::flow))
+                .toList());
+    var filter = contact.filter();
+    // Parts add up, so only flows that exist bound the table.
+    boolean takesUnknown = filter.types().isEmpty() && report.part().isEmpty();
+    return flow -> {
+      var type = types.get(flow);
+      return type == null ? takesUnknown : !type.isEmpty() && filter.matches(type);
+    };
   }
 
   /**
@@ -79,7 +106,6 @@ record SqlReports(Transaction tx, Reader reader, Readers.Contact contact) {
     return !after.equals(before);
   }
 
-  /** Only flows that exist are stored, which bounds the table. */
   private boolean storePart(ReaderReport.Part part, List<BehindFlow> listed) {
     var before = new HashMap<>(ReaderFlowTable.inRange(tx, reader.name(), part, COMPARED + 1));
     boolean isCleared = before.size() > COMPARED;
@@ -93,8 +119,6 @@ record SqlReports(Transaction tx, Reader reader, Readers.Contact contact) {
             tx, reader.name(), others.filter(flow -> !before.containsKey(flow)).toList()));
     Map<FlowId, BehindFlow> after = new HashMap<>();
     listed.forEach(flow -> after.put(flow.flow(), flow));
-    var added = after.keySet().stream().filter(flow -> !before.containsKey(flow)).toList();
-    ReaderFlowTable.unknown(tx, added).forEach(after::remove);
     ReaderFlowTable.replace(tx, reader.name(), before, after);
     return isCleared || !after.equals(before);
   }
