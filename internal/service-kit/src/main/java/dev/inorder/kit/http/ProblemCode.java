@@ -11,7 +11,7 @@ public enum ProblemCode {
   METHOD_NOT_ALLOWED(405, "Method not allowed"),
   REQUEST_TIMEOUT(408, "Request timeout"),
   PAYLOAD_TOO_LARGE(413, "Request too large"),
-  UNSUPPORTED_MEDIA_TYPE(415, "The body must be JSON"),
+  UNSUPPORTED_MEDIA_TYPE(415, "Unsupported media type"),
   TOO_MANY_REQUESTS(429, "Too many requests"),
   INTERNAL(500, "Internal error"),
   STORAGE_UNAVAILABLE(503, "Storage unavailable"),

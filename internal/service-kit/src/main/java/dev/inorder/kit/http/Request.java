@@ -163,7 +163,7 @@ public final class Request {
   }
 
   public boolean isProxiedJson() {
-    return Proxied.isLikely(context.req()) && body.isOf(JSON);
+    return Proxied.isLikely(context.req()) && body.isJson();
   }
 
   /** Whether the client names this type, and not JSON before it, as one that it would have. */

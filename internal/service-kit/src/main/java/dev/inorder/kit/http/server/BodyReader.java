@@ -4,15 +4,15 @@ import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.zip.GZIPInputStream;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
 
@@ -32,17 +32,14 @@ public final class BodyReader implements AutoCloseable {
 
   private static final int CHUNK = 8 * 1024;
 
-  private static final Set<String> PARAMETERS = Set.of("", "charset=utf-8", "charset=\"utf-8\"");
-
-  private static final String USE_JSON =
-      "send Content-Type: application/json (with curl: --json in place of -d)";
-
   private final HttpServletRequest request;
+  private final BodyFormat format;
   private final Limits limits;
   private final BodyMemory.Place place;
 
   BodyReader(HttpServletRequest request, Limits limits) {
     this.request = request;
+    this.format = BodyFormat.of(request);
     this.limits = limits;
     this.place = limits.memory().place();
   }
@@ -56,25 +53,34 @@ public final class BodyReader implements AutoCloseable {
   record Limits(Duration deadline, BodyMemory memory, int connections) {}
 
   public void requireJson() {
-    if (!isOf("application/json")) {
-      throw new Refused(ProblemCode.UNSUPPORTED_MEDIA_TYPE.problem(USE_JSON));
-    }
+    format.requireJson();
   }
 
+  public boolean isJson() {
+    return format.isJson();
+  }
+
+  /** Whether this is an NDJSON stream. One that cannot be read is refused. */
   boolean isLines() {
-    return isOf(LINES);
+    boolean isLines = isOf(LINES);
+    if (isLines) {
+      format.requirePlainLines();
+    }
+    return isLines;
   }
 
   /**
    * Reads it all; to be called once.
    *
-   * @param limit bytes that it may have
+   * @param limit bytes that it may have, both as it is sent and after decompression
    */
   public byte[] read(int limit) {
+    boolean isGzip = format.isGzip();
     if (request.getContentLengthLong() > limit) {
       throw tooLarge(limit);
     }
-    byte[] body = readAll(limit);
+    byte[] sent = readAll(limit);
+    byte[] body = isGzip && sent.length > 0 ? decompress(sent, limit) : sent;
     place.work();
     return body;
   }
@@ -93,6 +99,27 @@ public final class BodyReader implements AutoCloseable {
   @Override
   public void close() {
     place.close();
+  }
+
+  private byte[] decompress(byte[] gzip, int limit) {
+    try (var in = new GZIPInputStream(new ByteArrayInputStream(gzip), CHUNK)) {
+      var body = new ByteArrayOutputStream();
+      var buffer = new byte[CHUNK];
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        if (body.size() + read > limit) {
+          throw new Refused(
+              ProblemCode.PAYLOAD_TOO_LARGE.problem(
+                  "the body may be at most %d bytes after decompression".formatted(limit)));
+        }
+        place.arrived(read);
+        body.write(buffer, 0, read);
+      }
+      return body.toByteArray();
+    } catch (IOException e) {
+      throw new Refused(
+          Problem.ofWhole(
+              "Content-Encoding is gzip, but the body is not gzip, or is truncated or damaged"));
+    }
   }
 
   private byte[] readAll(int limit) {
@@ -155,16 +182,13 @@ public final class BodyReader implements AutoCloseable {
         .getEndPoint();
   }
 
+  /** Whether the body has this media type. It is refused if it has, but is not in UTF-8. */
   public boolean isOf(String wanted) {
-    var type = request.getHeader("Content-Type");
-    if (type == null || request.getHeader("Content-Encoding") != null) {
-      return false;
+    boolean isOf = format.mediaType().equals(wanted);
+    if (isOf) {
+      format.requireUtf8();
     }
-    var parts = type.toLowerCase(Locale.ROOT).split(";", 2);
-    if (!parts[0].strip().equals(wanted)) {
-      return false;
-    }
-    return PARAMETERS.contains(parts.length == 1 ? "" : parts[1].strip());
+    return isOf;
   }
 
   private Refused tooSlow() {

@@ -1,16 +1,23 @@
 package dev.inorder.kit.http.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpBodyTest {
   private static final String POST = "POST /things/a HTTP/1.1\r\nHost: x\r\n";
   private static final String JSON = "Content-Type: application/json\r\n";
+  private static final String GZIP = JSON + "Content-Encoding: gzip\r\n";
   private static final String CHUNKED = POST + JSON + "Transfer-Encoding: chunked\r\n\r\n";
 
   private final Things things = Things.start();
@@ -28,7 +35,12 @@ class HttpBodyTest {
         "application/json; charset=utf-8",
         "application/json;charset=UTF-8",
         "application/json; charset=\"utf-8\"",
-        "application/json;"
+        "application/json;",
+        "application/json; charset=utf8",
+        "application/json; version=2; Charset = 'UTF8'",
+        "application/json; charset=US-ASCII",
+        "application/vnd.api+json",
+        "application/json\r\nContent-Encoding: identity"
       })
   void jsonIsTaken(String type) throws IOException {
     var answer = post("Content-Type: " + type + "\r\n", "{}");
@@ -37,23 +49,60 @@ class HttpBodyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "Content-Type: text/plain\r\n",
-        "Content-Type: application/x-www-form-urlencoded\r\n",
-        "Content-Type: application/json; charset=latin1\r\n",
-        "Content-Type: application/json; charset=utf-16\r\n",
-        "Content-Type: application/jsonp\r\n",
-        "Content-Type: application/problem+json\r\n",
-        "Content-Type: ;;\r\n",
-        "Content-Type: \r\n",
-        JSON + "Content-Encoding: gzip\r\n",
-        JSON + "Content-Encoding: identity\r\n"
-      })
-  void anythingElseIsAnUnsupportedMediaTypeAndTheWayOutIsNamed(String headers) throws IOException {
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+                                             |            | header is missing; send Content-Type
+          application/x-www-form-urlencoded  |            | --json
+          text/plain                         | gzip       | does not take Content-Type: text/plain
+          application/jsonp                  |            | does not take Content-Type: application/jsonp
+          application/merge-patch+json       |            | does not take Content-Type: application/merge
+          ;;                                 |            | does not take Content-Type: ;;
+          application/json; charset=latin1   |            | the charset latin1 is not supported
+          application/json; charset="UTF-16" |            | the charset utf-16 is not supported
+          application/json                   | br         | Content-Encoding: br is not supported
+          application/json                   | gzip, gzip | Content-Encoding: gzip, gzip is not supported
+          """)
+  void anUnsupportedMediaTypeNamesItsCause(
+      @Nullable String type, @Nullable String encoding, String cause) throws IOException {
+    var headers =
+        (type == null ? "" : "Content-Type: " + type + "\r\n")
+            + (encoding == null ? "" : "Content-Encoding: " + encoding + "\r\n");
     var answer = post(headers, "{}").isProblem(415, "unsupported_media_type");
-    assertThat(answer.json().path("detail").asText()).contains("--json");
+    assertThat(answer.json().path("detail").asText()).contains(cause);
+  }
+
+  @Test
+  void gzipIsDecompressedUpToTheLimit() throws IOException {
+    assertThat(post(GZIP, gzip(Things.LIMIT)).body()).isEqualTo("{\"size\":\"100\"}");
+    assertThat(post(GZIP, gzip(Things.LIMIT + 1)).isProblem(413, "payload_too_large").body())
+        .contains("after decompression");
+  }
+
+  @Test
+  void invalidGzipIsNamed() throws IOException {
+    for (var body : List.of("{}", gzip(10).substring(0, 15))) {
+      assertThat(post(GZIP, body).isProblem(400, "invalid_request").body()).contains("is not gzip");
+    }
+  }
+
+  @Test
+  void aCompressedStreamIsRefusedAsThat() throws IOException {
+    var headers = "Content-Type: application/x-ndjson\r\nContent-Encoding: gzip\r\n";
+    var request = "POST /lines HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n" + headers + "\r\n";
+    assertThat(
+            RawClient.ask(things.port(), request).isProblem(415, "unsupported_media_type").body())
+        .contains("gzip is not supported for an NDJSON stream");
+  }
+
+  /** One character for each compressed byte. */
+  private static String gzip(int bytes) throws IOException {
+    var compressed = new ByteArrayOutputStream();
+    try (var out = new GZIPOutputStream(compressed)) {
+      out.write(new byte[bytes]);
+    }
+    return compressed.toString(ISO_8859_1);
   }
 
   @Test
