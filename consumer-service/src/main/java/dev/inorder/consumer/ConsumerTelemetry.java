@@ -54,7 +54,7 @@ final class ConsumerTelemetry {
       received.count(outcome.word());
       switch (outcome) {
         case Accepted(var event) -> accepted(event, contexts);
-        case IdConflict(var event) -> refused(event, outcome, contexts);
+        case IdConflict(var event, _) -> refused(event, outcome, contexts);
         case SequenceConflict(var event, _) -> refused(event, outcome, contexts);
         case InvalidEvent _, Duplicate _, InboxFull _ -> {}
       }

@@ -39,8 +39,11 @@ final class DataReader {
 
   static Data read(String json) {
     try (var parser = StrictJson.FACTORY.createParser(json)) {
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
-        throw new Invalid("", "must be an object");
+      var first = parser.nextToken();
+      if (first != JsonToken.START_OBJECT) {
+        var rule = "must be an object";
+        throw new Invalid(
+            "", first == null ? rule : JsonType.OBJECT.mismatch(rule, JsonType.of(first)));
       }
       var reader = new DataReader(parser, json.length());
       reader.value();
@@ -141,7 +144,7 @@ final class DataReader {
     return new Invalid(pointer(parser.getParsingContext()), detail);
   }
 
-  private static String pointer(JsonStreamContext at) {
+  static String pointer(JsonStreamContext at) {
     if (at.inRoot()) {
       return "";
     }

@@ -1,6 +1,7 @@
 package dev.inorder.producer;
 
 import dev.inorder.event.AdvanceWord;
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.operations.KitTelemetry;
@@ -47,7 +48,7 @@ final class ProducerTelemetry {
           committed.add(event);
           committed(event, trace);
         }
-        case AdvanceOutcome.Conflict(var event, var flow, long seq) ->
+        case AdvanceOutcome.Conflict(var event, Difference(var flow, long seq, _)) ->
             LogMembers.of(log.atWarn(), flow.value(), event.value(), Optional.empty())
                 .addKeyValue("seq", seq)
                 .log(

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.event.Difference;
 import dev.inorder.event.Digest;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -28,7 +29,7 @@ public sealed interface ReceiveOutcome {
   record Duplicate(EventId eventId, Digest digest, InboxState state) implements ReceiveOutcome {}
 
   /** The id belongs to an event with another body. */
-  record IdConflict(Event event) implements ReceiveOutcome {}
+  record IdConflict(Event event, Difference difference) implements ReceiveOutcome {}
 
   /** The event's place in its flow is held by another event. */
   record SequenceConflict(Event event, EventId holder) implements ReceiveOutcome {}

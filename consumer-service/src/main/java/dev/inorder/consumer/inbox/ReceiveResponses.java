@@ -30,8 +30,8 @@ final class ReceiveResponses {
     return switch (outcome) {
       case Duplicate _, Accepted _ -> Response.json(status(outcome), result(outcome));
       case InvalidEvent(var faults) -> notAnEvent(faults).answer();
-      case IdConflict(var event) -> {
-        var detail = "event " + event.eventId() + " was already received with a different body";
+      case IdConflict(var event, var difference) -> {
+        var detail = "event " + event.eventId() + " was already received " + difference.describe();
         yield problem(outcome, "Event ID conflict", detail).answer();
       }
       case SequenceConflict(var event, var holder) -> {
@@ -65,7 +65,7 @@ final class ReceiveResponses {
       case Duplicate(var event, var digest, var state) -> kept(outcome, event, digest, state);
       case Accepted(var event) ->
           kept(outcome, event.eventId(), event.digest(), InboxState.PENDING);
-      case IdConflict(var event) -> word(outcome).put("event_id", event.eventId().value());
+      case IdConflict(var event, _) -> word(outcome).put("event_id", event.eventId().value());
       case SequenceConflict(var event, var holder) ->
           word(outcome).put("event_id", event.eventId().value()).put("holder", holder.value());
       case InboxFull(var event) -> word(outcome).put("event_id", event.value());

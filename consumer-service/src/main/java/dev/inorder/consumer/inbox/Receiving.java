@@ -7,9 +7,11 @@ import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
 import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
 import dev.inorder.event.Base;
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.InboxState;
+import dev.inorder.event.StoredBody;
 import dev.inorder.types.FlowType;
 import java.util.Optional;
 
@@ -32,12 +34,19 @@ public final class Receiving {
       var entry = recorded.get();
       return entry.body().equals(event.body())
           ? new Duplicate(entry.eventId(), entry.digest(), entry.state())
-          : new IdConflict(event);
+          : new IdConflict(event, difference(entry, event));
     }
     if (holder.isPresent()) {
       return new SequenceConflict(event, holder.get());
     }
     return capacity.isFor(event) ? new Accepted(event) : new InboxFull(event.eventId());
+  }
+
+  private static Difference difference(InboxEntry stored, Event event) {
+    var seq = Optional.of("seq");
+    return StoredBody.parse(stored.body())
+        .map(intact -> Difference.of(intact, event, seq))
+        .orElseGet(() -> Difference.ofPlace(stored.flowId(), stored.seq(), event, seq));
   }
 
   /**

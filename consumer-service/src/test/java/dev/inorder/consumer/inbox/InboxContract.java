@@ -15,6 +15,7 @@ import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
 import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
 import dev.inorder.consumer.source.Provenance;
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -98,9 +99,9 @@ public abstract class InboxContract extends StoreContract {
   void anotherBodyUnderAKnownIdLeavesTheFirstAsItIs() {
     var a1 = step("A", 1);
     given(a1);
-    assertThat(receive(altered(a1))).isEqualTo(new IdConflict(altered(a1)));
+    assertThat(receive(altered(a1))).isEqualTo(conflict(altered(a1), "A", 1, "/payload/amount"));
     var renamed = renamed(step("B", 2), "A1");
-    assertThat(receive(renamed)).isEqualTo(new IdConflict(renamed));
+    assertThat(receive(renamed)).isEqualTo(conflict(renamed, "A", 1, "/flow_id"));
     assertThat(inbox().list(ALL, 0, MANY)).containsExactly(entry(a1));
     assertThat(entry(a1).body()).isEqualTo(a1.body());
   }
@@ -123,7 +124,7 @@ public abstract class InboxContract extends StoreContract {
         .containsExactly(
             new Accepted(a1),
             duplicate(a1, InboxState.PENDING),
-            new IdConflict(altered(a1)),
+            conflict(altered(a1), "A", 1, "/payload/amount"),
             new SequenceConflict(other, a1.eventId()),
             new Accepted(a2),
             new SequenceConflict(other, a1.eventId()));
@@ -175,7 +176,7 @@ public abstract class InboxContract extends StoreContract {
     reopen(new InboxLimits(1, 1));
     given(a2);
     assertThat(receive(a2)).isEqualTo(duplicate(a2, InboxState.PENDING));
-    assertThat(receive(altered(a2))).isEqualTo(new IdConflict(altered(a2)));
+    assertThat(receive(altered(a2))).isEqualTo(conflict(altered(a2), "A", 2, "/payload/amount"));
     var late = renamed(a2, "late");
     assertThat(receive(late)).isEqualTo(new SequenceConflict(late, a2.eventId()));
   }
@@ -302,5 +303,9 @@ public abstract class InboxContract extends StoreContract {
 
   private static List<String> ids(List<InboxEntry> entries) {
     return entries.stream().map(entry -> entry.eventId().value()).toList();
+  }
+
+  private static IdConflict conflict(Event event, String flow, long seq, String member) {
+    return new IdConflict(event, new Difference(new FlowId(flow), seq, Optional.of(member)));
   }
 }

@@ -13,8 +13,10 @@ import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
 import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
 import dev.inorder.event.BlockReason;
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.ReceiveWord;
@@ -50,7 +52,7 @@ class ReceivingTest {
   void aKnownIdWithAnotherBodyIsAConflict() {
     var recorded = Optional.of(entry(altered(A1), InboxState.PENDING));
     assertThat(Receiving.decide(A1, recorded, Optional.of(A1.eventId()), FULL))
-        .isEqualTo(new IdConflict(A1));
+        .isEqualTo(conflict(A1, "A", 1, "/payload/amount"));
   }
 
   @Test
@@ -58,7 +60,7 @@ class ReceivingTest {
     var recorded = Optional.of(entry(step("B", 1), InboxState.APPLIED));
     var known = renamed(A1, "B1");
     assertThat(Receiving.decide(known, recorded, Optional.of(new EventId("other")), FULL))
-        .isEqualTo(new IdConflict(known));
+        .isEqualTo(conflict(known, "B", 1, "/flow_id"));
   }
 
   @Test
@@ -95,7 +97,7 @@ class ReceivingTest {
     assertThat(new Accepted(A1).word()).isEqualTo(ReceiveWord.ACCEPTED);
     assertThat(new Duplicate(A1.eventId(), A1.digest(), InboxState.PENDING).word())
         .isEqualTo(ReceiveWord.DUPLICATE);
-    assertThat(new IdConflict(A1).word()).isEqualTo(ReceiveWord.ID_CONFLICT);
+    assertThat(conflict(A1, "A", 1, "/payload/amount").word()).isEqualTo(ReceiveWord.ID_CONFLICT);
     assertThat(new SequenceConflict(A1, A1.eventId()).word())
         .isEqualTo(ReceiveWord.SEQUENCE_CONFLICT);
     assertThat(new InboxFull(A1.eventId()).word()).isEqualTo(ReceiveWord.INBOX_FULL);
@@ -126,5 +128,9 @@ class ReceivingTest {
         reason,
         Optional.empty(),
         false);
+  }
+
+  private static IdConflict conflict(Event event, String flow, long seq, String member) {
+    return new IdConflict(event, new Difference(new FlowId(flow), seq, Optional.of(member)));
   }
 }

@@ -148,7 +148,7 @@ class ReadingTest {
     assertThat(detail(consumer.json("/inbox").POST(ofString(body.replace("A1", "late")))))
         .isEqualTo("seq 1 of flow A is already taken by event A1");
     assertThat(detail(consumer.json("/inbox").POST(ofString(body.replace("reserved", "other")))))
-        .isEqualTo("event A1 was already received with a different body");
+        .isEqualTo("event A1 was already received at seq 1 of flow A with a different kind");
   }
 
   @Test

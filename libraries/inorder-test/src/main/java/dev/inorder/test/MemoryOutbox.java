@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.client.Erasure;
 import dev.inorder.client.NewEvent;
 import dev.inorder.event.Data;
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.EventReader.Reading;
@@ -99,10 +100,12 @@ final class MemoryOutbox implements OutboxDouble {
         && (request.expectedSeq() == null || request.expectedSeq() + 1 == recorded.seq())) {
       return recorded.seq();
     }
+    var expected = Optional.ofNullable(request.expectedSeq());
+    var requested = event(request, recorded.eventId(), expected.orElse(0L) + 1);
+    var difference = Difference.of(recorded, requested, expected.map(seq -> "expected_seq"));
     throw refusal(
         409,
-        "event %s was already committed with a different flow, seq or body"
-            .formatted(request.eventId()));
+        "event %s was already committed %s".formatted(request.eventId(), difference.describe()));
   }
 
   private StoredEvent next(FlowType type, NewEvent request, boolean isTimeout) throws SQLException {
@@ -147,6 +150,11 @@ final class MemoryOutbox implements OutboxDouble {
       throws SQLException {
     var now = Instant.now();
     var id = request.eventId() == null ? EventId.timeOrdered(now) : new EventId(request.eventId());
+    return new StoredEvent(
+        event(request, id, seq), type, state, hasTimedOut, request.traceparent(), now);
+  }
+
+  private static Event event(NewEvent request, EventId id, long seq) throws SQLException {
     var reading =
         Event.of(
             id,
@@ -156,7 +164,7 @@ final class MemoryOutbox implements OutboxDouble {
             request.schema(),
             Data.of(request.payload()));
     if (reading instanceof Reading.Read read) {
-      return new StoredEvent(read.event(), type, state, hasTimedOut, request.traceparent(), now);
+      return read.event();
     }
     throw refusal(
         400,

@@ -1,8 +1,10 @@
 package dev.inorder.producer.append;
 
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.Fault;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.types.FlowType;
 import java.time.Instant;
@@ -51,6 +53,21 @@ public record Advance(
   boolean isRetryOf(Event recorded) {
     long seq = placement == Placement.END ? recorded.seq() : event.seq();
     return event.at(seq).equals(new EventReader.Reading.Read(recorded));
+  }
+
+  AdvanceOutcome.Conflict conflictWith(Event recorded) {
+    return new AdvanceOutcome.Conflict(
+        event.eventId(), Difference.of(recorded, event, seqMember()));
+  }
+
+  /** The conflict with an event whose body was not read. */
+  AdvanceOutcome.Conflict conflictAt(FlowId flow, long seq) {
+    return new AdvanceOutcome.Conflict(
+        event.eventId(), Difference.ofPlace(flow, seq, event, seqMember()));
+  }
+
+  private Optional<String> seqMember() {
+    return placement == Placement.END ? Optional.empty() : Optional.of("expected_seq");
   }
 
   boolean mayFollow(long seq) {

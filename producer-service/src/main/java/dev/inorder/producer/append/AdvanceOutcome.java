@@ -1,10 +1,10 @@
 package dev.inorder.producer.append;
 
 import dev.inorder.event.AdvanceWord;
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.Fault;
-import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.event.TraceParent;
 import dev.inorder.event.Word;
@@ -45,11 +45,7 @@ public sealed interface AdvanceOutcome {
   record Existing(Event event, Flow flow) implements AdvanceOutcome {}
 
   /** The id belongs to another event. */
-  record Conflict(EventId eventId, FlowId flowId, long seq) implements Refusal {
-    public Conflict(Event recorded) {
-      this(recorded.eventId(), recorded.flowId(), recorded.seq());
-    }
-  }
+  record Conflict(EventId eventId, Difference difference) implements Refusal {}
 
   /** The id belongs to an event whose stored body is damaged, so this may or may not be a retry. */
   record Damaged(EventId eventId) implements Refusal {}

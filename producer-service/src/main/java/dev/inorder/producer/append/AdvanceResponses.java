@@ -85,11 +85,16 @@ final class AdvanceResponses {
   private static Problem problem(Advance request, Refusal refusal) {
     var word = refusal.word().word();
     return switch (refusal) {
-      case Conflict conflict -> {
+      case Conflict(var event, var difference) -> {
         var detail =
-            "event %s was already committed with a different flow, seq or body; nothing was written"
-                .formatted(conflict.eventId());
-        yield new Problem(409, word, "Event ID conflict", detail);
+            "event %s was already committed %s; nothing was written"
+                .formatted(event, difference.describe());
+        var members =
+            ProducerJson.object()
+                .put("stored_flow_id", difference.flowId().value())
+                .put("stored_seq", difference.seq());
+        difference.member().ifPresent(pointer -> members.put("differs", pointer));
+        yield new Problem(409, word, "Event ID conflict", detail, members);
       }
       case AdvanceOutcome.Damaged(var event) ->
           new Problem(

@@ -9,7 +9,6 @@ import dev.inorder.event.Kind;
 import dev.inorder.event.Standing;
 import dev.inorder.producer.append.AdvanceOutcome.BacklogFull;
 import dev.inorder.producer.append.AdvanceOutcome.Committed;
-import dev.inorder.producer.append.AdvanceOutcome.Conflict;
 import dev.inorder.producer.append.AdvanceOutcome.Existing;
 import dev.inorder.producer.append.AdvanceOutcome.InvalidTransition;
 import dev.inorder.producer.append.AdvanceOutcome.Stale;
@@ -57,7 +56,7 @@ public record Flow(
   public AdvanceOutcome decide(Advance request, Optional<Event> recorded, int room) {
     if (recorded.isPresent()) {
       var event = recorded.get();
-      return request.isRetryOf(event) ? new Existing(event, this) : new Conflict(event);
+      return request.isRetryOf(event) ? new Existing(event, this) : request.conflictWith(event);
     }
     if (room == 0) {
       return new BacklogFull();

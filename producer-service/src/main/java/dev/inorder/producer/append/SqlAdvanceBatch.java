@@ -32,6 +32,9 @@ final class SqlAdvanceBatch {
         + (SELECT count(*) FROM archive WHERE flow_id = ANY (?1::text[])) > 0\
       """;
 
+  /** How many large bodies a batch reads only to name the member in which a conflict differs. */
+  private static final int LARGE_COMPARISONS = 16;
+
   private final Transaction tx;
   private final FlowTypeTable.Lookup types;
   private final Map<FlowId, Flow> flows = new HashMap<>();
@@ -39,6 +42,7 @@ final class SqlAdvanceBatch {
   private final List<Committed> added = new ArrayList<>();
   private List<SqlRecordedEvent> archived = List.of();
   private boolean isPrefetched;
+  private int largeComparisons;
   private final InstantSource clock;
   private @Nullable Instant databaseTime;
 
@@ -81,7 +85,9 @@ final class SqlAdvanceBatch {
     var flow = flow(event.flowId());
     var outcome =
         SqlRecordedEvent.decide(
-            recorded(event), known -> flow.decide(request, types.of(event.kind()), known, room));
+            request,
+            recorded(event).map(found -> comparable(found, event)),
+            known -> flow.decide(request, types.of(event.kind()), known, room));
     if (outcome instanceof AdvanceOutcome.Stale && event.seq() <= flow.seq()) {
       return new AdvanceOutcome.Stale(
           flow.seq(), FlowBaseTable.covering(tx, flow.id(), event.seq()).orElse(0L));
@@ -96,6 +102,13 @@ final class SqlAdvanceBatch {
     events.put(event.eventId(), SqlRecordedEvent.of(committed.event()));
     added.add(committed);
     return committed;
+  }
+
+  private SqlRecordedEvent comparable(SqlRecordedEvent recorded, Event requested) {
+    boolean isUnread = recorded.event().isEmpty() && !recorded.isDamaged();
+    return isUnread && largeComparisons++ < LARGE_COMPARISONS
+        ? recorded.loadWhole(tx, requested)
+        : recorded;
   }
 
   private Instant databaseTime() {

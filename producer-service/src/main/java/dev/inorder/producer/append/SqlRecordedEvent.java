@@ -62,16 +62,16 @@ public record SqlRecordedEvent(
   /** The event with the requested id, unless it is an archived one of another built-in flow. */
   public static Optional<SqlRecordedEvent> find(Snapshot view, Event requested) {
     return view.find(MAY_EXIST, _ -> true, requested.eventId().value(), requested.flowId().value())
-        .flatMap(_ -> load(view, requested));
+        .flatMap(_ -> load(view, requested, requested.bytes() + SEQ_DIGITS));
   }
 
-  private static Optional<SqlRecordedEvent> load(Snapshot view, Event requested) {
+  private static Optional<SqlRecordedEvent> load(Snapshot view, Event requested, long bytes) {
     return view.find(
         FIND,
         SqlRecordedEvent::read,
         requested.eventId().value(),
         requested.flowId().value(),
-        requested.bytes() + SEQ_DIGITS);
+        bytes);
   }
 
   /** Does not search the archive of built-in flows. */
@@ -88,18 +88,25 @@ public record SqlRecordedEvent(
   /** Reads the body that {@link #findAll} omitted, if the request could be its retry. */
   SqlRecordedEvent loadFor(Snapshot view, Event requested) {
     return event.isEmpty() && bytes <= requested.bytes() + SEQ_DIGITS
-        ? load(view, requested).orElseThrow()
+        ? loadWhole(view, requested)
         : this;
+  }
+
+  /** The same with its body, whatever its size. */
+  SqlRecordedEvent loadWhole(Snapshot view, Event requested) {
+    return load(view, requested, bytes).orElseThrow();
   }
 
   /** Applies the advance rule, unless the sizes already show a conflict. */
   static AdvanceOutcome decide(
-      Optional<SqlRecordedEvent> recorded, Function<Optional<Event>, AdvanceOutcome> rule) {
+      Advance request,
+      Optional<SqlRecordedEvent> recorded,
+      Function<Optional<Event>, AdvanceOutcome> rule) {
     if (recorded.isPresent() && recorded.get().isDamaged) {
       return new AdvanceOutcome.Damaged(recorded.get().id);
     }
     return recorded.isPresent() && recorded.get().event.isEmpty()
-        ? new AdvanceOutcome.Conflict(recorded.get().id, recorded.get().flow, recorded.get().seq)
+        ? request.conflictAt(recorded.get().flow, recorded.get().seq)
         : rule.apply(recorded.flatMap(SqlRecordedEvent::event));
   }
 

@@ -77,6 +77,7 @@ public final class ProducerSchema {
               "append_next_state",
               "append_history",
               "append_refuse_step",
+              "append_refuse_conflict",
               "append_schema",
               "append_validated",
               "append_text",

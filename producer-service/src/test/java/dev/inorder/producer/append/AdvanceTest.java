@@ -121,19 +121,22 @@ class AdvanceTest {
       delimiter = '|',
       textBlock =
           """
-          B | "expected_seq":0,"kind":"reserved","payload":{"amount":3}
-            | "expected_seq":1,"kind":"reserved","payload":{"amount":3}
-            | "expected_seq":0,"kind":"confirmed","payload":{"amount":3}
-            | "expected_seq":0,"kind":"reserved","payload":{"amount":4}
-            | "expected_seq":0,"kind":"reserved","schema":2,"payload":{"units":3}
-            | "expected_seq":1,"kind":"confirmed","payload":{"amount":3}
-            | "expected_seq":9,"kind":"released","payload":{"amount":9}
+          B | "expected_seq":0,"kind":"reserved","payload":{"amount":3}             | /flow_id
+            | "expected_seq":1,"kind":"reserved","payload":{"amount":3}             | /expected_seq
+            | "expected_seq":0,"kind":"confirmed","payload":{"amount":3}            | /kind
+            | "expected_seq":0,"kind":"reserved","payload":{"amount":4}             | /payload/amount
+            | "expected_seq":0,"kind":"reserved","schema":2,"payload":{"units":3}   | /schema
+            | "expected_seq":1,"kind":"confirmed","payload":{"amount":3}            | /expected_seq
+            | "expected_seq":9,"kind":"released","payload":{"amount":9}             | /expected_seq
           """)
-  void aKnownIdWithAnyDifferenceIsAConflict(@Nullable String other, String fields) {
+  void aKnownIdWithAnyDifferenceIsAConflict(@Nullable String other, String fields, String member) {
     producer.commit(flow, 1);
     var path = "/flows/" + (other == null ? flow : other) + "/advance";
     var body = "{\"event_id\":\"" + flow + "-1\"," + fields + "}";
-    unchanged(() -> producer.post(path, body)).isProblem(409, "conflict");
+    var error = unchanged(() -> producer.post(path, body)).isProblem(409, "conflict").json();
+    assertThat(error.path("stored_flow_id").asText()).isEqualTo(flow);
+    assertThat(error.path("stored_seq").asInt()).isOne();
+    assertThat(error.path("differs").asText()).isEqualTo(member);
   }
 
   @ParameterizedTest

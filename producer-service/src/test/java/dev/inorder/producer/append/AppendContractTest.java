@@ -7,6 +7,7 @@ import dev.inorder.producer.append.AppendFixture.Call;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -69,9 +70,45 @@ class AppendContractTest {
                 PAID.id("e"),
                 Call.of("order:2", "order.placed").id("e")))
         .map(this::append)
-        .allSatisfy(
-            result -> assertThat(result).startsWith("IN409").contains("event e was already"));
+        .zipSatisfy(
+            List.of("payload/b", "expected_seq", "kind", "flow_id"),
+            (result, member) ->
+                assertThat(result)
+                    .startsWith("IN409")
+                    .contains("at seq 1 of flow order:1 with a different " + member));
     assertThat(fixture.column("SELECT count(*) FROM outbox")).containsExactly("2");
+  }
+
+  @Test
+  void conflictNamesTheSameMemberInSqlAndOverHttp() throws SQLException {
+    var stored =
+        "{'a':[1,{'b/c':'secret'}],'m':1.0,'n':'\\u0000','z':'%s'}".formatted("x".repeat(9000));
+    append(LINE.id("first"));
+    append(LINE.id("e").payload(stored.replace('\'', '"')));
+
+    var members =
+        Map.of(
+            "{}", "a",
+            "{'a':{}}", "a",
+            "{'A':1}", "A",
+            "{'a':[1]}", "a/1",
+            "{'a':[[],2]}", "a/0",
+            "{'a':[1,{'b/c':null}]}", "a/1/b~1c",
+            "{'a':[1,{'b/c':'secret'},3]}", "a/2",
+            "{'a':[1,{'b/c':'secret'}],'m':1}", "m",
+            "{'a':[1,{'b/c':'secret'}],'m':1.0,'n':'\\u0000','y':1}", "y");
+    members.forEach((text, member) -> {
+      var payload = text.replace('\'', '"');
+      var message =
+          "event e was already committed at seq 2 of flow L with a different payload/" + member;
+      var body =
+          "{\"event_id\":\"e\",\"kind\":\"%s\",\"payload\":%s}".formatted(LINE.kind(), payload);
+      assertThat(append(LINE.id("e").payload(payload)))
+          .startsWith("IN409")
+          .containsPattern(message + "(?!/)");
+      assertThat(fixture.producer.post("/flows/L/advance", body).json().path("detail").asText())
+          .isEqualTo(message + "; nothing was written");
+    });
   }
 
   @Test

@@ -6,6 +6,7 @@ import static dev.inorder.producer.Samples.event;
 import static dev.inorder.producer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -61,7 +62,9 @@ class FlowTest {
   void aKnownIdWithAnyDifferenceIsAConflict(Event asked) {
     var recorded = event("E", "A", 1, "reserved");
     assertThat(at(1).decide(advance(asked), Optional.of(recorded), 1))
-        .isEqualTo(new Conflict(recorded));
+        .isEqualTo(
+            new Conflict(
+                recorded.eventId(), Difference.of(recorded, asked, Optional.of("expected_seq"))));
   }
 
   static List<Event> different() {

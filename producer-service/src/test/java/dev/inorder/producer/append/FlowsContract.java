@@ -6,7 +6,9 @@ import static dev.inorder.producer.Samples.event;
 import static dev.inorder.producer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.ReceiveWord;
@@ -100,7 +102,9 @@ public abstract class FlowsContract {
     commit("A", 1);
     var before = everything();
     assertThat(flows().advance(advance(event("A-1", "B", 1, "reserved"))))
-        .isEqualTo(new Conflict(step("A", 1)));
+        .isEqualTo(
+            new Conflict(
+                new EventId("A-1"), new Difference(new FlowId("A"), 1, Optional.of("/flow_id"))));
     assertThat(flows().advance(advance(event("new", "A", 3, "released")))).isEqualTo(new Stale(1));
     assertThat(flows().advance(advance(event("new", "B", 2, "confirmed")))).isEqualTo(new Stale(0));
     assertThat(flows().advance(advance(event("new", "A", 2, "released"))))

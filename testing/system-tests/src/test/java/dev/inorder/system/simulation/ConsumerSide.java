@@ -120,7 +120,7 @@ final class ConsumerSide implements AutoCloseable {
     return switch (outcome) {
       case Accepted(var event) -> json(outcome, event.eventId() + "", event.digest().value());
       case Duplicate(var event, var digest, _) -> json(outcome, event + "", digest.value());
-      case IdConflict(var event) -> json(outcome, event.eventId() + "", "");
+      case IdConflict(var event, _) -> json(outcome, event.eventId() + "", "");
       case SequenceConflict(var event, _) -> json(outcome, event.eventId() + "", "");
       case InboxFull(var event) -> json(outcome, event + "", "");
       case InvalidEvent _ -> throw new IllegalStateException("a stored body is no event");

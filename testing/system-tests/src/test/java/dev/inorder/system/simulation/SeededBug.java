@@ -92,10 +92,10 @@ enum SeededBug implements Parts {
       return new AlteredFlows(
           producer,
           (request, outcome) ->
-              outcome instanceof Conflict(var id, var flow, _)
+              outcome instanceof Conflict(var id, var stored)
                   ? new Existing(
                       EventReader.readStored(outbox(producer).find(id).orElseThrow().body()),
-                      Flow.unknown(flow))
+                      Flow.unknown(stored.flowId()))
                   : outcome);
     }
   },

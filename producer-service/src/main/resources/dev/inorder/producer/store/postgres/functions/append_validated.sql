@@ -74,7 +74,7 @@ BEGIN
       IF recorded.body = head || coalesce(expected_seq + 1, recorded.seq) || '}' THEN
         RETURN recorded.seq;
       ELSIF recorded.seq IS NOT NULL THEN
-        RETURN append_refuse(409, format('event %s was already committed with a different flow, seq or body', id));
+        RETURN append_refuse_conflict(id, head, expected_seq, recorded.seq, recorded.body);
       END IF;
       -- If the flow moves before it is locked, the event that moved it may be this one.
       seen_seq := recorded.flow_seq;
