@@ -103,14 +103,12 @@ public final class CloudEvent {
     return read(fields);
   }
 
-  /** Malformed UTF-8 becomes null, which no attribute accepts. */
+  /** Malformed UTF-8 becomes an empty string, which no attribute accepts. */
   private static Json attribute(String header) {
     boolean isQuoted = header.length() > 1 && header.startsWith("\"") && header.endsWith("\"");
     var text =
         isQuoted ? header.substring(1, header.length() - 1).replaceAll("\\\\(.)", "$1") : header;
-    return PercentEncoding.decode(text.getBytes(ISO_8859_1))
-        .<Json>map(Json.Text::new)
-        .orElseGet(Json.Nothing::new);
+    return new Json.Text(PercentEncoding.decode(text.getBytes(ISO_8859_1)).orElse(""));
   }
 
   private static Fields structured(Json.Members object) {

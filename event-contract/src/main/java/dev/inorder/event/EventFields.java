@@ -15,7 +15,10 @@ public final class EventFields {
    */
   public EventFields(Fields fields, String kind) {
     this.fields = fields;
-    this.isTyped = isTyped(fields.members().get(kind));
+    // With a kind of the wrong type, the built-in flow's narrower rules would only add false
+    // faults.
+    var given = fields.members().get(kind);
+    this.isTyped = isTyped(given) || (given != null && !(given instanceof Json.Text));
   }
 
   static boolean isTyped(@Nullable Json kind) {

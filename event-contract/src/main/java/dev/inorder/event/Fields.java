@@ -29,8 +29,8 @@ public final class Fields {
   public static Fields of(Json value, Set<String> known) {
     if (!(value instanceof Json.Members object)) {
       var none = new Fields(Map.of());
-      boolean passedOver = value instanceof Json.PassedOver;
-      none.faults.add(new Fault("", passedOver ? TOO_MUCH : "must be a JSON object"));
+      var rule = value instanceof Json.PassedOver ? TOO_MUCH : "must be a JSON object";
+      none.faults.add(new Fault("", JsonType.OBJECT.fault(rule, value)));
       return none;
     }
     var fields = new Fields(object.members());
@@ -116,7 +116,7 @@ public final class Fields {
           if (value instanceof Json.Flag flag) {
             return Optional.of(flag.value());
           }
-          return refused(name, "must be true or false");
+          return refused(name, JsonType.BOOLEAN.fault("must be true or false", value));
         });
   }
 
@@ -129,7 +129,8 @@ public final class Fields {
               && array.size() <= most) {
             return Optional.of(array.elements());
           }
-          return refused(name, "must be an array of " + least + " to " + most + " elements");
+          var rule = "must be an array of " + least + " to " + most + " elements";
+          return refused(name, JsonType.ARRAY.fault(rule, value));
         });
   }
 
@@ -143,7 +144,7 @@ public final class Fields {
         .flatMap(value -> {
           Optional<W> word =
               value instanceof Json.Text text ? Word.parse(set, text.value()) : Optional.empty();
-          return word.or(() -> refused(name, Word.rule(set)));
+          return word.or(() -> refused(name, JsonType.STRING.fault(Word.rule(set), value)));
         });
   }
 
@@ -186,7 +187,7 @@ public final class Fields {
 
   Optional<Payload> payloadOf(String name, Json value) {
     if (!(value instanceof Json.Members object)) {
-      return refused(name, "must be an object");
+      return refused(name, JsonType.OBJECT.fault("must be an object", value));
     }
     int before = faults.size();
     if (object.size() > Limits.PAYLOAD_MEMBERS) {
@@ -238,7 +239,7 @@ public final class Fields {
     Optional<T> parsed =
         value instanceof Json.Text text ? parse.apply(text.value()) : Optional.empty();
     if (parsed.isEmpty()) {
-      fault(name, rule);
+      fault(name, JsonType.STRING.fault(rule, value));
     }
     return parsed;
   }
@@ -248,7 +249,7 @@ public final class Fields {
         value instanceof Json.Numeral number ? integer(number.spelling()) : Optional.empty();
     var within = integer.filter(isWithin::test);
     if (within.isEmpty()) {
-      fault(name, rule);
+      fault(name, JsonType.NUMBER.fault(rule, value));
     }
     return within;
   }

@@ -145,6 +145,8 @@ public final class FlowShape {
     var detail =
         "must match schema %d: exactly one member, %s, an integer from 1 to %d"
             .formatted(schema, member, LARGEST_AMOUNT);
-    return new Meaning.NotTheSchemas(new Fault("/payload", detail));
+    var found = payload.get(member).map(JsonType::of).filter(type -> type != JsonType.NUMBER);
+    var cause = found.map(type -> ", but " + member + " is " + type.phrase).orElse("");
+    return new Meaning.NotTheSchemas(new Fault("/payload", detail + cause));
   }
 }

@@ -79,7 +79,12 @@ public final class StrictJson {
     return decode(utf8)
         .map(StrictJson::withoutBom)
         .map(StrictJson::parse)
-        .orElseGet(() -> new Reading.NotJson(new Fault("", "is not valid UTF-8")));
+        .orElseGet(() -> new Reading.NotJson(new Fault("", notUtf8(utf8))));
+  }
+
+  private static String notUtf8(byte[] bytes) {
+    boolean isGzip = bytes.length > 1 && bytes[0] == 0x1F && bytes[1] == (byte) 0x8B;
+    return isGzip ? "is gzip, but Content-Encoding does not say so" : "is not valid UTF-8";
   }
 
   /** Reads a whole text, and converts either its value or its fault. */
@@ -223,6 +228,21 @@ public final class StrictJson {
 
   static String notJson(JsonProcessingException e) {
     var at = e.getLocation();
-    return "is not valid JSON at line " + at.getLineNr() + ", column " + at.getColumnNr();
+    return "is not valid JSON at line "
+        + at.getLineNr()
+        + ", column "
+        + at.getColumnNr()
+        + cause(e.getOriginalMessage());
+  }
+
+  /** The parser's own messages quote the text, and name its Java options. */
+  private static String cause(String message) {
+    if (message.startsWith("Unexpected character ('/'") && message.contains("comment")) {
+      return ": comments are not allowed";
+    }
+    boolean isAfterComma =
+        (message.startsWith("Unexpected character (']'") && message.contains("value"))
+            || (message.startsWith("Unexpected character ('}'") && message.endsWith("field name"));
+    return isAfterComma ? ": a trailing comma is not allowed" : "";
   }
 }

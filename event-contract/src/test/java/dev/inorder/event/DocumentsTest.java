@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every document of the corpus, with the answer that is written beside it. */
 class DocumentsTest {
-  private static final String POSITION = " at line \\d+, column \\d+$";
+  /** What a fault adds to its rule: the position, and the causes that JsonTypeTest covers. */
+  private static final String ADDITIONS =
+      " at line \\d+, column \\d+.*|^must be a string, but is [a-z ]+; it |, but is [a-z ]+$";
 
   static List<Document> documents() throws IOException {
     return Document.all();
@@ -52,7 +54,7 @@ class DocumentsTest {
   @MethodSource("documents")
   void everyFaultIsSaidInWords(Document document) {
     assertThat(faults(document.utf8()))
-        .map(fault -> new Fault(fault.pointer(), fault.detail().replaceFirst(POSITION, "")))
+        .map(fault -> new Fault(fault.pointer(), fault.detail().replaceFirst(ADDITIONS, "")))
         .containsExactlyInAnyOrderElementsOf(document.faults());
   }
 

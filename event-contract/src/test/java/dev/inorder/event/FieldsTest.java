@@ -19,7 +19,7 @@ class FieldsTest {
 
     assertThat(fields.value("a")).isEmpty();
     assertThat(fields.flag("b")).isEmpty();
-    assertThat(fields.faults()).containsExactly(new Fault("", "must be a JSON object"));
+    assertOneFault(fields, "", "must be a JSON object, but is ");
   }
 
   @Test
@@ -69,7 +69,7 @@ class FieldsTest {
     assertThat(answer.flag("b")).isEmpty();
     assertThat(answer.faults()).containsExactly(new Fault("/b", "is missing"));
     assertThat(Fields.ofAnswer(Texts.json("[]")).faults())
-        .containsExactly(new Fault("", "must be a JSON object"));
+        .containsExactly(new Fault("", "must be a JSON object, but is an array"));
   }
 
   @Test
@@ -152,7 +152,7 @@ class FieldsTest {
     for (var other : List.of("0", "\"true\"", "null", "[]", "{}")) {
       var fields = fields("{\"a\":" + other + "}", "a");
       assertThat(fields.flag("a")).isEmpty();
-      assertThat(fields.faults()).containsExactly(new Fault("/a", "must be true or false"));
+      assertOneFault(fields, "/a", "must be true or false, but is ");
     }
   }
 
@@ -166,8 +166,7 @@ class FieldsTest {
     for (var other : List.of("[]", "[1]", "[1,2,3,4]", "\"12\"", "{\"1\":1,\"2\":2}", "null")) {
       var fields = fields("{\"a\":" + other + "}", "a");
       assertThat(fields.elements("a", 2, 3)).isEmpty();
-      assertThat(fields.faults())
-          .containsExactly(new Fault("/a", "must be an array of 2 to 3 elements"));
+      assertOneFault(fields, "/a", "must be an array of 2 to 3 elements");
     }
   }
 
@@ -194,7 +193,7 @@ class FieldsTest {
     assertThat(fields.faults())
         .containsExactly(
             new Fault("/c", "must be small"),
-            new Fault("/d", "must be small"),
+            new Fault("/d", "must be small, but is a string"),
             new Fault("/e", "must be small"));
   }
 
@@ -227,7 +226,9 @@ class FieldsTest {
           .isEqualTo(name.equals("a") ? Optional.of("x") : Optional.empty());
     }
     assertThat(fields.faults())
-        .containsExactly(new Fault("/b", "must be x"), new Fault("/c", "must be x"));
+        .containsExactly(
+            new Fault("/b", "must be x"),
+            new Fault("/c", "must be a string, but is a number; it must be x"));
   }
 
   @Test
@@ -264,5 +265,10 @@ class FieldsTest {
     return IntStream.range(0, members)
         .mapToObj(i -> "\"m%d\":%s".formatted(i, value))
         .collect(Collectors.joining(",", "{", "}"));
+  }
+
+  private static void assertOneFault(Fields fields, String pointer, String start) {
+    assertThat(fields.faults()).extracting(Fault::pointer).containsExactly(pointer);
+    assertThat(fields.faults().get(0).detail()).startsWith(start);
   }
 }

@@ -1,6 +1,7 @@
 package dev.inorder.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import dev.inorder.event.FlowShape.Meaning;
@@ -134,10 +135,18 @@ class FlowShapeTest {
   @ParameterizedTest
   @CsvSource({"1, amount", "2, units"})
   void anAmountOfAnotherTypeIsNotTheSchemas(int schema, String member) {
-    var others = List.of(new Scalar.Text("3"), new Scalar.Flag(true), new Scalar.Nothing());
-    for (var other : others) {
-      assertNotTheSchemas(schema, Payload.of(Map.of(member, other)));
-    }
+    Map.of(
+            "a string",
+            new Scalar.Text("3"),
+            "a boolean",
+            new Scalar.Flag(true),
+            "null",
+            new Scalar.Nothing())
+        .forEach((type, other) ->
+            assertThat(SHAPE.read(schema, Payload.of(Map.of(member, other))))
+                .asInstanceOf(type(Meaning.NotTheSchemas.class))
+                .extracting(invalid -> invalid.fault().detail(), STRING)
+                .endsWith("an integer from 1 to 1000000, but " + member + " is " + type));
   }
 
   @ParameterizedTest

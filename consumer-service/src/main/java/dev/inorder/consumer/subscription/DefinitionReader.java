@@ -7,6 +7,7 @@ import dev.inorder.consumer.subscription.Definition.Webhook;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
+import dev.inorder.event.JsonType;
 import dev.inorder.event.Kind;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.StrictJson;
@@ -134,12 +135,10 @@ public final class DefinitionReader {
   }
 
   private static OptionalDouble rateLimit(Fields fields) {
-    double rate =
-        fields.value("rate_limit").orElse(null) instanceof Json.Numeral(var spelling)
-            ? Double.parseDouble(spelling)
-            : 0;
+    var value = fields.value("rate_limit").orElseGet(Json.PassedOver::new);
+    double rate = value instanceof Json.Numeral(var spelling) ? Double.parseDouble(spelling) : 0;
     if (rate < MIN_RATE || rate > MAX_RATE) {
-      fields.fault("rate_limit", RATE_RULE);
+      fields.fault("rate_limit", JsonType.NUMBER.fault(RATE_RULE, value));
     }
     return OptionalDouble.of(rate);
   }
@@ -195,7 +194,7 @@ public final class DefinitionReader {
       if (elements.get(i) instanceof Json.Text(var text) && isValid.test(text.strip())) {
         texts.add(text.strip());
       } else {
-        fields.fault(new Fault("/" + name + "/" + i, rule));
+        fields.fault(new Fault("/" + name + "/" + i, JsonType.STRING.fault(rule, elements.get(i))));
       }
     }
     return List.copyOf(texts);

@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
+import dev.inorder.event.JsonType;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,10 +26,12 @@ final class WebhookHeaders {
 
   /** The valid headers, by name. The faults of the others are added to {@code webhook}. */
   static Map<String, String> read(Fields webhook) {
-    if (!(webhook.value("headers").orElse(null) instanceof Json.Members given)
-        || given.size() > MAX_HEADERS) {
-      webhook.fault(
-          "headers", "must map at most %d header names to their values".formatted(MAX_HEADERS));
+    var member = webhook.value("headers").orElseGet(Json.PassedOver::new);
+    if (!(member instanceof Json.Members given) || given.size() > MAX_HEADERS) {
+      var rule =
+          "must be an object that maps at most %d header names to their values"
+              .formatted(MAX_HEADERS);
+      webhook.fault("headers", JsonType.OBJECT.fault(rule, member));
       return Map.of();
     }
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -44,10 +47,9 @@ final class WebhookHeaders {
           } else if (RESERVED.matcher(name).matches()) {
             webhook.fault(fault(name, "is reserved for Inorder and HTTP itself; use another name"));
           } else if (!VALUE.matcher(value).matches()) {
-            webhook.fault(
-                fault(
-                    name,
-                    "must be a string of visible ASCII characters and spaces; quote a number"));
+            var rule = "must be a string of visible ASCII characters and spaces";
+            var hint = json instanceof Json.Numeral ? "; quote a number" : "";
+            webhook.fault(fault(name, JsonType.STRING.fault(rule, json) + hint));
           } else if (headers.put(name, value) != null || given.repeated().contains(name)) {
             webhook.fault(fault(name, "must not be given twice"));
           }

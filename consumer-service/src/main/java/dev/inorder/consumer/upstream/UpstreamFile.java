@@ -69,7 +69,9 @@ public final class UpstreamFile {
 
   private static Upstream upstream(ConfigValue entry, Optional<String> own) {
     if (!entry.isMapping()) {
-      throw entry.invalid("must be a mapping such as { url: http://orders:8081, from: beginning }");
+      throw entry.invalid(
+          "must be a mapping such as { url: http://orders:8081, from: beginning }"
+              + entry.element().butIs());
     }
     entry.allowKeys(KEYS);
     return new Upstream(

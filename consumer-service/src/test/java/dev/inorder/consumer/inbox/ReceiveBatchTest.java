@@ -61,7 +61,7 @@ class ReceiveBatchTest {
                 """
                 {"results":[%s,
                   {"result":"invalid_event","status":400,
-                   "errors":[{"pointer":"","detail":"must be a JSON object"}]},
+                   "errors":[{"pointer":"","detail":"must be a JSON object, but is a number"}]},
                   %s,%s,
                   {"result":"id_conflict","status":409,"event_id":"C1"},
                   {"result":"sequence_conflict","status":409,"event_id":"late","holder":"C1"},

@@ -98,7 +98,10 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   /** The members of a mapping; none if it is absent or empty. */
   public List<ConfigValue> members() {
     if (element.isPresent() && !isMapping()) {
-      throw invalid("must be a mapping, written as key: value with a space after the colon");
+      throw invalid(
+          "must be a mapping"
+              + element.butIs()
+              + "; write key: value with a space after the colon");
     }
     return element.members().stream().map(each -> new ConfigValue(file, each, settings)).toList();
   }
@@ -115,7 +118,11 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     for (var member : members()) {
       boolean isExtension = element.pointer().matches() && member.key().startsWith("x-");
       if (!keys.contains(member.key()) && !isExtension) {
-        throw member.invalid("is not a key; " + suggestion(member.key(), keys));
+        throw member
+            .element
+            .commentFault()
+            .map(member::fault)
+            .orElseGet(() -> member.invalid("is not a key; " + suggestion(member.key(), keys)));
       }
     }
   }
@@ -139,7 +146,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
       throw invalid("is missing");
     }
     if (element.node().isContainerNode()) {
-      throw invalid("must be a single value, not a list or a mapping");
+      throw invalid("must be a single value" + element.butIs());
     }
     var text = expanded().replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
     if (!element.isPresent() || text.isEmpty()) {

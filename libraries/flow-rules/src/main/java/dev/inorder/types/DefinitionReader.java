@@ -142,7 +142,7 @@ final class DefinitionReader {
     var isFinal = state.get("final");
     var transitions = state.get("on").members();
     if (isFinal.isPresent() && !isFinal.node().isBoolean()) {
-      throw isFinal.invalid("final must be true or false");
+      throw isFinal.invalid("final must be true or false" + isFinal.butIs());
     }
     if (isFinal.node().asBoolean() && !transitions.isEmpty()) {
       throw isFinal.invalid(

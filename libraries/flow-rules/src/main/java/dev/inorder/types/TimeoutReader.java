@@ -53,7 +53,8 @@ record TimeoutReader(
   private Timeout timeout(String state, Element after) {
     if (!after.node().isObject() || after.members().size() != 1) {
       throw after.invalid(
-          "after needs exactly one duration with its event, like after: { 15m: expired }, or the word off");
+          "after needs exactly one duration with its event, like after: { 15m: expired }, or the word off"
+              + (after.node().isObject() ? "" : after.butIs()));
     }
     if (steps.stream().noneMatch(step -> step.to().equals(state))) {
       throw after.invalid(

@@ -106,7 +106,7 @@ public record Element(JsonNode node, JsonPointer pointer, Source source) {
   /** The members of a mapping; none if it is absent. */
   public List<Element> members() {
     if (isPresent() && !node.isObject()) {
-      throw invalid("%s must be a mapping of keys to values".formatted(key()));
+      throw invalid(key() + " must be a mapping of keys to values" + butIs());
     }
     return node.propertyStream().map(member -> get(member.getKey())).toList();
   }
@@ -114,16 +114,39 @@ public record Element(JsonNode node, JsonPointer pointer, Source source) {
   public void allowKeys(String... keys) {
     for (var member : members()) {
       if (!List.of(keys).contains(member.key())) {
-        throw member.invalid(
+        var unknown =
             "unknown key \"%s\"; expected one of %s"
-                .formatted(member.key(), String.join(", ", keys)));
+                .formatted(member.key(), String.join(", ", keys));
+        throw member.invalid(member.commentFault().orElse(unknown));
       }
     }
   }
 
+  /** Names the cause of an unknown key that is really a comment in another syntax. */
+  public Optional<String> commentFault() {
+    return key().startsWith("//") || key().startsWith("/*")
+        ? Optional.of(
+            "this comment is read as a key; comments start with # in YAML, and with an unquoted // or /* in JSON whose keys are in double quotes")
+        : Optional.empty();
+  }
+
+  /** Ends a rule that this value breaks by its type. */
+  public String butIs() {
+    return ", but is "
+        + switch (node.getNodeType()) {
+          case OBJECT -> "a mapping";
+          case ARRAY -> "a list";
+          case NUMBER -> "a number";
+          case BOOLEAN -> "a boolean";
+          case NULL, MISSING -> "empty";
+          case STRING, BINARY, POJO -> "a string";
+        };
+  }
+
   public String text() {
     if (!isPresent() || !node.isValueNode()) {
-      throw invalid(key() + (node.isMissingNode() ? " is missing" : " must be followed by a name"));
+      throw invalid(
+          key() + (node.isMissingNode() ? " is missing" : " must be followed by a name" + butIs()));
     }
     return node.asText();
   }

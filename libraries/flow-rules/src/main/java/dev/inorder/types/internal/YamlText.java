@@ -43,7 +43,8 @@ final class YamlText {
   }
 
   /** Rewrites what JSON allows and YAML does not. Other text stays as it is. */
-  static String fromJson(String text) {
+  static String fromJson(String written) {
+    var text = JsonComments.remove(written);
     if (!text.strip().startsWith("{")) {
       return text;
     }
