@@ -63,7 +63,8 @@ public record AdvanceRoutes(
                 await(
                     event.get(),
                     new Watches.Awaited(awaited.get(), event.get().seq(), view),
-                    longest))
+                    request.beginWait(
+                        longest, Role.WRITE, Math.toIntExact(advance.event().bytes()))))
             : Optional.<Reached>empty();
     return AdvanceResponses.single(advance, outcome, reached);
   }

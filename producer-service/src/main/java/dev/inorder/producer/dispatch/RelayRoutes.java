@@ -81,7 +81,8 @@ public record RelayRoutes(
     return answer(
         hold.apply(
             dispatch.claim(
-                Math.toIntExact(most.orElseThrow()), Duration.ofMillis(wait.orElseThrow()))));
+                Math.toIntExact(most.orElseThrow()),
+                request.beginWait(Duration.ofMillis(wait.orElseThrow()), Role.RELAY, 0))));
   }
 
   private Response answer(Claim claim) {

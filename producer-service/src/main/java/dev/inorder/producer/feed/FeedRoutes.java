@@ -43,9 +43,10 @@ public record FeedRoutes(Fetching fetching) {
                     ProblemCode.FORBIDDEN.problem(
                         "the token belongs to another reader than %s; this one needs a token feed:%<s:TOKEN"
                             .formatted(name))));
-    return respond(
+    var fetch =
         FetchRequests.read(
-            name, request.address(), TypeFilter.of(allowed), request.json(REQUEST_BYTES)));
+            name, request.address(), TypeFilter.of(allowed), request.json(REQUEST_BYTES));
+    return respond(fetch.waiting(request.beginWait(fetch.longestWait(), Role.FEED, fetch.bytes())));
   }
 
   private Response respond(Fetch request) throws InterruptedException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A reader's request for events.
@@ -25,6 +26,24 @@ record Fetch(
     Duration longestWait,
     Set<String> definitions,
     ReaderReport report) {
+  /** About the memory of a text's objects, without its characters. */
+  private static final int TEXT_BYTES = 100;
+
+  Fetch waiting(Duration longest) {
+    return new Fetch(caller, isFromNow, filter, cursor, flows, limit, longest, definitions, report);
+  }
+
+  /** An estimate of the memory that it takes. */
+  int bytes() {
+    var texts =
+        Stream.of(
+            Stream.of(cursor, filter.toString()),
+            definitions.stream(),
+            flows.keySet().stream().map(FlowId::value),
+            report.texts());
+    return texts.flatMap(each -> each).mapToInt(text -> TEXT_BYTES + 2 * text.length()).sum();
+  }
+
   /**
    * Who fetches, and from whom.
    *

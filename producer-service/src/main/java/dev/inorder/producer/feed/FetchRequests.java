@@ -29,6 +29,7 @@ import java.util.function.Predicate;
 /** Reads a fetch. A newer reader may send members that are not known here. */
 final class FetchRequests {
   private static final int LONGEST_WAIT_MS = 30_000;
+  private static final int LONGEST_DIGEST = 200;
   private static final int LARGEST_PORT = 65_535;
 
   private final Fields fields;
@@ -69,7 +70,8 @@ final class FetchRequests {
             flows(),
             whole("max", 1, FeedLimits.PAGE_EVENTS).orElse(FeedLimits.PAGE_EVENTS),
             Duration.ofMillis(whole("wait_ms", 0, LONGEST_WAIT_MS).orElse(0)),
-            Set.copyOf(texts("definitions", "must be a digest", _ -> true)),
+            Set.copyOf(
+                texts("definitions", "must be a digest", text -> text.length() <= LONGEST_DIGEST)),
             report());
     if (request.filter().toString().length() > Cursor.LONGEST / 2) {
       fields.fault("types", "must have at most " + Cursor.LONGEST / 2 + " characters in all");

@@ -3,6 +3,7 @@ package dev.inorder.producer.feed;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -19,15 +20,21 @@ public final class Sequels {
    *
    * @param seen from {@link FeedHead#seen}, before the page was read
    */
-  record Sequel(Fetch request, String cursor, Feed.Place place, long seen, long at) {
+  record Sequel(
+      TypeFilter filter,
+      Set<String> definitions,
+      String cursor,
+      Feed.Place place,
+      long seen,
+      long at) {
     private boolean isFresh() {
       return System.nanoTime() - at < TRUSTED.toNanos();
     }
 
     private boolean isContinuedBy(Fetch next) {
       return next.cursor().equals(cursor)
-          && next.filter().equals(request.filter())
-          && next.definitions().equals(request.definitions())
+          && next.filter().equals(filter)
+          && next.definitions().equals(definitions)
           && next.flows().isEmpty()
           && next.longestWait().isPositive();
     }
@@ -38,7 +45,13 @@ public final class Sequels {
     if (request.flows().isEmpty()) {
       byReader.put(
           request.caller().name(),
-          new Sequel(request, read.page().cursor(), read.next(), seen, System.nanoTime()));
+          new Sequel(
+              request.filter(),
+              request.definitions(),
+              read.page().cursor(),
+              read.next(),
+              seen,
+              System.nanoTime()));
     }
   }
 

@@ -67,7 +67,10 @@ public record OutboxRoutes(
     var flow = going.entry().flowId();
     var entry =
         watches.await(
-            flow, _ -> outbox.find(event).orElseThrow(), OutboxEntry::isSettled, PATIENCE);
+            flow,
+            _ -> outbox.find(event).orElseThrow(),
+            OutboxEntry::isSettled,
+            request.beginWait(PATIENCE, Role.OPERATE, 0));
     return Response.json(entry.isSettled() ? 200 : 202, ProducerJson.entry(entry));
   }
 

@@ -1,11 +1,13 @@
 package dev.inorder.producer.reader;
 
 import dev.inorder.event.Digest;
+import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a reader says of itself with each fetch, all from the snapshot in which it read its cursor.
@@ -35,6 +37,20 @@ public record ReaderReport(
       Optional<Receipt> receipt,
       boolean hasAllNew,
       List<FlowId> settled) {}
+
+  /** The texts whose length the reader chooses. */
+  public Stream<String> texts() {
+    return Stream.of(
+            behind.stream()
+                .flatMap(flow ->
+                    Stream.of(
+                        flow.flow().value(),
+                        flow.event().map(EventId::value).orElse(""),
+                        flow.detail().orElse(""))),
+            decisions.stream().flatMap(each -> Stream.of(each.flow.value(), each.by.reason())),
+            part.stream().flatMap(each -> each.settled.stream()).map(FlowId::value))
+        .flatMap(each -> each);
+  }
 
   /** An operator's {@code void} or {@code acknowledge} at the reader. */
   public record Decision(String act, FlowId flow, long seq, Digest digest, Signature by) {}

@@ -67,6 +67,8 @@ public final class Relay {
     try {
       claim = outbox.claim(batchSize.most(), patience());
     } catch (PeerFailed e) {
+      // The claim may have been too large to arrive in time.
+      batchSize.slowDown();
       return sides.failed(Peer.PRODUCER, e);
     }
     if (!claim.events().isEmpty()) {

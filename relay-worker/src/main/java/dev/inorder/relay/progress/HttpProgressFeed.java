@@ -11,6 +11,7 @@ import dev.inorder.relay.transport.http.HttpOutbox;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What both sides say of progress over HTTP. */
 public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
@@ -18,6 +19,9 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   private static final String POSITION = "[A-Za-z0-9._:-]{0,200}";
 
   private static final int FULL_PAGE = 500;
+
+  /** A page of this size that times out is more likely to have met an outage than a slow link. */
+  private static final int SMALL_PAGE = 16;
 
   /** In a header, because a released producer refuses unknown parameters. */
   private static final Map<String, String> CAPABILITIES =
@@ -27,7 +31,9 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   private final ServiceClient consumer;
   private final Fence fence;
 
-  /** Changes per page: halved when a proxy refuses a page as too large, and raised slowly. */
+  /**
+   * Changes per page: halved when a page is too large for a proxy or times out, and raised slowly.
+   */
   private int pageSize = FULL_PAGE;
 
   public HttpProgressFeed(Contact producer, Contact consumer, Fence fence) {
@@ -48,7 +54,9 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
     var limit = pageSize < FULL_PAGE ? "&limit=" + pageSize : "";
     var query = "?after=" + since.text() + "&wait_ms=" + patience.toMillis() + source + limit;
     try {
-      var reply = consumer.get(PATH + query + meant(), patience.plus(HttpOutbox.LONGEST_REQUEST));
+      var reply =
+          shrinkingOnTimeout(() ->
+              consumer.get(PATH + query + meant(), patience.plus(HttpOutbox.LONGEST_REQUEST)));
       return new Changes(cursor(reply.requireOk("the consumer"), "next"), reply.text());
     } catch (PeerFailed e) {
       if (consumer.isClosed()) {
@@ -62,7 +70,9 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   @Override
   public Position keep(Position since, Changes changes) {
     var path = PATH + "?after=" + since.text() + meant();
-    var reply = producer.post(path, changes.text(), CAPABILITIES, HttpOutbox.LONGEST_REQUEST);
+    var reply =
+        shrinkingOnTimeout(
+            () -> producer.post(path, changes.text(), CAPABILITIES, HttpOutbox.LONGEST_REQUEST));
     pageSize = Math.clamp(reply.isTooLarge() ? pageSize / 2 : pageSize + 1, 1, FULL_PAGE);
     return position(reply.requireOk("the producer"), since.source());
   }
@@ -74,6 +84,19 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
         .body()
         .flatMap(body -> Fields.ofAnswer(body).flag("holds_typed_events"))
         .orElse(false);
+  }
+
+  private Reply shrinkingOnTimeout(Supplier<Reply> call) {
+    long start = System.nanoTime();
+    try {
+      return call.get();
+    } catch (PeerFailed e) {
+      if (System.nanoTime() - start >= HttpOutbox.LONGEST_REQUEST.toNanos()
+          && pageSize > SMALL_PAGE) {
+        pageSize /= 2;
+      }
+      throw e;
+    }
   }
 
   private String meant() {

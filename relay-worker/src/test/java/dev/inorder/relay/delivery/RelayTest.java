@@ -223,6 +223,18 @@ class RelayTest {
   }
 
   @Test
+  void failedClaimIsRetriedWithOneEvent() {
+    producerFailure = Optional.of(new PeerFailed("timeout"));
+    relay.step();
+    producerFailure = Optional.empty();
+
+    relay.step();
+
+    assertThat(deliveries).containsExactly(1);
+    assertThat(relay.most()).isEqualTo(2);
+  }
+
+  @Test
   void aProducerThatFailsIsLeftAloneForAWhile() {
     producerFailure = Optional.of(new PeerFailed("gone"));
     assertThat(relay.step()).isPositive();

@@ -7,6 +7,7 @@ import dev.inorder.kit.http.server.BodyReader;
 import dev.inorder.kit.http.server.Proxied;
 import io.javalin.http.Context;
 import java.net.URLDecoder;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -220,6 +221,17 @@ public final class Request {
     byte[] all = read.orElseGet(() -> body.read(limit));
     read = Optional.of(all);
     return all;
+  }
+
+  /**
+   * Drops the body before a long poll, so that its memory is free for other requests.
+   *
+   * @param retained the bytes that the endpoint keeps while it waits
+   * @return how long it may wait: not at all if the waiting requests of its role retain too much
+   */
+  public Duration beginWait(Duration longest, Role role, int retained) {
+    read = Optional.of(new byte[0]);
+    return !longest.isZero() && body.beginWait(role, retained) ? longest : Duration.ZERO;
   }
 
   /** Refuses the request for one fault of a parameter. */

@@ -2,6 +2,7 @@ package dev.inorder.kit.http.server;
 
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Role;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  * it: whoever announces much and sends little keeps nobody out. Its beginning and its rest are of
  * different shares, so that no number of long ones keeps a short one out. A long one that has
  * arrived waits for its turn to be worked on, which takes several times its bytes and which no
- * client can draw out.
+ * client can draw out. A request that goes on to wait gives all that back, and takes what it
+ * retains from a share for waiting.
  */
 final class BodyMemory {
   /** Bytes up to which a body is a short one. */
@@ -22,15 +24,23 @@ final class BodyMemory {
 
   private static final Duration FOR_WORK = Duration.ofSeconds(2);
 
+  /** Bytes that a waiting request may retain without being counted, like a short response. */
+  private static final int UNCOUNTED = 16 * 1024;
+
   private final Share beginnings;
   private final Share rests;
   private final Share work;
+  private final Semaphore waiting;
+
+  /** Readers must not keep an append from waiting. */
+  private final Semaphore waitingFeeds;
 
   /**
    * Divides memory.
    *
    * @param bytes that may be worked on, and that the first {@value #SHORT} of all bodies may have
-   *     together; what comes behind those may have twice as many
+   *     together; what comes behind those may have twice as many; waiting fetches, and other
+   *     waiting requests, may retain as many
    * @param forRoom how long what arrives waits for room
    * @param forWork how long a body that has arrived waits for its turn
    */
@@ -38,9 +48,11 @@ final class BodyMemory {
     this.beginnings = new Share(bytes, forRoom);
     this.rests = new Share(2 * bytes, forRoom);
     this.work = new Share(bytes, forWork);
+    this.waiting = new Semaphore(bytes);
+    this.waitingFeeds = new Semaphore(bytes);
   }
 
-  /** A quarter of the heap: a sixteenth of it to work on. */
+  /** A sixteenth of the heap to work on. */
   static BodyMemory ofHeap() {
     long share = Runtime.getRuntime().maxMemory() / 16;
     return new BodyMemory((int) Math.min(share, Integer.MAX_VALUE / 2), FOR_ROOM, FOR_WORK);
@@ -56,6 +68,7 @@ final class BodyMemory {
     private int beginning;
     private int rest;
     private int worked;
+    private Runnable endWait = () -> {};
 
     /**
      * Takes memory for bytes that have arrived.
@@ -91,11 +104,27 @@ final class BodyMemory {
       worked = 0;
     }
 
+    /** Releases the body, and returns whether there is capacity for what the request retains. */
+    boolean beginWait(Role role, int retained) {
+      close();
+      var share = role == Role.FEED ? waitingFeeds : waiting;
+      int needed = retained > UNCOUNTED ? retained : 0;
+      if (!share.tryAcquire(needed)) {
+        return false;
+      }
+      endWait = () -> share.release(needed);
+      return true;
+    }
+
     @Override
     public void close() {
       beginnings.free.release(beginning);
       rests.free.release(rest);
+      beginning = 0;
+      rest = 0;
       endWork();
+      endWait.run();
+      endWait = () -> {};
     }
   }
 

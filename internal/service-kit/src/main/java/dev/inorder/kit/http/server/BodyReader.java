@@ -3,6 +3,7 @@ package dev.inorder.kit.http.server;
 import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Role;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -94,6 +95,11 @@ public final class BodyReader implements AutoCloseable {
     return ServletContextRequest.getServletContextRequest(request)
         .getHttpInput()
         .consumeAvailable();
+  }
+
+  /** Releases the body's memory, and returns whether the request may wait with so many bytes. */
+  public boolean beginWait(Role role, int retained) {
+    return place.beginWait(role, retained);
   }
 
   @Override

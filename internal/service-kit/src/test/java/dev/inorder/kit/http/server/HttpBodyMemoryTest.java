@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Role;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -62,6 +63,39 @@ class HttpBodyMemoryTest {
       }
       assertThat(post(things, Things.LIMIT).status()).isEqualTo(200);
     }
+  }
+
+  @Test
+  void waitingRequestLeavesTheMemoryOfItsBodyToOthers() throws IOException, InterruptedException {
+    try (var things = Things.startWithMemory(new BodyMemory(100, NONE, NONE));
+        var waiting = RawClient.to(things.port())) {
+      waiting.send(
+          POST.replace("/things/a", "/waiting") + "Content-Length: 100\r\n\r\n" + "x".repeat(100));
+      things.held.await();
+
+      assertThat(post(things, 100).status()).isEqualTo(200);
+
+      things.release.countDown();
+      assertThat(waiting.read().status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void waitingFetchesRetainALimitedAmountAndKeepNoAppendFromWaiting() {
+    var memory = new BodyMemory(2 * SHORT, NONE, NONE);
+    var fetch = place(memory, 4 * SHORT);
+    fetch.work();
+
+    assertThat(fetch.beginWait(Role.FEED, 2 * SHORT)).isTrue();
+
+    assertThat(memory.place().beginWait(Role.FEED, SHORT)).isFalse();
+    assertThat(memory.place().beginWait(Role.FEED, 1_000)).isTrue();
+    var append = place(memory, 5 * SHORT);
+    append.work();
+    assertThat(append.beginWait(Role.WRITE, 2 * SHORT)).isTrue();
+    fetch.close();
+    assertThat(memory.place().beginWait(Role.FEED, 2 * SHORT)).isTrue();
+    assertRefused(() -> place(memory, 6 * SHORT));
   }
 
   @Test

@@ -91,6 +91,14 @@ final class Things implements AutoCloseable {
         Route.post(Role.ANYBODY, "/lines", request -> say("size", request.json(LIMIT).length))
             .orLines(_ -> this::answer),
         Route.get(Role.ANYBODY, "/held", _ -> hold()),
+        Route.post(
+            Role.ANYBODY,
+            "/waiting",
+            request -> {
+              var _ =
+                  request.beginWait(Duration.ofMinutes(1), Role.FEED, request.json(LIMIT).length);
+              return hold();
+            }),
         Route.get(Role.ANYBODY, "/long", _ -> Response.text(200, "text/plain", "x".repeat(LONG))),
         Route.post(
             Role.WRITE,
