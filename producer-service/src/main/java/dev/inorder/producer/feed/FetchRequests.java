@@ -4,6 +4,7 @@ import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Json;
+import dev.inorder.event.JsonType;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
@@ -184,7 +185,7 @@ final class FetchRequests {
       if (elements.get(i) instanceof Json.Text text && isValid.test(text.value())) {
         texts.add(text.value());
       } else {
-        fields.fault(new Fault("/" + name + "/" + i, rule));
+        fields.fault(new Fault("/" + name + "/" + i, JsonType.STRING.fault(rule, elements.get(i))));
       }
     }
     return texts;
