@@ -1,5 +1,7 @@
 package dev.inorder.consumer.subscription;
 
+import static java.util.function.Predicate.not;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -62,6 +64,13 @@ public record Definition(
       return WebhookSecrets.shown(url);
     }
 
+    /** Whether a receiver's verdict on one holds for the other. Only the limits may differ then. */
+    public boolean isSameEndpoint(Webhook other) {
+      return url.equals(other.url)
+          && headers.equals(other.headers)
+          && secrets.equals(other.secrets);
+    }
+
     @Override
     public String toString() {
       return publicUrl();
@@ -84,6 +93,11 @@ public record Definition(
   /** What to hide in a stored error, which an earlier release may have written. */
   public Secrets secrets() {
     return webhook.map(WebhookSecrets::of).map(Secrets::new).orElse(Secrets.NONE);
+  }
+
+  /** Whether both have a webhook, and the failures of one say nothing about the other. */
+  public boolean hasOtherEndpointThan(Definition other) {
+    return webhook.flatMap(own -> other.webhook.filter(not(own::isSameEndpoint))).isPresent();
   }
 
   Optional<String> predecessor() {

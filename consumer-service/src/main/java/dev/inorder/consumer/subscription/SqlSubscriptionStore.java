@@ -48,8 +48,13 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
   /** By name too, because the ID may have passed to a successor. */
   private static final String DELETE = "DELETE FROM subscription WHERE id = ? AND name = ?";
 
+  /** Any other pause replaces that by status 410, so that it outlasts a change of the webhook. */
   private static final String PAUSE =
-      "UPDATE subscription SET paused_at = ?, paused_reason = ? WHERE id = ? AND paused_at IS NULL";
+      """
+      UPDATE subscription SET paused_at = ?1, paused_reason = ?2
+      WHERE id = ?3 AND (paused_at IS NULL OR (paused_reason LIKE ?4 || '%' AND ?2 <> ?4))\
+      """;
+
   private static final String LAST_PAUSE =
       """
       SELECT actor, reason FROM act WHERE act = 'pause' AND position =
@@ -61,7 +66,9 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
       WHERE id = ? AND paused_at IS NOT NULL\
       """;
   private static final String SET_OUTAGE =
-      "UPDATE subscription SET down_at = ?, down_reason = ? WHERE id = ?";
+      "UPDATE subscription SET down_at = ?, down_reason = ? WHERE id = ? AND definition = ?";
+  private static final String END_OUTAGE =
+      "UPDATE subscription SET down_at = NULL, down_reason = NULL WHERE id = ?";
 
   private static final String LAST_CHANGE =
       "SELECT digest FROM audit ORDER BY position DESC LIMIT 1";
@@ -137,7 +144,19 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
         tx,
         wanted,
         old.definition().kinds().equals(wanted.definition().kinds()) ? "update" : "change_kinds");
+    forgetEndpoint(tx, wanted, old);
     return Result.UPDATED;
+  }
+
+  /** Ends the outage and the pause that a replaced webhook has caused. */
+  private void forgetEndpoint(Transaction tx, Subscription wanted, Subscription old) {
+    if (!wanted.definition().hasOtherEndpointThan(old.definition())) {
+      return;
+    }
+    tx.changeOne(END_OUTAGE, old.id());
+    if (old.pause().map(Condition::reason).equals(Optional.of(Runner.GONE))) {
+      resume(tx, old, new Signature("consumer-service", "the webhook was changed"));
+    }
   }
 
   private Result create(Transaction tx, Subscription wanted, List<Subscription> stored) {
@@ -159,6 +178,9 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
   private void takeOver(Transaction tx, Subscription wanted, Subscription old) {
     tx.changeOne(RENAME, wanted.name(), old.id());
     write(tx, wanted, "take_over");
+    if (wanted.definition().hasOtherEndpointThan(old.definition())) {
+      tx.changeOne(END_OUTAGE, old.id());
+    }
     Handover.inheritedPause(old).ifPresent(by -> pause(tx, list(tx, wanted.name()).getFirst(), by));
     var left =
         new Subscription(
@@ -196,28 +218,47 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
 
   @Override
   public boolean pause(Subscription subscription, Signature by) {
-    return database.write(tx -> pause(tx, subscription, by));
+    return database.write(tx ->
+        (!by.reason().equals(Runner.GONE) || unlessRedirected(tx, subscription).isPresent())
+            && pause(tx, subscription, by));
   }
 
   private boolean pause(Transaction tx, Subscription subscription, Signature by) {
     return record(
         tx,
         action(What.PAUSE, subscription, by),
-        tx.change(PAUSE, clock.millis(), by.reason(), subscription.id()));
+        tx.change(PAUSE, clock.millis(), by.reason(), subscription.id(), Runner.GONE));
   }
 
   @Override
   public boolean resume(Subscription subscription, Signature by) {
-    return database.write(tx ->
-        record(tx, action(What.RESUME, subscription, by), tx.change(RESUME, subscription.id())));
+    return database.write(tx -> resume(tx, subscription, by));
+  }
+
+  private boolean resume(Transaction tx, Subscription subscription, Signature by) {
+    return record(tx, action(What.RESUME, subscription, by), tx.change(RESUME, subscription.id()));
   }
 
   @Override
   public void setOutage(Subscription subscription, Optional<Condition> outage) {
     var since = outage.map(down -> down.since().toEpochMilli());
     var _ =
-        database.writeReadCommitted(
-            tx -> tx.change(SET_OUTAGE, since, outage.map(Condition::reason), subscription.id()));
+        database.writeReadCommitted(tx ->
+            unlessRedirected(tx, subscription)
+                .map(stored ->
+                    tx.change(
+                        SET_OUTAGE,
+                        since,
+                        outage.map(Condition::reason),
+                        subscription.id(),
+                        stored)));
+  }
+
+  /** The stored definition, unless another consumer has changed the endpoint meanwhile. */
+  private static Optional<String> unlessRedirected(Transaction tx, Subscription known) {
+    return tx.find(DEFINITION, row -> row.text(1), known.id())
+        .filter(stored ->
+            !DefinitionReader.read(known.name(), stored).hasOtherEndpointThan(known.definition()));
   }
 
   private static OperatorActionTable.OnSubscription action(

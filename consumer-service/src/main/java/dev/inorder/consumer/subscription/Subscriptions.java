@@ -9,6 +9,7 @@ import dev.inorder.consumer.subscription.queue.SourceQueue.Feed;
 import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,13 +109,34 @@ public record Subscriptions(
   }
 
   private List<Result> put(List<Subscription> subscriptions) {
+    List<Subscription> redirected = new ArrayList<>();
     for (var wanted : subscriptions) {
-      find(wanted.name())
-          .or(() -> wanted.definition().predecessor().flatMap(this::find))
+      var stored =
+          find(wanted.name()).or(() -> wanted.definition().predecessor().flatMap(this::find));
+      stored
+          .filter(old -> old.definition().hasOtherEndpointThan(wanted.definition()))
+          .ifPresent(redirected::add);
+      stored
           .filter(old -> !old.definition().kinds().equals(wanted.definition().kinds()))
           .ifPresent(old -> sources.each(sources.discoverQueues(), queue -> catchUp(old, queue)));
     }
-    return announce(store.put(subscriptions, this::check));
+    var results = store.put(subscriptions, this::check);
+    try {
+      redirected.forEach(this::forgetFailures);
+    } finally {
+      changed.run();
+    }
+    return results;
+  }
+
+  private void forgetFailures(Subscription subscription) {
+    var _ =
+        sources.each(
+            sources.discoverQueues(),
+            queue -> {
+              queue.forgetFailures(subscription);
+              return true;
+            });
   }
 
   /** Queues what is already applied, so that a change of the kinds does not take it away. */

@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,6 +47,10 @@ public final class Runner implements AutoCloseable {
   private final Optional<Sender> sender;
   private volatile @Nullable Loop loop;
   private final AtomicLong changes = new AtomicLong(1);
+
+  /** The queues in which this runner may have recorded failures of a replaced webhook. */
+  private final Set<SourceQueue> outdated = ConcurrentHashMap.newKeySet();
+
   private volatile long changesRead;
   private volatile Subscription subscription;
   private volatile long leaseEnd = System.nanoTime();
@@ -234,6 +240,10 @@ public final class Runner implements AutoCloseable {
       if (stored.isEmpty()) {
         return false;
       }
+      if (holdsLease()
+          && stored.get().definition().hasOtherEndpointThan(subscription.definition())) {
+        outdated.addAll(context.sources.queues());
+      }
       subscription = stored.get();
       sender.ifPresent(Sender::reset);
       changesRead = seen;
@@ -243,6 +253,10 @@ public final class Runner implements AutoCloseable {
 
   /** Returns whether there is more to queue. */
   private boolean advance(SourceQueue queue) {
+    if (outdated.contains(queue)) {
+      queue.forgetFailures(subscription);
+      outdated.remove(queue);
+    }
     var attempts = sender.map(webhook -> webhook.finished(queue)).orElse(List.of());
     var feed = queue.advance(subscription, attempts, this::storedDefinition);
     sender.ifPresent(webhook -> webhook.recorded(queue, attempts));
@@ -277,6 +291,7 @@ public final class Runner implements AutoCloseable {
     }
     if (subscription.definition().webhook().orElseThrow().isTemporary()
         && sender.orElseThrow().hasBeenDownFor(TEMPORARY_OUTAGE)
+        && storedDefinition().equals(Optional.of(subscription.definition()))
         && context.store.delete(subscription)) {
       context.changed.run();
     }

@@ -15,7 +15,10 @@ public interface Sender extends AutoCloseable {
 
   void recorded(SourceQueue queue, List<Attempt> attempts);
 
-  /** Forgets events that were read and not yet sent, because the subscription may have changed. */
+  /**
+   * Forgets events that were read and not yet sent, because the subscription may have changed. If
+   * its endpoint has, it also forgets all that it has learned about the old one.
+   */
   void reset();
 
   /** Why the receiver has asked to be sent nothing more, if it has since the last call. */

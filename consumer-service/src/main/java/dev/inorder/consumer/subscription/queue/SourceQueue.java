@@ -95,6 +95,9 @@ public interface SourceQueue {
   /** Drops the event without handling it. Returns it, or nothing if there is no such failed one. */
   Optional<Backlog.Failure> skip(Subscription subscription, Action action);
 
+  /** Makes every failed event ready, as if it had never been tried. */
+  void forgetFailures(Subscription subscription);
+
   /** The IDs of the subscriptions that have rows here. */
   List<Long> subscriptionIds();
 

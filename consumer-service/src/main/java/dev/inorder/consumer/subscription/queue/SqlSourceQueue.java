@@ -192,6 +192,14 @@ public final class SqlSourceQueue implements SourceQueue {
   }
 
   @Override
+  public void forgetFailures(Subscription subscription) {
+    write(tx -> {
+      SubscriptionFeedTable.lockIfPresent(tx, subscription.id());
+      SubscriptionEventTable.forgetFailures(tx, subscription.id());
+    });
+  }
+
+  @Override
   public List<Long> subscriptionIds() {
     return database.read(SubscriptionFeedTable::ids);
   }

@@ -99,6 +99,12 @@ final class SubscriptionEventTable {
       UPDATE subscription_event SET retry_at = failed_at
       WHERE subscription = ? AND flow_id = ? AND seq = ?\
       """;
+  private static final String FORGET_FAILURES =
+      """
+      UPDATE subscription_event
+      SET ready = 1, attempts = 0, error = NULL, failed_at = NULL, retry_at = NULL
+      WHERE subscription = ? AND retry_at >= 0\
+      """;
   private static final String ANY =
       "SELECT 1 FROM subscription_event WHERE subscription = ? ORDER BY flow_id LIMIT 1";
 
@@ -149,6 +155,10 @@ final class SubscriptionEventTable {
   /** Returns false if the event is gone. */
   static boolean retry(Transaction tx, long id, FlowId flow, long seq) {
     return tx.change(RETRY, id, flow.value(), seq) == 1;
+  }
+
+  static void forgetFailures(Transaction tx, long id) {
+    var _ = tx.change(FORGET_FAILURES, id);
   }
 
   static void countRollbacks(Transaction tx, long id) {

@@ -48,7 +48,7 @@ final class WebhookSender implements Sender {
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Window window = new Window();
-  private final RateLimit limit = new RateLimit(System.nanoTime());
+  private RateLimit limit = new RateLimit(System.nanoTime());
   private volatile WebhookClient client;
   private volatile long stopAt = System.nanoTime();
   private CircuitBreaker breaker;
@@ -56,6 +56,12 @@ final class WebhookSender implements Sender {
   private Instant lastRetryAt = Instant.EPOCH;
   private int workers;
   private boolean isPacing;
+
+  /** How often the endpoint has changed. */
+  private int generation;
+
+  /** An event in flight, and the endpoint that it was started for. */
+  private record Started(Outgoing outgoing, WebhookClient client, int generation) {}
 
   WebhookSender(Runner runner, Webhooks webhooks) {
     this.runner = runner;
@@ -154,9 +160,9 @@ final class WebhookSender implements Sender {
     runner.wake();
   }
 
-  private Response deliver(Outgoing outgoing) {
+  private Response deliver(Started started) {
     try {
-      return webhooks.deliver(client, runner.subscription(), outgoing);
+      return webhooks.deliver(started.client, runner.subscription(), started.outgoing);
     } catch (RuntimeException e) {
       webhooks.events().accept(new SubscriptionEvent.LoopFailed(e));
       return Response.of(Result.FAILURE, "internal error; see the consumer's log");
@@ -164,13 +170,13 @@ final class WebhookSender implements Sender {
   }
 
   /** Waits for the rate limit. The event stays in the window meanwhile, so a pause drops it. */
-  private synchronized Optional<Outgoing> poll() {
+  private synchronized Optional<Started> poll() {
     while (!isPacing && workers <= webhook().concurrency() && hasWork()) {
       var wait = limit.tryStart(System.nanoTime());
       if (wait.isZero()) {
         var next = window.poll();
         addWorkers();
-        return Optional.of(next);
+        return Optional.of(new Started(next, client, generation));
       }
       pace(Collections.min(List.of(wait, BUSY_POLL)));
     }
@@ -197,7 +203,22 @@ final class WebhookSender implements Sender {
     }
   }
 
-  private synchronized Optional<Attempt> finish(Outgoing outgoing, Response response) {
+  private synchronized Optional<Attempt> finish(Started started, Response response) {
+    var outgoing = started.outgoing;
+    if (started.generation == generation) {
+      return finish(outgoing, response);
+    }
+    // Of a replaced endpoint's responses, only a success counts, and only for its event.
+    if (response.result() != Result.SUCCESS) {
+      window.drop(outgoing);
+      return Optional.empty();
+    }
+    var handled = new Attempt.Handled(outgoing.event());
+    window.finish(outgoing.queue(), handled);
+    return Optional.of(handled);
+  }
+
+  private Optional<Attempt> finish(Outgoing outgoing, Response response) {
     var event = outgoing.event();
     var now = webhooks.clock().instant();
     var attempt = response.attempt(event, now, random);
@@ -234,9 +255,24 @@ final class WebhookSender implements Sender {
   public synchronized void reset() {
     window.dropWaiting();
     breaker.probeNow();
+    if (!client.webhook().isSameEndpoint(webhook())) {
+      forgetEndpoint();
+    }
     if (!client.webhook().equals(webhook())) {
       client.close();
       client = newClient();
+    }
+  }
+
+  private void forgetEndpoint() {
+    generation++;
+    window.dropFailures();
+    gone = Optional.empty();
+    breaker = new CircuitBreaker(Optional.empty(), random);
+    limit = new RateLimit(System.nanoTime());
+    // The same receiver may finish its requests, or it could get an event twice at once.
+    if (!client.webhook().url().equals(webhook().url())) {
+      client.cancel();
     }
   }
 

@@ -112,9 +112,23 @@ final class Window {
 
   void dropWaiting() {
     while (waiting > 0) {
-      var outgoing = poll();
-      remove(outgoing.queue(), outgoing.event());
+      drop(poll());
     }
+  }
+
+  /** Takes an event that {@link #poll} returned, and records no attempt for it. */
+  void drop(Outgoing outgoing) {
+    remove(outgoing.queue(), outgoing.event());
+  }
+
+  /** Forgets the failed attempts that are not recorded yet. */
+  void dropFailures() {
+    finished.forEach((queue, attempts) -> {
+      attempts.stream()
+          .filter(Attempt.Failed.class::isInstance)
+          .forEach(failed -> remove(queue, failed.event()));
+      attempts.removeIf(Attempt.Failed.class::isInstance);
+    });
   }
 
   private void remove(SourceQueue queue, QueuedEvent event) {

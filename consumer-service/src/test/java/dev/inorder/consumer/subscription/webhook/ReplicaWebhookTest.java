@@ -81,6 +81,26 @@ class ReplicaWebhookTest extends SubscriptionFixture {
   }
 
   @Test
+  void changeAtAnotherReplicaEndsTheSendersBackoff() {
+    receiver.behave((_, exchange) -> {
+      exchange.getResponseHeaders().add("Retry-After", "3600");
+      exchange.sendResponseHeaders(429, -1);
+    });
+    subscribe("mail", receiver.webhook(""));
+    apply(logged("A", 1));
+    awaitStatus("mail", "/failing_flows", 1);
+    try (var _ = consumer;
+        var moved = new Receiver().start()) {
+      start(InstantSource.system());
+
+      subscribe("mail", moved.webhook(""));
+
+      awaitHandled("mail");
+      assertThat(moved.steps()).containsExactly("A1");
+    }
+  }
+
+  @Test
   void changesAtOneReplicaReachTheSender() {
     receiver.respondWith(_ -> 410);
     subscribe("mail", receiver.webhook(""));
@@ -91,7 +111,6 @@ class ReplicaWebhookTest extends SubscriptionFixture {
       start(InstantSource.system());
 
       subscribe("mail", moved.webhook(""));
-      consumer.post("/subscriptions/mail/resume", BY);
 
       awaitHandled("mail");
       assertThat(moved.steps()).containsExactly("A1");
