@@ -1,5 +1,6 @@
 # `critical`: requests are rejected, delivery has stopped, or data is at risk.
 # `warning`: some flows are stalled, or will be. Each alert has its section in docs/operations.md.
+# The annotation `scope` marks an alert that cannot fire on some engine or on a node.
 # The optional target label `service` tells the nodes of a network apart.
 groups:
   - name: inorder-programs
@@ -27,6 +28,7 @@ groups:
           summary: >-
             No relay has polled the producer for {{ $value | humanizeDuration }}, so nothing is
             delivered. Start a relay, or check its connection to the producer.
+          scope: "Not on a node without a relay. There, InorderReaderSilent takes its place."
           runbook: docs/operations.md#inorderrelaysilent
       - alert: InorderRelayFailing
         expr: max by (side) (inorder_relay_failing) == 1
@@ -34,6 +36,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Relay requests to the {{ $labels.side }} are failing. Check the relay's /health/ready."
+          scope: "Not on a node without a relay. There, InorderUpstreamFailing takes its place."
           runbook: docs/operations.md#inorderrelayfailing
       - alert: InorderRestored
         expr: inorder_restored == 1
@@ -66,6 +69,7 @@ groups:
           summary: >-
             The oldest unaccepted event has waited {{ $value | humanizeDuration }}. Check that the
             relay is running and the consumer is keeping up.
+          scope: "Not on a node without a relay. There, InorderReaderBehind takes its place."
           runbook: docs/operations.md#inordereventsnotsent
       - alert: InorderFlowsDiverged
         expr: inorder_flows_diverged > 0
@@ -83,6 +87,7 @@ groups:
           summary: >-
             Flows quarantined because the consumer rejected an event: {{ $value }}
             ({{ $labels.reason }}). Compare the outbox and the inbox, fix the cause, then retry.
+          scope: "Not on a node without a relay. There, InorderFlowsParked takes its place."
           runbook: docs/operations.md#inorderflowsquarantined
       - alert: InorderEventsLost
         expr: increase(inorder_events_lost_total[15m]) > 0
@@ -272,6 +277,7 @@ groups:
           summary: >-
             {{ $value }} events are waiting to be accepted. HTTP advances are rejected, but SQL appends
             keep filling the disk.
+          scope: "Not on a node without a relay. There, the backlog has no limit, so watch InorderReaderBehind."
           runbook: docs/operations.md#inorderbacklogfull
       - alert: InorderCallersRefused
         expr: >-
@@ -283,6 +289,7 @@ groups:
           summary: >-
             {{ $labels.job }} is over capacity and rejecting requests. Check for a slow disk,
             excessive write load or a full backlog.
+          scope: "On PostgreSQL, only for a relay's full backlog. Watch inorder_database_queue and 503 responses for a busy pool."
           runbook: docs/operations.md#inordercallersrefused
       - alert: InorderDiskNearlyFull
         expr: inorder_database_disk_free_bytes < 1e9
@@ -291,7 +298,8 @@ groups:
         annotations:
           summary: >-
             {{ $labels.job }} has {{ $value | humanize1024 }}B of disk left. Enlarge the disk or remove
-            other files before writes fail. Retention stops the growth, but does not shrink PostgreSQL's files.
+            other files before writes fail. Retention stops the growth.
+          scope: "SQLite only. On PostgreSQL, monitor the free space of the server's disk."
           runbook: docs/operations.md#inorderdisknearlyfull
       - alert: InorderDiskFillsUp
         expr: predict_linear(inorder_database_disk_free_bytes[1h], 24 * 3600) < 0
@@ -301,6 +309,7 @@ groups:
           summary: >-
             The disk of {{ $labels.job }} will be full within a day at this rate. Set a retention, or add
             capacity. ./inorder retention 30d shows what that period would free, and what holds it back.
+          scope: "SQLite only. On PostgreSQL, monitor the free space of the server's disk."
           runbook: docs/operations.md#inorderdiskfillsup
       - alert: InorderCommitsSlow
         expr: >-
@@ -321,6 +330,7 @@ groups:
           summary: >-
             The write-ahead log of {{ $labels.job }} has grown to {{ $value | humanize1024 }}B. End
             the long-running read that prevents checkpoints.
+          scope: "SQLite only. On PostgreSQL, monitor the size of pg_wal, the replication slots and the archiver."
           runbook: docs/operations.md#inorderloggrows
 
   # Replicas report the same gauges, so these rules take the maximum.
