@@ -37,12 +37,19 @@ public record ServedNode(Node node) implements AutoCloseable {
    */
   public static ServedNode start(Path parent, String name, String lines, InstantSource clock)
       throws IOException {
-    var flows = Files.createDirectories(parent.resolve(name).resolve("flows"));
+    return start(parent.resolve(name), lines, new Settings(Map.of()), clock);
+  }
+
+  /** The same with variables. Its name is that of the folder. */
+  public static ServedNode start(Path folder, String lines, Settings variables, InstantSource clock)
+      throws IOException {
+    var name = folder.getFileName();
+    var flows = Files.createDirectories(folder.resolve("flows"));
     Files.writeString(flows.resolve("order.yaml"), ORDER);
     var text =
         "name: %s\nports: { producer: 0, consumer: 0, console: 0 }\n%s".formatted(name, lines);
     var file = Files.writeString(flows.resolveSibling("inorder.yaml"), text);
-    var settings = NodeSettings.from(NodeFile.read(file, new Settings(Map.of())));
+    var settings = NodeSettings.from(NodeFile.read(file, variables));
     return new ServedNode(
         Node.start(settings, clock, new KitTelemetry(() -> {}, Optional.empty())));
   }
