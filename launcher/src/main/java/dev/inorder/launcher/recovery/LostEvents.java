@@ -52,6 +52,17 @@ final class LostEvents {
           Optional.ofNullable(committed.path("type").textValue()),
           new TreeMap<>());
     }
+
+    /** Whether the events lead back from that seq to the producer's, or to a base. */
+    boolean reaches(long last) {
+      for (long at = last; at > seq; at--) {
+        var event = events.get(at);
+        if (event == null || event.isBase()) {
+          return event != null;
+        }
+      }
+      return true;
+    }
   }
 
   private LostEvents(Server producer, Holder holder) {
@@ -115,8 +126,13 @@ final class LostEvents {
     // Only a flow's own list includes its archived events.
     flows.forEach((id, flow) -> {
       long last = lastSeqs.getOrDefault(id, flow.seq);
-      if (flow.events.headMap(last, true).size() < last - flow.seq) {
+      if (!flow.reaches(last)) {
         read(holder.inbox(id, flow.seq), this::add);
+      }
+      if (!flow.reaches(last)) {
+        // The consumer has deleted events since it listed the flow.
+        var projection = Query.of("/projection/", id).with("source", holder.source());
+        add(holder.consumer().get(projection).at("/base/event"));
       }
     });
   }
