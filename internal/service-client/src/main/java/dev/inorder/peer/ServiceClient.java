@@ -119,12 +119,18 @@ public final class ServiceClient implements AutoCloseable {
    * Posts JSON over a link that may be slow. The call goes on for as long as bytes move, up to ten
    * minutes.
    *
-   * @throws PeerFailed if nothing was sent or received for so long
+   * @throws PeerFailed if nothing was sent or received for so long, or the response merely drips
    */
   public Reply postWhileMoving(String path, String json, Duration silence) {
     var request = new Request.Builder().url(base + path).post(new OneShot(json.getBytes(UTF_8)));
     authorization.get().ifPresent(shown -> request.header("Authorization", shown));
-    var moving = client.newBuilder().readTimeout(silence).writeTimeout(silence).build();
+    var moving =
+        client
+            .newBuilder()
+            .readTimeout(silence)
+            .writeTimeout(silence)
+            .addInterceptor(new MinimumRate(silence))
+            .build();
     return send(moving.newCall(request.build()), Duration.ofMinutes(10));
   }
 
