@@ -133,10 +133,7 @@ public final class Request {
             all.stream()
                 .filter(grant -> grant.reader().equals(reader))
                 .map(Tokens.Grant::types)
-                .reduce((one, other) ->
-                    one.isEmpty() || other.isEmpty()
-                        ? List.of()
-                        : Stream.concat(one.stream(), other.stream()).toList()))
+                .reduce(Tokens::union))
         .orElse(Optional.of(List.of()));
   }
 
