@@ -95,6 +95,26 @@ class StalledReaderTest extends Network {
   }
 
   @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void otherReplicasOfBothServicesGoOnWithTheReport() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var otherOrders = node("orders", orders.database()).start("");
+    appendTo(orders, 600, i -> "W" + i, "");
+    var mail = manualReader(Engine.POSTGRES).start(upstreams(orders.asUpstream(BEGINNING)));
+    applyAndAwait(orders, mail, "W0");
+    var otherMail = node("mail", mail.database());
+    otherMail.variables.putAll(mail.variables);
+    otherMail.start(upstreams(otherOrders.asUpstream(BEGINNING)));
+
+    appendTo(orders, 600, i -> "X" + i, "");
+    mail.stop();
+
+    applyAndAwait(orders, otherMail, "X599");
+    assertThat(orders.rows("SELECT count(*) FROM outbox.reader_flow WHERE applied = 0"))
+        .containsExactly("1198");
+  }
+
+  @Test
   void reportShrinksToTheBodyLimitOfAProxyAndProgressGoesOn() throws Exception {
     var orders = orders(Engine.SQLITE);
     IntFunction<String> longId = i -> "é".repeat(250) + i;
