@@ -84,6 +84,7 @@ public final class OperatorActionTable {
   /** The audit chain makes these transactions commit in the order of their positions. */
   public static void addOnEvent(
       Transaction tx, What what, InboxEntry event, Signature by, Instant now) {
+    tx.refreshSequence("act");
     tx.changeOne(
         ADD_ON_EVENT,
         what.word(),

@@ -55,7 +55,8 @@ public final class ProducerSchema {
               "postgres/015-numbers.sql",
               "postgres/016-timeouts.sql",
               "postgres/017-cheaper-append.sql",
-              "postgres/018-live-upgrade.sql"),
+              "postgres/018-live-upgrade.sql",
+              "postgres/019-positions.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -79,6 +80,7 @@ public final class ProducerSchema {
               "append_refuse_step",
               "append_refuse_conflict",
               "append_schema",
+              "append_position",
               "append_validated",
               "append_text",
               "append",

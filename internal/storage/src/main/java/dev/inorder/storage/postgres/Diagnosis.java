@@ -55,7 +55,9 @@ final class Diagnosis {
       case "42P07", "42710", "42723" ->
           "give the service a schema of its own with currentSchema=NAME in the URL";
       case "42501" ->
-          "connect as the owner of the schema and its tables, or grant this user the privilege";
+          String.valueOf(failure.getMessage()).contains("session_replication_role")
+              ? "triggers must fire, so run ALTER ROLE or ALTER DATABASE with RESET session_replication_role, and restart the service"
+              : "connect as the owner of the schema and its tables, or grant this user the privilege";
       case "42939", "42602" -> "choose another currentSchema";
       case "42P01", "42703", "XX001", "XX002" -> "restore the database from a backup";
       case "3D000" -> "create it with CREATE DATABASE, or correct the URL";

@@ -4,6 +4,7 @@ import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.postgres.schema.Requirements;
+import dev.inorder.storage.postgres.schema.Tuning;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every second one of the pool's monitors checks that the server is the same and writable. On
  * request a monitor also commits, which proves that the synchronous standby has everything that was
- * visible before. Concurrent requests share one commit.
+ * visible before. Concurrent requests share one commit. Less often, it checks the {@link Tuning}.
  */
 final class Monitor implements AutoCloseable {
   /** The weakest row lock: it is logged, waits for nobody and leaves no dead row. */
@@ -35,6 +36,9 @@ final class Monitor implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(3);
 
+  private static final Duration TUNING_INTERVAL = Duration.ofSeconds(5);
+
+  private final Tuning tuning;
   private final Connector connector;
   private final SchemaChoice home;
   private final Continuity continuity;
@@ -46,8 +50,11 @@ final class Monitor implements AutoCloseable {
   private volatile boolean isClosed;
   private @Nullable Connection connection;
   private Stamp lastSeen;
+  private long tuningCheckedAt = System.nanoTime();
+  private volatile Optional<String> tuningFault = Optional.empty();
 
-  Monitor(SchemaChoice home, Continuity continuity, Pool.Share pool) {
+  Monitor(SchemaChoice home, Continuity continuity, Pool.Share pool, Tuning tuning) {
+    this.tuning = tuning;
     this.connector = pool.connector();
     this.home = home;
     this.continuity = continuity;
@@ -80,6 +87,13 @@ final class Monitor implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new StorageUnavailable("interrupted while waiting for the database", e);
     }
+  }
+
+  /** Throws {@link StorageUnavailable} while the tables have a change that is refused. */
+  void requireSafeTuning() {
+    tuningFault.ifPresent(fault -> {
+      throw new StorageUnavailable(fault);
+    });
   }
 
   /** Has the next check use a new connection: an old one may work while new ones do not. */
@@ -127,7 +141,7 @@ final class Monitor implements AutoCloseable {
     }
     boolean isReused = connection != null;
     try {
-      if (waiting.isEmpty() && isUnchanged()) {
+      if (waiting.isEmpty() && !isTuningDue() && isUnchanged()) {
         return;
       }
       var stamp =
@@ -149,6 +163,11 @@ final class Monitor implements AutoCloseable {
     }
   }
 
+  private boolean isTuningDue() {
+    return tuningFault.isPresent()
+        || System.nanoTime() - tuningCheckedAt >= TUNING_INTERVAL.toNanos();
+  }
+
   /** The routine check, in one statement. */
   private boolean isUnchanged() {
     if (connection == null) {
@@ -168,6 +187,10 @@ final class Monitor implements AutoCloseable {
       try (var tx =
           new OpenTransaction(connection, OpenTransaction.Mode.READ_COMMITTED, Optional.of(home))) {
         if (tx.stamp().equals(continuity.verified().stamp())) {
+          if (isTuningDue()) {
+            tuningFault = tuning.fault(tx.statements());
+            tuningCheckedAt = System.nanoTime();
+          }
           work.accept(tx.statements());
           tx.commit();
           return tx.stamp();

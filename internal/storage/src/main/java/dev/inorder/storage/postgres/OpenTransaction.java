@@ -26,7 +26,8 @@ import org.postgresql.util.PSQLWarning;
 final class OpenTransaction implements AutoCloseable {
   /**
    * The timeouts free the locks of a frozen process. Statistics of growing tables are always stale,
-   * so the planner is told to use indexes.
+   * so the planner is told to use indexes. Without {@code row_security}, a policy that would hide
+   * rows fails the query instead.
    */
   private static final String PREPARE =
       """
@@ -41,6 +42,10 @@ final class OpenTransaction implements AutoCloseable {
           set_config('lock_timeout', '5s', true),
           set_config('enable_seqscan', 'off', true),
           set_config('jit', 'off', true),
+          set_config('array_nulls', 'on', true),
+          set_config('row_security', 'off', true),
+          CASE WHEN current_setting('session_replication_role') = 'replica'
+            THEN set_config('session_replication_role', 'origin', true) END,
           set_config('client_min_messages', 'warning', true),
           CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')
             THEN set_config('synchronous_commit', 'on', true) END))\

@@ -14,6 +14,7 @@ import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.postgres.OpenTransaction.Mode;
 import dev.inorder.storage.postgres.schema.Ddl;
+import dev.inorder.storage.postgres.schema.Tuning;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -64,6 +65,7 @@ public final class PostgresDatabase implements Database {
       String url,
       SchemaChoice home,
       Continuity continuity,
+      Tuning tuning,
       Pools pools,
       Consumer<DatabaseEvent> events) {
     this.url = url;
@@ -71,7 +73,7 @@ public final class PostgresDatabase implements Database {
     this.continuity = continuity;
     this.events = events;
     this.pool = pools.join(url, continuity.verified().stamp());
-    this.monitor = new Monitor(home, continuity, pool);
+    this.monitor = new Monitor(home, continuity, pool, tuning);
     this.transactions = new Transactions(pool, home, continuity, monitor);
     this.notifications = new Notifications(pool);
     monitor.start();
@@ -114,12 +116,18 @@ public final class PostgresDatabase implements Database {
     var name = PostgresUrl.name(url);
     try (var connection = new Connector(new PostgresUrl(url)).connectWithin(START_TIMEOUT)) {
       var ready = setup.run(connection, filledFrom, clock.instant());
+      var tuning = new Tuning(setup.schema());
       Continuity continuity;
       try (var tx = new OpenTransaction(connection, Mode.READ, Optional.of(ready.home()))) {
+        tuning
+            .fault(tx.statements())
+            .ifPresent(fault -> {
+              throw new DatabaseUnusable(fault);
+            });
         continuity = new Continuity(name, setup.schema(), tx, events);
       }
       events.accept(ready.how());
-      return new PostgresDatabase(url, ready.home(), continuity, pools, events);
+      return new PostgresDatabase(url, ready.home(), continuity, tuning, pools, events);
     } catch (DatabaseUnusable | SQLException | SqlFailure | CommitUnknown e) {
       throw new DatabaseUnusable(name + " cannot be used: " + Diagnosis.of(e), e);
     }
@@ -158,6 +166,7 @@ public final class PostgresDatabase implements Database {
 
   private <T> T write(Mode mode, Function<Transaction, T> work) {
     try {
+      monitor.requireSafeTuning();
       var done = transactions.run(mode, work);
       transactions.awaitReplication(done);
       events.accept(new DatabaseEvent.Committed(1, done.commit()));
@@ -238,6 +247,7 @@ public final class PostgresDatabase implements Database {
   public Optional<String> fault() {
     try {
       monitor.confirm(READINESS_TIMEOUT);
+      monitor.requireSafeTuning();
       succeed();
       return Optional.empty();
     } catch (StorageUnavailable e) {

@@ -33,6 +33,7 @@ final class LateMarkTable {
 
   /** Marks the event at a position, if it was appended long before now. */
   static Optional<LateMark> add(Transaction tx, long position, Instant now) {
+    tx.refreshSequence("outbox_log");
     return tx.find(ADD, row -> read(row, 1), position, now.minus(LONG_TRANSACTION).toEpochMilli())
         .flatMap(mark -> mark);
   }

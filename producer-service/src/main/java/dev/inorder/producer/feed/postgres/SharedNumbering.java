@@ -8,6 +8,7 @@ import dev.inorder.storage.Transaction;
 import dev.inorder.storage.Visibility;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
@@ -20,6 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class SharedNumbering implements Numbering {
   /** Positions that one statement looks at. */
   private static final int POSITIONS = 100_000;
+
+  /** Holes that one statement looks into. */
+  private static final int HOLES = 2_000;
 
   private static final String STATE =
       """
@@ -37,10 +41,10 @@ public final class SharedNumbering implements Numbering {
       """
       SELECT min(position), max(position) FROM (
         SELECT position, position - row_number() OVER (ORDER BY position) AS run
-        FROM (%s) AS range, LATERAL (
-          SELECT position FROM outbox_log WHERE position BETWEEN first AND last
+        FROM (%1$s) AS range, LATERAL (
+          SELECT position FROM outbox_log AS own WHERE position BETWEEN first AND last %2$s
           UNION ALL
-          SELECT position FROM typed_archive WHERE position BETWEEN first AND last
+          SELECT position FROM typed_archive AS own WHERE position BETWEEN first AND last %2$s
           OFFSET 0
         ) AS found
       ) AS numbered GROUP BY run ORDER BY 1\
@@ -53,19 +57,33 @@ public final class SharedNumbering implements Numbering {
             (SELECT position FROM outbox_log WHERE position > ?1 ORDER BY position LIMIT 1),
             (SELECT position FROM typed_archive WHERE position > ?1 ORDER BY position LIMIT 1)
           ) AS first\
-          """);
+          """,
+          "");
 
   /** The holes from position ?3 on that end where a run begins after ?1 and up to ?2. */
-  private static final String IN_HOLES =
+  private static final String HOLES_BETWEEN =
+      """
+      SELECT * FROM (
+        SELECT greatest(lag(first_position + length) OVER (ORDER BY first_position), ?3) AS first, first_position - 1 AS last
+        FROM feed_run
+        WHERE first_position BETWEEN coalesce((
+          SELECT first_position FROM feed_run WHERE first_position <= ?1 ORDER BY first_position DESC LIMIT 1), 0) AND ?2
+      ) AS hole WHERE first <= last AND last >= ?1\
+      """;
+
+  private static final String IN_HOLES = RUNS.formatted(HOLES_BETWEEN, "");
+
+  /** A base that was brought back has had its number. */
+  private static final String STRANDED =
       RUNS.formatted(
-          """
-          SELECT * FROM (
-            SELECT greatest(lag(first_position + length) OVER (ORDER BY first_position), ?3) AS first, first_position - 1 AS last
-            FROM feed_run
-            WHERE first_position BETWEEN coalesce((
-              SELECT first_position FROM feed_run WHERE first_position <= ?1 ORDER BY first_position DESC LIMIT 1), 0) AND ?2
-          ) AS hole WHERE first <= last AND last >= ?1\
-          """);
+          HOLES_BETWEEN,
+          "AND (SELECT seq >= own.seq FROM flow_base WHERE flow_id = own.flow_id) IS NOT TRUE");
+
+  /** Where the run begins that is {@link #HOLES} after a position. */
+  private static final String FURTHER_RUN =
+      "SELECT first_position FROM feed_run WHERE first_position > ? ORDER BY first_position OFFSET "
+          + (HOLES - 1)
+          + " LIMIT 1";
 
   private static final String OWN_ID = "SELECT CAST(CAST(pg_current_xact_id() AS text) AS bigint)";
 
@@ -97,6 +115,8 @@ public final class SharedNumbering implements Numbering {
   /** The last state in which there was nothing to number. */
   private volatile String searched = "";
 
+  private final Sweep sweep = new Sweep();
+
   public SharedNumbering(Database database) {
     this.database = database;
     database.onReconnect(_ -> searched = "");
@@ -127,13 +147,15 @@ public final class SharedNumbering implements Numbering {
 
   /**
    * What a transaction saw, the last number after it, and whether it left visible positions out.
+   *
+   * @param swept where the sweep goes on, if it has not reached the end
    */
-  private record Pass(State state, long head, boolean hasMore) {}
+  private record Pass(State state, long head, boolean hasMore, Optional<Long> swept) {}
 
   @Override
   public long catchUp() {
     var state = database.peek(STATE, State::read).orElseThrow();
-    if (!state.mayHaveNews() || state.fingerprint().equals(searched)) {
+    if (sweep.due().isEmpty() && (!state.mayHaveNews() || state.fingerprint().equals(searched))) {
       return state.head;
     }
     return numberNew();
@@ -145,7 +167,11 @@ public final class SharedNumbering implements Numbering {
     try {
       Pass pass;
       do {
-        pass = database.write(SharedNumbering::number);
+        var sweepFrom = sweep.due();
+        pass = database.write(tx -> number(tx, sweepFrom));
+        if (sweepFrom.isPresent()) {
+          sweep.continueAt(pass.swept);
+        }
       } while (pass.hasMore);
       searched = pass.head == pass.state.head ? pass.state.fingerprint() : "";
       return pass.head;
@@ -178,18 +204,21 @@ public final class SharedNumbering implements Numbering {
     tx.defer(FORGET, positions, firstOpen, state.head);
   }
 
-  private static Pass number(Transaction tx) {
+  private static Pass number(Transaction tx, Optional<Long> sweepFrom) {
     tx.reusePlans();
     var state = tx.one(STATE, State::read);
 
     List<Run> runs = new ArrayList<>();
+    var swept = sweepFrom.flatMap(from -> furtherRun(tx, from));
+    sweepFrom.ifPresent(
+        from -> runs.addAll(stranded(tx, state.open, from, swept.orElse(Long.MAX_VALUE))));
     state.open.spans().stream()
         .filter(span -> span.mayHaveGrown(state.seen))
         .forEach(span -> runs.addAll(search(tx, span)));
     var tail = tail(tx, state);
     runs.addAll(tail);
     if (runs.isEmpty()) {
-      return new Pass(state, state.head, false);
+      return new Pass(state, state.head, false, swept);
     }
     var open = state.open.after(tail, state.seen, () -> tx.one(OWN_ID, row -> row.integer(1)));
     var token = Long.toHexString(ThreadLocalRandom.current().nextLong());
@@ -207,7 +236,7 @@ public final class SharedNumbering implements Numbering {
       head += length;
     }
     tx.deferAll(ADD, rows);
-    return new Pass(state, head, open.top() < state.lastPosition);
+    return new Pass(state, head, open.top() < state.lastPosition, swept);
   }
 
   /** The runs after the top. The state alone shows whether there is at most one position. */
@@ -222,16 +251,26 @@ public final class SharedNumbering implements Numbering {
   /** In parts, because the span of a transaction that was open for hours has millions of runs. */
   private static List<Run> search(Transaction tx, OpenSpans.Span span) {
     List<Run> runs = new ArrayList<>();
-    for (long from = span.first(); from <= span.last(); from += POSITIONS) {
-      runs.addAll(
-          tx.list(
-              IN_HOLES,
-              SharedNumbering::run,
-              from,
-              Math.min(from + POSITIONS, span.last() + 1),
-              span.first()));
+    long end = span.last() + 1;
+    for (long from = span.first(); from < end; ) {
+      long to = end - from <= HOLES ? end : Math.min(end, furtherRun(tx, from).orElse(end));
+      runs.addAll(tx.list(IN_HOLES, SharedNumbering::run, from, to, span.first()));
+      from = to;
     }
     return runs;
+  }
+
+  /** The events in holes that were thought to be closed. */
+  private static List<Run> stranded(Transaction tx, OpenSpans open, long from, long to) {
+    return tx.list(STRANDED, SharedNumbering::run, from, to, 1L).stream()
+        .filter(run ->
+            open.spans().stream()
+                .noneMatch(span -> span.first() <= run.last() && run.first() <= span.last()))
+        .toList();
+  }
+
+  private static Optional<Long> furtherRun(Transaction tx, long position) {
+    return tx.find(FURTHER_RUN, row -> row.integer(1), position);
   }
 
   private static Run run(Row row) {

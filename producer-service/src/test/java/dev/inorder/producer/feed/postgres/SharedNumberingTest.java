@@ -157,6 +157,33 @@ class SharedNumberingTest {
     }
   }
 
+  /** The helper takes positions as an older replica does, without looking at the sequence. */
+  @Test
+  void eventThatACachedSequenceStrandedIsNumberedAtTheNextStart() throws SQLException {
+    var first = open();
+    execute(first, "ALTER SEQUENCE outbox_position_seq CACHE 20");
+    append(first, "a").commit();
+    append(open(), "b").commit();
+    numbering.catchUp();
+    append(first, "stranded").commit();
+
+    assertThat(new SharedNumbering(database).catchUp()).isEqualTo(3);
+    assertThat(new SharedNumbering(database).catchUp()).isEqualTo(3);
+    assertThat(numbered()).containsExactly("a", "b", "stranded");
+  }
+
+  @Test
+  void openSpanOverAHugeJumpOfTheSequenceIsSearched() throws SQLException {
+    var slow = append(open(), "slow");
+    var session = open();
+    execute(session, "SELECT setval('outbox_position_seq', 1000000000000000)");
+    append(session, "far").commit();
+    numbering.catchUp();
+    slow.commit();
+
+    assertThat(numbering.catchUp()).isEqualTo(2);
+  }
+
   private List<String> numbered() {
     return database.read(view -> view.list(NUMBERED, row -> row.text(1)));
   }

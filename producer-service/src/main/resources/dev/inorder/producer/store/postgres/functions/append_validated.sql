@@ -100,12 +100,13 @@ BEGIN
     RETURNING own.seq, own.history INTO seq, history;
     IF FOUND AND event_id IS NULL THEN
       -- A generated ID cannot conflict, and checking for that costs a second search of the index.
-      INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, traceparent, committed_at, history)
-      VALUES (id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history) RETURNING own.position INTO new_position;
+      INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, traceparent, committed_at, history)
+      VALUES (append_position(), id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
+      RETURNING own.position INTO new_position;
       EXIT;
     ELSIF FOUND THEN
-      INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, traceparent, committed_at, history)
-      VALUES (id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
+      INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, traceparent, committed_at, history)
+      VALUES (append_position(), id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
       ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING RETURNING own.position INTO new_position;
       EXIT WHEN FOUND;
     END IF;

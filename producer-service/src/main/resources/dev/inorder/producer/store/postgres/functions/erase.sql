@@ -42,8 +42,8 @@ BEGIN
   history := 'sha256:' || encode(sha256(convert_to(body, 'UTF8')), 'hex');
   UPDATE flow_state AS own SET seq = seq, state = '@erased', history = history, due_at = NULL
   WHERE own.flow_id = flow_id COLLATE "C";
-  INSERT INTO outbox_log AS own (event_id, flow_id, seq, body, committed_at, history)
-  VALUES (id, flow_id, seq, body, now_ms, history) RETURNING own.position INTO new_position;
+  INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, committed_at, history)
+  VALUES (append_position(), id, flow_id, seq, body, now_ms, history) RETURNING own.position INTO new_position;
   INSERT INTO outbox_pending (position, seq, flow_id) VALUES (new_position, seq, flow_id);
   INSERT INTO erasure (flow_id, seq, since, actor, reason)
   VALUES (flow_id, seq, now_ms, coalesce(actor, session_user), coalesce(reason, 'erased in SQL'));

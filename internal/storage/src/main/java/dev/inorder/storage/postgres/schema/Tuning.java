@@ -1,0 +1,78 @@
+package dev.inorder.storage.postgres.schema;
+
+import dev.inorder.storage.Schema;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.TextArray;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds changes to a service's tables with which events could be lost, repeated or reordered. */
+public final class Tuning {
+  /** Each branch gives a cause and the statement that undoes it. It reads only the catalog. */
+  private static final String FAULT =
+      """
+      WITH own AS (
+        SELECT pg_class.oid, relname, relpersistence, format('%I.%I', nspname, relname) AS name
+        FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+        WHERE nspname = current_schema() AND relname = ANY (?1::text[]::name[])
+      )
+      SELECT format('the table %1$s is unlogged, so a crash would empty it; run ALTER TABLE %1$s SET LOGGED', name)
+      FROM own WHERE relpersistence = 'u'
+      UNION ALL
+      SELECT format('row-level security may hide rows of %1$s; run ALTER TABLE %1$s DISABLE ROW LEVEL SECURITY', name)
+      FROM own WHERE row_security_active(oid)
+      UNION ALL
+      SELECT format('the trigger %2$I is disabled; run ALTER TABLE %1$s ENABLE TRIGGER %2$I', name, tgname)
+      FROM own JOIN pg_trigger ON tgrelid = own.oid WHERE tgenabled IN ('D', 'R') AND tgname = ANY (?2::text[]::name[])
+      UNION ALL
+      SELECT format('the sequence %1$s must count upwards and cache at most 10000 values;'
+        || ' run ALTER SEQUENCE %1$s INCREMENT 1 CACHE 1 NO CYCLE NO MAXVALUE', (pg_identify_object(classid, objid, 0)).identity)
+      FROM own JOIN pg_depend ON refclassid = 'pg_class'::regclass AND refobjid = own.oid
+        JOIN pg_attribute ON attrelid = own.oid AND attnum = refobjsubid AND attname = 'position'
+        JOIN pg_sequence ON classid = 'pg_class'::regclass AND seqrelid = objid
+      WHERE seqcache > 10000 OR seqincrement < 0 OR seqcycle AND seqmax < 2 ^ 62
+      UNION ALL
+      SELECT format('the collation of %1$s.%2$I treats different IDs as equal;'
+        || ' run ALTER TABLE %1$s ALTER %2$I TYPE text COLLATE "C"', name, attname)
+      FROM own JOIN pg_attribute ON attrelid = own.oid JOIN pg_collation ON pg_collation.oid = attcollation
+      WHERE attname IN ('flow_id', 'event_id') AND NOT collisdeterministic
+      UNION ALL
+      SELECT format('the table %1$s has lost its unique key on (%2$s); run ALTER TABLE %1$s ADD %3$s (%2$s)', name, columns, kind)
+      FROM own JOIN unnest(?3::text[], ?4::text[], ?5::text[]) AS wanted (relation, columns, kind) ON relation = relname
+      WHERE NOT EXISTS (
+        SELECT FROM pg_index WHERE indrelid = own.oid AND indisunique AND indisvalid AND indpred IS NULL AND indexprs IS NULL
+        AND string_to_array(columns, ', ') @> ARRAY(
+          SELECT CAST(attname AS text) COLLATE "default" FROM pg_attribute WHERE attrelid = own.oid AND attnum = ANY (indkey[0:indnkeyatts - 1])))
+      LIMIT 1\
+      """;
+
+  private static final Pattern TRIGGER = Pattern.compile("CREATE TRIGGER (\\w+)");
+
+  private final Object[] arguments;
+
+  public Tuning(Schema schema) {
+    var scripts = IntStream.rangeClosed(1, schema.version()).mapToObj(schema::script).toList();
+    var keys = UniqueKey.after(scripts);
+    List<String> triggers =
+        scripts.stream()
+            .flatMap(script -> TRIGGER.matcher(script).results())
+            .map(found -> found.group(1))
+            .toList();
+    this.arguments =
+        Stream.of(
+                new TextArray(List.copyOf(Requirements.tables(schema))),
+                new TextArray(triggers),
+                TextArray.of(keys, UniqueKey::table),
+                TextArray.of(keys, UniqueKey::columns),
+                TextArray.of(keys, UniqueKey::kind))
+            .toArray();
+  }
+
+  /** The first such change, with its remedy. */
+  public Optional<String> fault(Snapshot view) {
+    return view.find(FAULT, row -> row.text(1), arguments);
+  }
+}

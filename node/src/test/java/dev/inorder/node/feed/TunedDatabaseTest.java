@@ -1,0 +1,180 @@
+package dev.inorder.node.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.Engine;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/** Events arrive once and in order after the changes that an administrator may make. */
+class TunedDatabaseTest extends Network {
+  /** Each is applied on top of the earlier ones. */
+  private static final List<String> SEQUENCE_CHANGES =
+      List.of(
+          "ALTER SEQUENCE %s CACHE 20",
+          "SELECT setval('%s', 2)",
+          "ALTER SEQUENCE %s CACHE 1",
+          "ALTER SEQUENCE %s RESTART",
+          "ALTER SEQUENCE %s INCREMENT 7 CYCLE",
+          "SELECT setval('%s', 1000000000000)",
+          "SELECT setval('%s', 500000)");
+
+  private static final List<String> SETTINGS =
+      List.of(
+          "default_transaction_isolation = serializable",
+          "synchronous_commit = off",
+          "statement_timeout = '1min'",
+          "lock_timeout = '30s'",
+          "idle_in_transaction_session_timeout = '1min'",
+          "search_path = pg_catalog",
+          "TimeZone = 'Pacific/Chatham'",
+          "DateStyle = 'German, DMY'",
+          "IntervalStyle = sql_standard",
+          "bytea_output = escape",
+          "standard_conforming_strings = off",
+          "extra_float_digits = -15",
+          "array_nulls = off",
+          "session_replication_role = replica",
+          "enable_indexscan = off",
+          "plan_cache_mode = force_custom_plan",
+          "parallel_setup_cost = 0");
+
+  private final List<String> sent = new ArrayList<>();
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void sequencesMayChangeWhileTheServicesRun() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
+    try (var first = connect(orders);
+        var second = connect(orders)) {
+      second.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+      for (var change : SEQUENCE_CHANGES) {
+        orders.inOutbox(change.formatted("outbox_position_seq"));
+        for (var table : List.of("inbox", "effect", "stall")) {
+          payments.inSource("orders", change.formatted(table + "_position_seq"));
+        }
+
+        for (var session : List.of(first, second)) {
+          append(session);
+          awaitAll(payments);
+        }
+        append(orders);
+        append(first);
+        awaitAll(payments);
+      }
+    }
+    assertThat(orders.rows("SELECT event_id FROM outbox.outbox ORDER BY position")).isEqualTo(sent);
+    assertThat(payments.rows("SELECT event_id FROM inbox_orders.effect ORDER BY position"))
+        .isEqualTo(sent);
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void strandedEventOfAnOlderReplicaArrivesAfterARestart() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
+    append(orders);
+    orders.inOutbox("SELECT setval('outbox_position_seq', 20)");
+    append(orders);
+    awaitAll(payments);
+    orders.stop();
+    sent.add("A-3");
+    orders.inOutbox(
+        """
+        SELECT append('A', 'order.noted', event_id => 'A-3');
+        UPDATE outbox_log SET position = 2 WHERE seq = 3; UPDATE outbox_pending SET position = 2 WHERE seq = 3\
+        """);
+
+    orders.restart();
+
+    awaitAll(payments);
+    append(orders);
+    awaitAll(payments);
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void settingsOfTheDatabaseDoNotMatter() throws Exception {
+    var node = node("orders", tunedDatabase()).define("order", "").start("");
+ var payments = node("payments", tunedDatabase()).start(upstreams(node.asUpstream(BEGINNING)));
+
+    append(node);
+    try (var session = connect(node)) {
+      append(session);
+    }
+
+    awaitAll(payments);
+    assertThat(
+            node.rows("SELECT event_id FROM outbox.outbox WHERE traceparent IS NULL ORDER BY seq"))
+        .isEqualTo(sent);
+  }
+
+  @Test
+  void sqliteFilesMayBeRebuiltWhileTheNodeIsStopped() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    var payments = reader(Engine.SQLITE, "payments", orders, BEGINNING);
+    append(orders);
+    awaitAll(payments);
+    orders.stop();
+    payments.stop();
+    for (var sql : List.of("PRAGMA journal_mode = DELETE", "VACUUM", "ANALYZE")) {
+      orders.inOutbox(sql);
+      payments.inSource("orders", sql);
+    }
+    try (var file =
+            DriverManager.getConnection(
+                "jdbc:sqlite:" + orders.folder.resolve("data/orders/producer.db"));
+        var statement = file.createStatement()) {
+      for (var sql : List.of("PRAGMA page_size = 16384", "PRAGMA auto_vacuum = FULL", "VACUUM")) {
+        statement.execute(sql);
+      }
+    }
+    orders.restart();
+    payments.restart();
+
+    append(orders);
+
+    awaitAll(payments);
+  }
+
+  private void awaitAll(TestNode reader) {
+    eventually(() -> assertThat(reader.handled("orders", "A")).isEqualTo(sent));
+  }
+
+  private String nextId() {
+    sent.add("A-" + (sent.size() + 1));
+    return sent.getLast();
+  }
+
+  private void append(TestNode producer) {
+    assertThat(producer.advance("A", "", "order.noted", nextId()).status()).isEqualTo(201);
+  }
+
+  private void append(Connection session) throws SQLException {
+    try (var statement = session.createStatement()) {
+      statement.execute("SELECT outbox.append('A', 'order.noted', event_id => '" + nextId() + "')");
+    }
+  }
+
+  private static Connection connect(TestNode node) throws SQLException {
+    return DriverManager.getConnection(node.database().orElseThrow());
+  }
+
+  private static Optional<String> tunedDatabase() throws SQLException {
+    var url = newDatabase("template1");
+    try (var admin = DriverManager.getConnection(url);
+        var statement = admin.createStatement()) {
+      for (var setting : SETTINGS) {
+        statement.execute("ALTER DATABASE " + admin.getCatalog() + " SET " + setting);
+      }
+    }
+return Optional.of(url);
+}
+}
