@@ -110,7 +110,8 @@ public final class Puller implements AutoCloseable {
           Optional.empty(),
           new UpstreamInbox.Contact(contact.at(), contact.lag(), Optional.of(failure)),
           0,
-          0);
+          0,
+          /* isFetched= */ false);
     }
   }
 

@@ -39,13 +39,22 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
       FROM upstream\
       """;
 
-  private static final String STATUS =
+  /** No lease is this long, so one that ends later is from before a backward step of the clock. */
+  private static final String FARTHEST = "%1$s + 20000";
+
+  /** A lease may lapse for some seconds during a slow fetch or a takeover. */
+  private static final Sql IS_FETCHED =
+      Sql.on("lease_until BETWEEN %1$s - 10000 AND " + FARTHEST, SQLITE_NOW, POSTGRES_NOW);
+
+  private static final String STATUS_WITH =
       """
       SELECT (SELECT source FROM source WHERE one = 1), from_now, contact_at, lag, error, error_since, %s,
-        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason > '' LIMIT %d) AS blocked)
+        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason > '' LIMIT %d) AS blocked), %%s
       FROM upstream\
       """
           .formatted(ParkedTable.STALLED, Overview.COUNTED_UP_TO);
+
+  private static final Sql STATUS = Sql.on(STATUS_WITH, IS_FETCHED.sqlite(), IS_FETCHED.postgres());
 
   private static final String MOVE =
       """
@@ -59,14 +68,18 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
           """
           UPDATE upstream SET lease_owner = ?1, lease_until = %1$s + ?2, error = ?4, error_since = CAST(?5 AS bigint),
             contact_at = coalesce(CAST(?6 AS bigint), contact_at), lag = coalesce(CAST(?7 AS bigint), lag)
-          WHERE lease_owner = ?1 OR lease_until <= %1$s OR ?3 = 1\
-          """,
-          SQLITE_NOW, POSTGRES_NOW);
+          WHERE lease_owner = ?1 OR lease_until <= %1$s OR ?3 = 1 OR lease_until > \
+          """
+              + FARTHEST,
+          SQLITE_NOW,
+          POSTGRES_NOW);
 
   private static final Sql IS_LEASED =
       Sql.on(
-          "SELECT 1 FROM upstream WHERE lease_owner <> ? AND lease_until > %1$s",
-          SQLITE_NOW, POSTGRES_NOW);
+          "SELECT 1 FROM upstream WHERE lease_owner <> ? AND lease_until BETWEEN %1$s + 1 AND "
+              + FARTHEST,
+          SQLITE_NOW,
+          POSTGRES_NOW);
 
   /** A shortcut that fails may have waited seconds for a lock, which must not recur per page. */
   private static final Duration WITHOUT_SHORTCUT = Duration.ofMinutes(1);
@@ -247,7 +260,7 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
 
   @Override
   public Status status() {
-    return database.poll(view -> view.one(STATUS, SqlUpstreamInbox::status), _ -> false);
+    return database.poll(view -> view.one(STATUS.in(view), SqlUpstreamInbox::status), _ -> false);
   }
 
   private static Status status(Row row) {
@@ -258,7 +271,8 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
         readFrom(row),
         new Contact(row.time(3), row.integer(4), failure),
         row.integer(7),
-        row.integer(8));
+        row.integer(8),
+        row.flag(9));
   }
 
   private static Optional<Definition.From> readFrom(Row row) {

@@ -122,11 +122,16 @@ public interface UpstreamInbox {
   /** Why fetching fails. */
   record Failure(String message, Instant since) {}
 
-  /** What every replica can show. */
+  /**
+   * What every replica can show.
+   *
+   * @param isFetched whether a replica holds the lease, or did a moment ago
+   */
   record Status(
       Optional<SourceId> source,
       Optional<Definition.From> from,
       Contact contact,
       long parkedFlows,
-      long blockedFlows) {}
+      long blockedFlows,
+      boolean isFetched) {}
 }

@@ -41,7 +41,7 @@ public record UpstreamRoutes(Optional<String> reader, Supplier<List<Puller>> pul
         "state",
         contact.failure().isPresent()
             ? "failing"
-            : contact.at().isPresent() ? "reading" : "connecting");
+            : contact.at().isPresent() && status.isFetched() ? "reading" : "connecting");
     body.put("lag", contact.lag()).put("parked_flows", status.parkedFlows());
     body.put("blocked_flows", status.blockedFlows());
     contact.at().ifPresent(at -> body.put("last_contact", Timestamp.of(at)));

@@ -103,7 +103,7 @@ class TunedDatabaseTest extends Network {
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void settingsOfTheDatabaseDoNotMatter() throws Exception {
     var node = node("orders", tunedDatabase()).define("order", "").start("");
- var payments = node("payments", tunedDatabase()).start(upstreams(node.asUpstream(BEGINNING)));
+    var payments = node("payments", tunedDatabase()).start(upstreams(node.asUpstream(BEGINNING)));
 
     append(node);
     try (var session = connect(node)) {
@@ -175,6 +175,6 @@ class TunedDatabaseTest extends Network {
         statement.execute("ALTER DATABASE " + admin.getCatalog() + " SET " + setting);
       }
     }
-return Optional.of(url);
-}
+    return Optional.of(url);
+  }
 }

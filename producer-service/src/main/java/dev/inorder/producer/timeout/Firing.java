@@ -23,6 +23,9 @@ public final class Firing {
   /** How long a hold waits for an absent consumer. */
   static final Duration LONGEST_HOLD = Duration.ofSeconds(10);
 
+  /** Smaller backward steps of the clock are waited out. */
+  private static final Duration CLOCK_SLACK = Duration.ofSeconds(10);
+
   private final Timeouts timeouts;
   private final InstantSource clock;
   private final Backlog backlog;
@@ -30,6 +33,8 @@ public final class Firing {
   private final Consumer<List<AdvanceOutcome>> fired;
   private final AtomicReference<Optional<Instant>> heldSince =
       new AtomicReference<>(Optional.empty());
+  private Optional<Instant> lastReading = Optional.empty();
+  private Optional<String> restartAfter = Optional.empty();
 
   /**
    * Starts nothing; a loop calls {@link #step}.
@@ -67,6 +72,7 @@ public final class Firing {
       return timeouts.areDefined() ? POLL : UNUSED_POLL;
     }
     var now = clock.instant();
+    followClock(now);
     if (earliest.get().isAfter(now)) {
       return earliest.get().isAfter(now.plus(POLL)) ? POLL : Duration.between(now, earliest.get());
     }
@@ -74,6 +80,15 @@ public final class Firing {
     int limit = Math.clamp(Math.ceilDiv(backlog.limit(), 2) - backlog.events(), 0, BATCH);
     endHoldIfOver(now);
     return limit == 0 || isHeld() ? POLL : fire(limit);
+  }
+
+  /** After a backward step, timeouts start again, so that none runs for the length of the step. */
+  private void followClock(Instant now) {
+    if (lastReading.or(timeouts::lastCommit).filter(now.plus(CLOCK_SLACK)::isBefore).isPresent()) {
+      restartAfter = Optional.of("");
+    }
+    lastReading = Optional.of(now);
+    restartAfter = restartAfter.flatMap(timeouts::restartFuture);
   }
 
   private void endHoldIfOver(Instant now) {

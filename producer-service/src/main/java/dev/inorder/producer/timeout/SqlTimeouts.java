@@ -54,6 +54,22 @@ public final class SqlTimeouts implements Timeouts {
 
   private static final String CLEAR = "UPDATE flow SET due_at = NULL WHERE flow_id IN (?)";
 
+  private static final String LAST_COMMIT =
+      "SELECT committed_at FROM outbox ORDER BY position DESC LIMIT 1";
+
+  private static final String END_OF_PART =
+      "SELECT max(flow_id) FROM (SELECT flow_id FROM flow WHERE flow_id > ? ORDER BY flow_id LIMIT 1000) AS part";
+
+  private static final String FUTURE =
+      """
+      SELECT flow_id, seq, state, amount, history, type, due_at FROM flow AS own
+      WHERE flow_id > ?1 AND flow_id <= ?2 AND due_at + 0 > ?3
+        AND (SELECT committed_at FROM outbox WHERE flow_id = own.flow_id AND seq = own.seq) > ?3\
+      """;
+
+  private static final String RESTART =
+      "UPDATE flow SET due_at = ?1 WHERE flow_id = ?2 AND seq = ?3 AND due_at > ?1";
+
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
   private final InstantSource clock;
@@ -92,6 +108,29 @@ public final class SqlTimeouts implements Timeouts {
     } catch (RestoredMeanwhile _) {
       return Batch.NONE;
     }
+  }
+
+  @Override
+  public Optional<Instant> lastCommit() {
+    return database.peek(LAST_COMMIT, row -> row.time(1)).flatMap(time -> time);
+  }
+
+  @Override
+  public Optional<String> restartFuture(String after) {
+    return database.writeReadCommitted(tx -> {
+      var now = SqlClock.now(tx, clock);
+      var last = tx.one(END_OF_PART, row -> row.optionalText(1), after);
+      Map<Optional<String>, Optional<FlowType>> rules = new HashMap<>();
+      for (var flow :
+          tx.list(FUTURE, FlowTable::flow, after, last.orElse(after), now.toEpochMilli())) {
+        rules
+            .computeIfAbsent(flow.type(), name -> types.find(tx, name))
+            .flatMap(flow::timeoutIn)
+            .map(timeout -> now.plus(timeout.after()).toEpochMilli())
+            .ifPresent(due -> tx.change(RESTART, due, flow.id().value(), flow.seq()));
+      }
+      return last;
+    });
   }
 
   /** A flow, and the trace context of its last event. */

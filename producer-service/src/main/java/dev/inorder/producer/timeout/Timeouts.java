@@ -22,6 +22,17 @@ public interface Timeouts {
    */
   Batch fire(BooleanSupplier isHeld, int limit);
 
+  /** When the newest event was committed. */
+  Optional<Instant> lastCommit();
+
+  /**
+   * Restarts the timeouts of flows whose last event is in the future, in one part of the flows.
+   *
+   * @param after the empty text, or the result of the previous call
+   * @return empty after the last part
+   */
+  Optional<String> restartFuture(String after);
+
   /**
    * What a transaction did.
    *

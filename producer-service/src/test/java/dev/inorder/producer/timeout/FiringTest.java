@@ -105,4 +105,14 @@ class FiringTest implements Timeouts {
 
     assertThat(batches).hasSize(1);
   }
+
+  @Override
+  public Optional<Instant> lastCommit() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> restartFuture(String after) {
+    return Optional.empty();
+  }
 }

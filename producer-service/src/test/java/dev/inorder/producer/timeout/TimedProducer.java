@@ -108,6 +108,19 @@ final class TimedProducer implements AutoCloseable {
     }
   }
 
+  /** As if the clock went back; on PostgreSQL, while the producer was stopped. */
+  void setBack(Duration time) {
+    if (way == Way.SQLITE) {
+      running.clock.pass(time.negated());
+    } else {
+      pass(time.negated());
+      running.column(
+          "UPDATE outbox_log SET committed_at = committed_at + %d RETURNING 1"
+              .formatted(time.toMillis()));
+      running.restart(() -> {});
+    }
+  }
+
   JsonNode flow(String flow) {
     return running.get("/flows/" + flow).json();
   }

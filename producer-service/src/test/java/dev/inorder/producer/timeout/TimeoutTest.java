@@ -2,6 +2,7 @@ package dev.inorder.producer.timeout;
 
 import static dev.inorder.producer.timeout.TimedProducer.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.producer.timeout.TimedProducer.Way;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -27,6 +28,18 @@ class TimeoutTest {
   @AfterEach
   void stop() {
     producer.close();
+  }
+
+  @Test
+  void startsAgainAfterTheClockIsSetBack() {
+    producer.append("A", "placed");
+
+    producer.setBack(Duration.ofHours(1));
+
+    await()
+        .untilAsserted(() ->
+            assertThat(Duration.between(producer.now(), producer.dueAt("A").orElseThrow()))
+                .isBetween(Duration.ofMinutes(14), Duration.ofMinutes(15)));
   }
 
   @Test

@@ -3,8 +3,6 @@ package dev.inorder.producer.feed.postgres;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.util.UUID;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Database;
@@ -14,6 +12,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
