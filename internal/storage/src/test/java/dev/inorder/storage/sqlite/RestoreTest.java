@@ -132,6 +132,39 @@ class RestoreTest {
   }
 
   @Test
+  void otherProcessIsNoticedWithoutItsLockFile() throws Exception {
+    var link = Files.createLink(folder.resolve("link.db"), file);
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var classes = System.getProperty("java.class.path");
+    var holder =
+        new ProcessBuilder(java, "-cp", classes, Holder.class.getName(), link.toString()).start();
+    try (var output = holder.inputReader()) {
+      assertThat(output.readLine()).isEqualTo("2");
+      assertThatThrownBy(() -> open(file)).hasMessageContaining("under another name");
+      assertThatThrownBy(() -> FrozenFile.open(file, 77))
+          .hasMessageContaining("under another name");
+      Files.delete(file);
+      assertThatThrownBy(() -> Restore.one(copy, link, 77))
+          .hasMessageEndingWith("is in use by another process");
+      FrozenFile.open(link, 77).close();
+    } finally {
+      holder.destroyForcibly().waitFor();
+    }
+  }
+
+  /** Keeps a database open with only SQLite's own locks. */
+  static final class Holder {
+    private Holder() {}
+
+    public static void main(String[] arguments) throws IOException, SQLException {
+      try (var connection = DriverManager.getConnection("jdbc:sqlite:" + arguments[0])) {
+        System.out.println(Connections.ask(connection, "SELECT count(*) FROM note"));
+        var _ = System.in.read();
+      }
+    }
+  }
+
+  @Test
   void additionalDatabasesAreFoundBesideALinkAndItsTarget() throws IOException {
     var link = Files.createSymbolicLink(folder.resolve("link.db"), file);
     var old = UUID.randomUUID().toString();

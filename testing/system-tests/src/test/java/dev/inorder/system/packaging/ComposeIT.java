@@ -18,6 +18,7 @@ import dev.inorder.system.PatientClient;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -243,6 +246,55 @@ class ComposeIT {
       asked.forEach(CompletableFuture::join);
     }
     IntStream.range(0, flows.get()).forEach(flow -> awaitAndCheckWhole("D" + flow + "-"));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "user.name", matches = "root")
+  void manualsBackupAndRestoreLeaveServicesThatStart(@TempDir Path folder) throws IOException {
+    var backup = manualsScript("./inorder backup");
+    var volume = backup.lines().findFirst().orElseThrow() + "\n";
+    var restore = manualsScript("./inorder restore");
+    var steps = Step.of("G", AMOUNT);
+    advance(steps.get(0));
+    shell(folder, backup);
+    advance(steps.get(1));
+    await().until(() -> lastSeq("G") == 2);
+
+    var withoutStop = restore.lines().filter(line -> line.startsWith("./inorder")).findFirst();
+    assertThat(STACK.shell(folder, volume + withoutStop.orElseThrow()).output())
+        .contains("is in use by another process");
+    shell(folder, volume + restore);
+    await().until(() -> client(Service.PRODUCER).get("/epoch").body().has("restored"));
+    shell(
+        folder,
+        "./inorder resume --producer http://%s --consumer http://%s"
+            .formatted(STACK.published(Service.PRODUCER), STACK.published(Service.CONSUMER)));
+
+    var loseVolume =
+        """
+        docker compose rm --stop --force consumer-service
+        docker volume rm "inorder_consumer-data"
+        docker compose create consumer-service
+        """;
+    shell(folder, volume + loseVolume + restore.replace("producer", "consumer"));
+    assertThat(up()).isZero();
+    advance(steps.get(2));
+    awaitAndCheckWhole("G");
+  }
+
+  private static String manualsScript(String command) throws IOException {
+    return Pattern.compile("(?s)```sh\n(.*?)```")
+        .matcher(Files.readString(StackTest.HOME.resolve("docs/operations.md")))
+        .results()
+        .map(block -> block.group(1))
+        .filter(script -> script.contains(command))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static void shell(Path folder, String script) {
+    var run = STACK.shell(folder, script);
+    assertThat(run.exitCode()).as(run.output()).isZero();
   }
 
   private static void advanceUntil(

@@ -143,7 +143,24 @@ final class ComposeStack implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("docker", "compose", "-p", project));
     command.addAll(List.of("-f", FILE.getPath()));
     command.addAll(List.of(arguments));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+    return run(new ProcessBuilder(command));
+  }
+
+  /** Runs a script from the manual in a folder, against this project instead of "inorder". */
+  Run shell(Path folder, String script) {
+    var command = FILE.toPath().resolveSibling("inorder");
+    var adapted =
+        script
+            .replace("\"inorder_", "\"" + project + "_")
+            .replace("./inorder", "'" + command + "'");
+    var builder = new ProcessBuilder("bash", "-ec", adapted).directory(folder.toFile());
+    builder.environment().put("COMPOSE_PROJECT_NAME", project);
+    builder.environment().put("COMPOSE_FILE", FILE.getPath());
+    return run(builder);
+  }
+
+  private static Run run(ProcessBuilder builder) {
+    var command = builder.redirectErrorStream(true).command();
     builder.environment().putAll(ENVIRONMENT);
     try {
       var process = builder.start();
