@@ -22,7 +22,11 @@ record UniqueKey(String table, String columns, String kind) {
   static List<UniqueKey> after(List<String> scripts) {
     List<UniqueKey> keys = new ArrayList<>();
     var table = "";
-    for (var line : String.join("\n", scripts).replaceAll("--.*", "").lines().toList()) {
+    var ddl =
+        String.join("\n", scripts)
+            .replaceAll("--.*", "")
+            .replaceAll("CREATE TABLE \\w+ \\(", "$0\n");
+    for (var line : ddl.lines().toList()) {
       var named = TABLE.matcher(line);
       table = named.find() ? named.group(1) : table;
       apply(keys, table, line);
