@@ -131,11 +131,12 @@ public final class InorderCommand {
 
   /** A file or folder argument, read like a variable. */
   public static Path path(String text) {
-    return new Settings(Map.of())
-        .option("a path", text)
+    var option = new Settings(Map.of()).option("a path", text);
+    return option
         .path()
-        .orElseThrow(
-            () -> new TypeConversionException("'%s' is not a path".formatted(Redaction.of(text))));
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "'%s' is not a path%s".formatted(Redaction.of(text), option.placeholderAdvice())));
   }
 
   /** The parser's errors quote arguments, whole or from the equals sign on. */

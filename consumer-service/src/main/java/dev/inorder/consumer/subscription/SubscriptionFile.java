@@ -56,7 +56,13 @@ public final class SubscriptionFile {
     member.get("webhook").allowKeys(DefinitionReader.WEBHOOK_KEYS);
     try {
       return definition(
-          member.key(), member.json(Set.of("concurrency", "timeout_ms", "rate_limit")));
+          member.key(),
+          member.json(
+              Set.of(
+                  "/webhook/concurrency",
+                  "/webhook/timeout_ms",
+                  "/webhook/rate_limit",
+                  "/webhook/temporary")));
     } catch (InvalidSubscription e) {
       var fault = e.faults().getFirst();
       throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()

@@ -3,6 +3,8 @@ package dev.inorder.nodefile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.inorder.event.ExactNumber;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
@@ -11,9 +13,9 @@ import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import dev.inorder.types.internal.Element;
 import dev.inorder.types.internal.JsonTrees;
+import dev.inorder.types.internal.NullWord;
 import dev.inorder.types.internal.YamlReader;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,7 +37,9 @@ import java.util.stream.Stream;
 public record ConfigValue(Path file, Element element, Settings settings) {
   /** A slip in YAML can turn a token, or a URL with its password, into a key. */
   private static final Pattern SECRET_IN_KEY =
-      Pattern.compile("(?<=[:=\\s]|whsec_).+|[\\w+/=.~-]{42,}");
+      Pattern.compile("(?<=[:=\\s]|whsec_).+|[\\w+/=.~-]{42,}|(?=.*\\d)[A-Za-z0-9+/=]{16,}");
+
+  private static final Pattern PADDING = Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++$");
 
   /** Reads a whole file, in any form that a flow type's file may have. */
   public static ConfigValue read(Path file, Settings settings) {
@@ -49,7 +54,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
 
   static ConfigValue of(Path file, byte[] bytes, Settings settings) {
     try {
-      var root = YamlReader.read(bytes, YamlReader.Rules.DEFINITION, Placeholders::hide);
+      var root = YamlReader.read(bytes, YamlReader.Rules.CONFIGURATION, Placeholders::hide);
       Stream.of(root, root.get("subscriptions"), root.get("upstreams"))
           .forEach(ConfigValue::removeAnchorHolders);
       return new ConfigValue(file, root, settings);
@@ -109,7 +114,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   /** The elements of a list, or else this value alone. */
   public List<ConfigValue> elements() {
     return element.node().isArray()
-        ? IntStream.range(0, element.node().size()).mapToObj(i -> at("/" + i)).toList()
+        ? IntStream.range(0, element.node().size()).mapToObj(i -> at("/" + i).nullAsText()).toList()
         : List.of(this);
   }
 
@@ -148,11 +153,19 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     if (element.node().isContainerNode()) {
       throw invalid("must be a single value" + element.butIs());
     }
-    var text = expanded().replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
+    var text = PADDING.matcher(expanded()).replaceAll("");
     if (!element.isPresent() || text.isEmpty()) {
-      throw invalid("has no value");
+      var isWord = element.node() instanceof NullWord;
+      throw invalid("has no value" + (isWord ? "; for the text null, put it in quotes" : ""));
     }
     return text;
+  }
+
+  /** This value where an unquoted null cannot mean that there is none, and so is text. */
+  ConfigValue nullAsText() {
+    return element.node() instanceof NullWord word
+        ? new ConfigValue(file, element.with(TextNode.valueOf(word.asText())), settings)
+        : this;
   }
 
   /** Whether this is there, and more than an empty default such as <code>${NAME:-}</code>. */
@@ -170,7 +183,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
 
   public int integer(int min, int max) {
     return Optional.of(text())
-        .filter(text -> text.matches("[0-9]{1,9}"))
+        .filter(text -> text.matches("\\+?[0-9]{1,9}"))
         .map(Integer::valueOf)
         .filter(number -> min <= number && number <= max)
         .orElseThrow(() -> invalid("must be an integer from %d to %d".formatted(min, max)));
@@ -178,12 +191,21 @@ public record ConfigValue(Path file, Element element, Settings settings) {
 
   /** A path, relative to the file. */
   public Path path() {
+    return findPath()
+        .orElseThrow(() -> invalid("must be " + Settings.FILE_RULE + placeholderAdvice()));
+  }
+
+  Optional<Path> findPath() {
     return settings
-        .option(name(), text())
-        .path()
-        .filter(Settings::isPlain)
-        .map(file::resolveSibling)
-        .orElseThrow(() -> invalid("must be " + Settings.FILE_RULE));
+        .option(name(), nullAsText().text())
+        .path(file.resolveSibling(""))
+        .filter(Settings::isPlain);
+  }
+
+  String placeholderAdvice() {
+    return Placeholders.advice(written()).isEmpty()
+        ? settings.option(name(), expanded()).placeholderAdvice()
+        : "";
   }
 
   /** The same, for something that must be there. */
@@ -197,30 +219,38 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   }
 
   /**
-   * This mapping as JSON, with its variables expanded.
+   * This mapping as JSON, with its variables expanded. Single values are strings, as written.
    *
-   * @param numbers the keys under which digits from a variable become a number
+   * @param typed the JSON pointers, from here, at which a number or a boolean is expected
    */
-  public String json(Set<String> numbers) {
-    return element.isPresent() ? JsonTrees.write(tree(numbers)) : "{}";
+  public String json(Set<String> typed) {
+    var pointers = typed.stream().map(each -> element.pointer() + each).collect(Collectors.toSet());
+    return element.isPresent() ? JsonTrees.write(tree(pointers)) : "{}";
   }
 
-  private JsonNode tree(Set<String> numbers) {
+  private JsonNode tree(Set<String> typed) {
     var nodes = JsonNodeFactory.instance;
     if (isMapping()) {
       var object = nodes.objectNode();
-      members().forEach(member -> object.set(member.key(), member.tree(numbers)));
+      for (var member : members()) {
+        var value = key().equals("headers") ? member.nullAsText() : member;
+        object.set(member.key(), value.tree(typed));
+      }
       return object;
     }
     if (element.node().isArray()) {
-      return nodes.arrayNode().addAll(elements().stream().map(each -> each.tree(numbers)).toList());
+      return nodes.arrayNode().addAll(elements().stream().map(each -> each.tree(typed)).toList());
     }
-    if (hasVariables()
-        && numbers.contains(key())
-        && expanded().matches("[0-9]{1,9}(\\.[0-9]{1,9})?")) {
-      return nodes.numberNode(new BigDecimal(expanded()));
+    if (!element.isPresent()) {
+      return nodes.nullNode();
     }
-    return element.node().isTextual() ? nodes.textNode(expanded()) : element.node();
+    var text = expanded();
+    if (!typed.contains(element.pointer().toString())) {
+      return nodes.textNode(text);
+    }
+    return text.matches("(?i)true|false")
+        ? nodes.booleanNode(Boolean.parseBoolean(text))
+        : ExactNumber.parse(text).<JsonNode>map(nodes::numberNode).orElse(nodes.textNode(text));
   }
 
   /** The keys that lead here, such as {@code upstreams.orders.url}. */
@@ -228,7 +258,9 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     if (element.pointer().matches()) {
       return "the file";
     }
-    var keys = Stream.of(element.pointer().toString().substring(1).split("/", -1));
+    // No role has so long a name, but a token without its role does.
+    var pointer = element.pointer().toString().replaceFirst("(?<=^/tokens/)[^/]{16,}", "…");
+    var keys = Stream.of(pointer.substring(1).split("/", -1));
     return String.join(
         ".",
         keys.map(key -> Placeholders.reveal(key.replace("~1", "/").replace("~0", "~")))
@@ -249,15 +281,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     if (!hasVariables()) {
       return fault(message);
     }
-    var values =
-        Stream.concat(
-            settings
-                .option(name(), text())
-                .path()
-                .map(file::resolveSibling)
-                .map(Path::toString)
-                .stream(),
-            Stream.of(text()));
+    var values = Stream.concat(findPath().map(Path::toString).stream(), Stream.of(text()));
     var shown = message;
     for (var value : values.toList()) {
       shown = shown.replace(value, written()).replace(Printable.escape(value), written());
@@ -267,7 +291,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
 
   /** A fault on this value's line. */
   public SettingsInvalid fault(String message) {
-    return located(element.invalid(message), file);
+    return located(element.invalid(message + Placeholders.advice(written())), file);
   }
 
   private static SettingsInvalid located(InvalidFlowType fault, Path file) {

@@ -1,5 +1,6 @@
 package dev.inorder.nodefile;
 
+import dev.inorder.event.ExactNumber;
 import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
@@ -8,6 +9,7 @@ import dev.inorder.storage.service.Storage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The keys {@code database} and {@code database_file}. */
 record NodeDatabase(NodeFile file, Settings environment) {
@@ -62,15 +64,31 @@ record NodeDatabase(NodeFile file, Settings environment) {
 
   /** A URL that lacks its scheme or has a mistyped one must not become an empty SQLite database. */
   private static Path folder(ConfigValue value) {
-    if (value.text().matches("(?is).*([:@=]|\\.(db|sqlite3?)$).*")
-        || Files.isRegularFile(value.path())) {
-      throw notADatabase(value);
-    }
-    return value.path();
+    var text = value.text();
+    var folder =
+        value
+            .findPath()
+            .filter(path -> !Files.isRegularFile(path))
+            .filter(_ -> !text.matches("(?is).*([:@=]|\\.(db|sqlite3?)$).*"))
+            .filter(path -> !DatabaseVariable.isMistake(text) || Files.exists(path))
+            .orElseThrow(() -> notADatabase(value));
+    return Files.exists(folder) ? folder : respelled(value).orElse(folder);
+  }
+
+  /** Released versions took a name like 1e3 or TRUE for a value, and created 1E+3 or true. */
+  private static Optional<Path> respelled(ConfigValue value) {
+    var text = value.text();
+    return ExactNumber.parse(text)
+        .map(Object::toString)
+        .or(() ->
+            Optional.of(text.toLowerCase(Locale.ROOT)).filter(_ -> text.matches("(?i)true|false")))
+        .map(value.file()::resolveSibling)
+        .filter(folder -> Files.exists(folder.resolve("producer.db")));
   }
 
   private static SettingsInvalid notADatabase(ConfigValue value) {
     return value.invalid(
-        "must be a URL such as postgres://USER:PASSWORD@HOST/DATABASE, or a folder for SQLite files");
+        "must be a URL such as postgres://USER:PASSWORD@HOST/DATABASE, or a folder for SQLite files"
+            + value.placeholderAdvice());
   }
 }

@@ -100,7 +100,7 @@ public final class NodeFile {
   }
 
   public String name() {
-    var name = get("name");
+    var name = get("name").nullAsText();
     if (!ServiceName.isValid(name.text())) {
       throw name.invalid("must be " + ServiceName.RULE);
     }

@@ -14,6 +14,10 @@ final class Placeholders {
   private static final Pattern IN_VALUE =
       Pattern.compile("\\$\\$\\{|\\$\\{(?:([A-Za-z_]\\w*)(?::-([^{}]*))?})?");
 
+  /** How shells, make and Windows write a variable. */
+  private static final Pattern OTHER_SYNTAX =
+      Pattern.compile("(?:\\$\\(?|%(?=\\w{3,}+%))([A-Za-z_]\\w*)");
+
   /** Private-use characters. */
   private static final String OPEN = "\uE000";
 
@@ -32,6 +36,17 @@ final class Placeholders {
 
   static boolean occurIn(String text) {
     return IN_VALUE.matcher(text).results().anyMatch(found -> found.group(1) != null);
+  }
+
+  /** What to append to an error about a value with a variable in another syntax, or nothing. */
+  static String advice(String text) {
+    var found = OTHER_SYNTAX.matcher(text);
+    if (!found.find()) {
+      return "";
+    }
+    // Any other word may be part of a password.
+    boolean isName = found.group(1).matches("[A-Z_]{1,40}") && !text.contains("@");
+    return "; to use a variable, write ${%s}".formatted(isName ? found.group(1) : "NAME");
   }
 
   /** Replaces them once: what a variable holds is not searched for more. */

@@ -27,6 +27,10 @@ public record DatabaseVariable(Settings settings, String name) {
   private static final Pattern SQLITE_PATH =
       Pattern.compile("(?i)((jdbc:)?sqlite3?:)?[^=@:]+\\.(db|sqlite3?)");
 
+  /** Legal file names that come from a missing variable, an address or a line of an env file. */
+  private static final Pattern NOT_A_DATABASE =
+      Pattern.compile("(?is)null|nil|none|undefined|[\\w.@-]+:\\d+|\\w+=.*");
+
   private static final List<String> DATABASE_WORDS =
       List.of("DATABASE", "DATASOURCE", "POSTGRES", "POSTGRESQL", "SQLITE", "STORAGE");
 
@@ -138,6 +142,11 @@ public record DatabaseVariable(Settings settings, String name) {
                   name));
     }
     return value;
+  }
+
+  /** Whether a text is plainly not meant as the name of a new SQLite file or its folder. */
+  public static boolean isMistake(String text) {
+    return NOT_A_DATABASE.matcher(text).matches();
   }
 
   /** Whether a text is meant as a PostgreSQL URL. */

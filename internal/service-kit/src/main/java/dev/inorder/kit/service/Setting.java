@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public record Setting(String name, String raw, Consumer<String> warnings) {
   static final int LARGEST_PORT = 65_535;
   private static final Pattern PADDING =
-      Pattern.compile("^[\\h\\v\\x{feff}\\x{200b}]+|[\\h\\v\\x{feff}\\x{200b}]+$");
+      Pattern.compile("^%1$s++|(?<!%1$s)%1$s++$".formatted("[\\h\\v\\x{feff}\\x{200b}]"));
   private static final Pattern INJECTED =
       Pattern.compile(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_.*|ENV_.+)");
   private static final Pattern QUOTED = Pattern.compile("(?s)\".*\"|'.*'|“.*”|‘.*’");
@@ -27,10 +27,23 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
   private static final Pattern FILE_SCHEME =
       Pattern.compile("(?i)^((jdbc:)?sqlite3?:(?!//))?(file:(//(?=/)|(?!//)))?");
 
+  /** In bytes on Linux. */
+  private static final int LONGEST_PATH = 4_096;
+
   /** Connection strings, comments, unbalanced quotes, and what a shell should have expanded. */
   private static final Pattern NOT_A_PATH =
       Pattern.compile(
-          "(?i)://|^[\\w.-]+:\\d+/|\\s#\\s|^(jdbc|postgres(ql)?):|^[^/]+:[^/]*@|(^|[\\s;?&])(host|dbname|password|pwd|data source)\\s*=|^[\"'$]|^~\\w+/|\\$[{(]");
+          "(?i)://|^[\\w.-]+:\\d+/|\\s#\\s|^(jdbc|postgres(ql)?):|^[^/:]*+:[^/]*@|^[\"'$]|^~\\w+/|\\$[{(]"
+              + "|(^|[\\s;?&])(host|hostaddr|port|server|service|user|dbname|database|password|pwd|data source)\\s*="
+              // URLs with a mistyped or missing scheme
+              + "|^[a-z][\\w+]+:[/\\\\]|^(jdbc\\W)?(p[osrt]*g[rsetql]*|psql|mysql|mariadb|sqlite3?|https?)[^\\w/]*(//|/:|\\\\)"
+              + "|^(//)?(localhost|\\d+(\\.\\d+){3})/|^[\\w.-]+@[\\w.-]+(:\\d+)?/");
+
+  /** What a shell, a template engine or the reader of an example should have replaced. */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile(
+          "\\$[A-Za-z_{(]|\\{[{%]|[#%]\\{|%\\(|%[A-Za-z_]\\w+%|<[^<>/]+>|`|\\[\\[|\\(\\("
+              + "|(^|/)(\\{[\\w.-]+}|@[\\w.-]+@|__[A-Z_]+__)(?=[/.]|$)");
 
   /** Without the white space and the pair of quotes that env files leave around a value. */
   public String text() {
@@ -40,23 +53,51 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
 
   /** The path that was meant, unless there is already a file under the literal name. */
   public Optional<Path> path() {
+    return path(Path.of(""));
+  }
+
+  /** The same, relative to a folder. */
+  public Optional<Path> path(Path folder) {
     var text = FILE_SCHEME.matcher(text()).replaceFirst("");
     var home = HOME.matcher(text);
     var expanded = home.lookingAt() ? homeFolder() + text.substring(home.end()) : text;
-    var meant = toPath(expanded).filter(_ -> !NOT_A_PATH.matcher(expanded).find());
-    var literal = toPath(raw);
-    if (literal.equals(meant)) {
+    var whole = toPath(expanded).map(folder::resolve);
+    var meant =
+        whole
+            .filter(_ -> !NOT_A_PATH.matcher(expanded).find())
+            .filter(path -> !PLACEHOLDER.matcher(missingPart(path)).find());
+    var literal = toPath(raw).map(folder::resolve);
+    if (literal.equals(meant) && !PLACEHOLDER.matcher(expanded).find()) {
       return meant;
     }
     // A database that was lost or migrated leaves its lock file. An empty one must not replace it.
-    boolean wasServed = existing(raw + ".lock").isPresent() && existing(expanded).isEmpty();
-    if (existing(raw).isEmpty() && !wasServed) {
+    boolean wasServed =
+        toPath(raw + ".lock").map(folder::resolve).filter(Files::exists).isPresent()
+            && whole.filter(Files::exists).isEmpty();
+    if (literal.filter(path -> wasServed || Files.exists(path)).isEmpty()) {
       return meant;
     }
     warn(
         "is taken literally, because \"%s\" is already in use; stop the service before renaming it"
             .formatted(Redaction.of(literal.orElseThrow().toAbsolutePath().toString())));
     return literal;
+  }
+
+  /** A folder that exists may have any name. */
+  private static String missingPart(Path path) {
+    for (var known = path; known != null; known = known.getParent()) {
+      if (Files.exists(known)) {
+        return path.toString().substring(known.toString().length());
+      }
+    }
+    return path.toString();
+  }
+
+  /** What to append to the error for a value that still has a placeholder; otherwise nothing. */
+  public String placeholderAdvice() {
+    return PLACEHOLDER.matcher(raw).find()
+        ? "; it has a placeholder that no shell or template has filled in"
+        : "";
   }
 
   /** An http or https URL. {@link URI#getHost} is null if the host has an underscore. */
@@ -91,7 +132,7 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
 
   /** The error for a value that breaks a rule. */
   public SettingsInvalid invalid(String rule) {
-    return new SettingsInvalid(name, raw, rule);
+    return new SettingsInvalid(name, raw, rule + placeholderAdvice());
   }
 
   public void warn(String problem) {
@@ -116,7 +157,7 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
 
   private static Optional<Path> toPath(String text) {
     try {
-      return Optional.of(Path.of(text));
+      return Optional.of(text).filter(_ -> text.length() <= LONGEST_PATH).map(Path::of);
     } catch (InvalidPathException _) {
       return Optional.empty();
     }

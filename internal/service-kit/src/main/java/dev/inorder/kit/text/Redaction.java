@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /** Hides credentials in a rejected value, which may be malformed or in the wrong variable. */
 public final class Redaction {
-  private static final Pattern USER_INFO = Pattern.compile("(?s):/*(.+)@");
+  private static final Pattern USER_INFO = Pattern.compile("(?s)^[^:]*+:/*+(.+)@");
   private static final Pattern BEFORE_SECRET =
       Pattern.compile(
           "(?i)(password|pwd|secret|token)\\s*=|:/[^?]*\\?[^=]*=|whsec_"
@@ -12,10 +12,16 @@ public final class Redaction {
               // PEM, plain and in Base64
               + "|-----BEGIN|LS0tLS1CRUdJTi");
 
+  /** Longer values are useless in a message, and slow to search. */
+  private static final int LONGEST = 4_096;
+
   private Redaction() {}
 
   /** The value without a URL's user info, and cut off where any other secret starts. */
   public static String of(String value) {
+    if (value.length() > LONGEST) {
+      return "(%d characters)".formatted(value.length());
+    }
     var secret = BEFORE_SECRET.matcher(value);
     int end = secret.find() ? secret.end() : value.length();
     var shown = new StringBuilder(end < value.length() ? value.substring(0, end) + "***" : value);

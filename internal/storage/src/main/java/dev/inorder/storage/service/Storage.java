@@ -7,6 +7,7 @@ import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.sqlite.Links;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Where a service keeps a database. */
@@ -29,8 +30,13 @@ public sealed interface Storage {
     return new LocalFile(
         setting
             .path()
+            .filter(path -> !DatabaseVariable.isMistake(setting.text()) || wasServed(path))
             .orElseThrow(
                 () -> setting.invalid("a file path, postgres://... or jdbc:postgresql://...")));
+  }
+
+  private static boolean wasServed(Path file) {
+    return Files.exists(file) || Files.exists(Path.of(file + ".lock"));
   }
 
   /** Reads a service's database variable. */

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * not know. Each of libpq's is honoured, harmless to drop, or refused. No message quotes a value.
  */
 final class UrlParameters {
+  /** Bounds the search for misspellings. */
+  private static final int LIMIT = 200;
+
   private static final Map<String, String> DRIVER_NAMES =
       pairs(
           """
@@ -123,6 +126,10 @@ final class UrlParameters {
    * @param service the entry of the service file that the URL names
    */
   Map<String, String> translate(Map<String, String> given, Map<String, String> service) {
+    if (given.size() > LIMIT || given.keySet().stream().anyMatch(name -> name.length() > LIMIT)) {
+      throw refused(
+          "may have at most %d parameters, with names of at most %<d characters".formatted(LIMIT));
+    }
     given.forEach((name, value) -> {
       if (form == DatabaseUrl.Form.LIBPQ && name.matches("schema|search_path")) {
         result.put("currentSchema", value);

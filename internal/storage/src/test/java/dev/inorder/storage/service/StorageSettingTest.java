@@ -65,6 +65,24 @@ class StorageSettingTest {
         "jdbc:sqlite:",
         "${DATA}/p.db",
         "db:5432/orders",
+        "db:5432",
+        "postgres//localhost/orders",
+        "postgres//app:madeup@h/o",
+        "postgresql;//h/o",
+        "postgress:/h/o",
+        "postgres/:/h/o",
+        "localhost/orders",
+        "app@h/orders",
+        "user=app port=5432",
+        "DATABASE_URL=data/p.db",
+        "{{ database_url }}",
+        "data/$STAGE/p.db",
+        "%DATABASE_URL%",
+        "$(DATABASE_URL)",
+        "<database url>",
+        "#{DatabaseUrl}",
+        "{database}",
+        "undefined",
         "data/p.db # main",
         "~ann/p.db"
       })
@@ -88,6 +106,10 @@ class StorageSettingTest {
     "sqlite:p.db,p.db",
     "file:///d/p.db,/d/p.db",
     "jdbc:sqlite:file:p.db,p.db",
+    "postgres/p.db,postgres/p.db",
+    "data//p.db,data/p.db",
+    "./localhost/p.db,./localhost/p.db",
+    "100%/a@b.db,100%/a@b.db",
     "./~/p.db,./~/p.db",
     "a b/it's#1.db,a b/it's#1.db"
   })
@@ -109,6 +131,14 @@ class StorageSettingTest {
     Files.createFile(Path.of(typed + suffix));
     assertThat(read(typed)).hasToString(typed);
     assertThat(warnings).singleElement().asString().contains("DB is taken literally", typed);
+  }
+
+  @Test
+  void folderThatExistsMayLookLikeAPlaceholder() throws IOException {
+    var file = folder.resolve("{{ data }}/p.db");
+    assertThatThrownBy(() -> read(file.toString())).hasMessageContaining("has a placeholder");
+    Files.createDirectory(folder.resolve("{{ data }}"));
+    assertThat(read(file.toString())).isEqualTo(new Storage.LocalFile(file));
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
@@ -38,17 +39,21 @@ public final class YamlReader {
 
   private final Iterator<Event> events;
   private final Rules rules;
+  private final boolean isJson;
   private final Element.Source source = new Element.Source();
   private final Map<Anchor, JsonNode> anchors = new HashMap<>();
   private int line = 1;
   private int aliasedCharacters;
 
-  /** The size limit of a document, and the meaning of an unquoted {@code <<}. */
+  /** The size limit of a document, and the meaning of unquoted text. */
   public enum Rules {
     DEFINITION(FlowType.DEFINITION_BYTES, SIZE_RULE),
 
     /** For definitions that were stored when {@code <<} was a key like any other. */
     WITHOUT_MERGE_KEYS(FlowType.DEFINITION_BYTES, SIZE_RULE),
+
+    /** For settings: numbers and booleans stay text, because a token may look like one. */
+    CONFIGURATION(FlowType.DEFINITION_BYTES, SIZE_RULE),
 
     /** Only the parts of such a file that a definition refers to are stored. */
     SCHEMA_FILE(4 << 20, "a schema file may be at most 4 MiB, also with its aliases expanded");
@@ -75,6 +80,7 @@ public final class YamlReader {
             .build();
     this.events = new Parse(settings).parseString(text).iterator();
     this.rules = rules;
+    this.isJson = text.strip().startsWith("{");
   }
 
   public static Element read(byte[] bytes, Rules rules) {
@@ -97,14 +103,23 @@ public final class YamlReader {
               .orElse("");
       int line = e.getProblemMark().map(YamlReader::line).orElse(reader.line);
       throw new InvalidFlowType(
-          line, "syntax error: " + e.getProblem() + start + YamlText.hint(text, line));
+          line,
+          "syntax error: " + reader.problem(e.getProblem()) + start + YamlText.hint(text, line));
     } catch (ReaderException e) {
       throw new InvalidFlowType(
           YamlText.lineOf(text, e.getCodePoint()),
           "the character U+%04X is not allowed".formatted(e.getCodePoint()));
     } catch (YamlEngineException | IllegalArgumentException e) {
-      throw reader.invalid("syntax error: " + e.getMessage());
+      throw reader.invalid("syntax error: " + reader.problem(e.getMessage()));
     }
+  }
+
+  /** The library quotes a tag or an escape sequence, which in settings may be part of a secret. */
+  private String problem(@Nullable String message) {
+    var text = String.valueOf(message);
+    return rules == Rules.CONFIGURATION
+        ? text.replaceFirst("(?s)(?<=tag handle|but found:|input string:) .*", " …")
+        : text;
   }
 
   /** Templates leave empty documents before and after the real one. */
@@ -133,7 +148,7 @@ public final class YamlReader {
     }
     var value =
         event instanceof ScalarEvent scalar
-            ? YamlScalars.read(scalar, line)
+            ? scalar(scalar)
             : collection((CollectionStartEvent) event, at, depth);
     ((NodeEvent) event)
         .getAnchor()
@@ -142,6 +157,21 @@ public final class YamlReader {
           source.anchored.add(at.toString());
         });
     return value;
+  }
+
+  private JsonNode scalar(ScalarEvent scalar) {
+    if (rules != Rules.CONFIGURATION) {
+      return YamlScalars.read(scalar, line);
+    }
+    var value = YamlScalars.verbatim(scalar, line);
+    return isJson && value.isNull() ? NODES.nullNode() : value;
+  }
+
+  /** In settings, a long word in the wrong place may be a secret. */
+  private String shown(String word) {
+    return rules == Rules.CONFIGURATION && word.matches("(?s)(?=.*[^a-z_-]).{6,}|.{16,}")
+        ? "…"
+        : word;
   }
 
   private JsonNode collection(CollectionStartEvent start, JsonPointer at, int depth) {
@@ -172,7 +202,7 @@ public final class YamlReader {
         continue;
       }
       if (object.has(key.getValue())) {
-        throw invalid("the key \"%s\" is given twice".formatted(key.getValue()));
+        throw invalid("the key \"%s\" is given twice".formatted(shown(key.getValue())));
       }
       var member = at.appendProperty(key.getValue());
       if (member.length() > PATH_CHARACTERS) {
@@ -209,7 +239,7 @@ public final class YamlReader {
     if (value == null) {
       throw invalid(
           "the alias *%s has no complete anchor before it; quote text that starts with *"
-              .formatted(alias.getValue()));
+              .formatted(shown(alias.getValue())));
     }
     if (depth(value) > Limits.PAYLOAD_DEPTH) {
       throw tooDeep();

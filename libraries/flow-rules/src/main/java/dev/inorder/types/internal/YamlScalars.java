@@ -17,11 +17,26 @@ final class YamlScalars {
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
 
+  private static final List<String> TAGS = List.of("str", "int", "float", "bool", "null");
+
   private YamlScalars() {}
+
+  /** The text as it is written, unless YAML takes it for null. */
+  static JsonNode verbatim(ScalarEvent scalar, int line) {
+    var text = scalar.getValue();
+    if (tag(scalar.getTag(), TAGS, line).map("str"::equals).orElse(!scalar.isPlain())) {
+      return NODES.textNode(text);
+    }
+    return switch (text) {
+      case "", "~" -> NODES.nullNode();
+      case "null", "Null", "NULL" -> new NullWord(text);
+      default -> NODES.textNode(text);
+    };
+  }
 
   static JsonNode read(ScalarEvent scalar, int line) {
     var text = scalar.getValue();
-    var tag = tag(scalar.getTag(), List.of("str", "int", "float", "bool", "null"), line);
+    var tag = tag(scalar.getTag(), TAGS, line);
     if (tag.map("str"::equals).orElse(!scalar.isPlain())) {
       return NODES.textNode(text);
     }
