@@ -7,6 +7,7 @@ import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.kit.service.VariableNames;
 import dev.inorder.kit.text.Redaction;
+import dev.inorder.launcher.terminal.CheckedExecution;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
@@ -125,6 +126,7 @@ public final class InorderCommand {
                   redacted(words(wrong), arguments) + Hint.of("; see ./" + asked + " --help")));
       return ExitCode.WRONG_USE.code();
     });
+    commands.setExecutionStrategy(new CheckedExecution());
     commands.setExecutionExceptionHandler((failure, asked, _) -> failed(asked, failure).code());
     return commands;
   }

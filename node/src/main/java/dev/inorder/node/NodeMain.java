@@ -3,6 +3,7 @@ package dev.inorder.node;
 import dev.inorder.kit.service.ServiceProcess;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.StandardOutput;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.nodefile.NodeFile;
 import java.time.InstantSource;
@@ -18,7 +19,7 @@ public final class NodeMain {
   public static void main(String[] arguments) {
     var files = Stream.of(arguments).filter(argument -> !argument.equals(CHECK)).toList();
     if (files.size() < arguments.length) {
-      System.exit(check(files));
+      StandardOutput.exit("node", check(files));
     }
     ServiceProcess.run(
         "node",

@@ -1,6 +1,7 @@
 package dev.inorder.relay;
 
 import dev.inorder.kit.service.ServiceProcess;
+import dev.inorder.kit.service.StandardOutput;
 import java.util.List;
 
 /** {@code java -jar relay-worker.jar}; with arguments it does one thing and ends. */
@@ -10,7 +11,7 @@ public final class RelayMain {
   public static void main(String[] arguments) {
     if (arguments.length > 0) {
       var command = new RelayCommand(System.getenv(), System.out, System.err);
-      System.exit(command.run(List.of(arguments)));
+      StandardOutput.exit("relay-worker", command.run(List.of(arguments)));
     }
     ServiceProcess.run("relay-worker", System.getenv(), RelaySettings::from, RelayService::start);
   }

@@ -11,6 +11,7 @@ import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Redaction;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.nodefile.NodeVariables;
 import java.net.URI;
@@ -241,6 +242,12 @@ public final class Servers {
 
   public boolean namesConsumer() {
     return isNamed(Service.CONSUMER, consumer);
+  }
+
+  /** Whether the failure shows an outage. Nothing need listen at a default address. */
+  public boolean isConsumerOutage(CommandFailed failure) {
+    return failure.exitCode() == ExitCode.UNAVAILABLE
+        && (namesConsumer() || nodeFile().isPresent());
   }
 
   /** False if only the producer is named: the default consumer need not be its own. */

@@ -65,7 +65,8 @@ public @Command(
       ((ObjectNode) answer).set("readers", readers.get());
       output.print(new NetworkText(output.terminal()).ofFlow(readers.get()));
     }
-    addConsumersView(answer, flow, servers, output);
+    // A consumer that is down is often what needs explaining, so it does not fail this command.
+    var _ = addConsumersView(answer, flow, servers, output);
     output.print(answer, List::of);
     return ExitCode.DONE.code();
   }
@@ -75,21 +76,27 @@ public @Command(
     return ExitCode.DONE.code();
   }
 
-  /** Prints what only the consumer knows of a flow, and adds its subscriptions to the response. */
-  static void addConsumersView(JsonNode response, String flow, Servers servers, Output output) {
+  /**
+   * Prints what only the consumer knows of a flow, and adds its subscriptions to the response.
+   *
+   * @return why the consumer could not be asked
+   */
+  static Optional<CommandFailed> addConsumersView(
+      JsonNode response, String flow, Servers servers, Output output) {
     try {
       addOtherSources(flow, servers, output);
       if (servers.ownSource().isEmpty() && servers.independentSources().isPresent()) {
-        return;
+        return Optional.empty();
       }
       // Naming the source makes another producer's consumer refuse, and not show its own flow.
       servers
           .consumer()
           .find(Query.of("/projection/", flow).with("source", servers.producerSource()))
           .ifPresent(projection -> addProjection(response, projection, servers, output));
+      return Optional.empty();
     } catch (CommandFailed e) {
-      // A consumer that is down is often what needs explaining.
       output.warn("subscriptions are not shown: " + e.getMessage());
+      return Optional.of(e);
     }
   }
 

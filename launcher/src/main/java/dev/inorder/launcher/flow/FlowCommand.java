@@ -109,7 +109,9 @@ public @Command(
       output.print(lines(id, found));
     }
     if (servers.knowsConsumer()) {
-      ExplainCommand.addConsumersView(found, id, servers, output);
+      ExplainCommand.addConsumersView(found, id, servers, output)
+          .filter(servers::isConsumerOutage)
+          .ifPresent(output::failLater);
     }
     output.print(found, List::of);
   }

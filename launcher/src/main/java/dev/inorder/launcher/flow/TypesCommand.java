@@ -106,6 +106,7 @@ public @Command(
       return Optional.of(servers.consumer().get(TYPES.with("source", own)));
     } catch (CommandFailed e) {
       output.warn(String.valueOf(e.getMessage()));
+      Optional.of(e).filter(servers::isConsumerOutage).ifPresent(output::failLater);
       return Optional.empty();
     }
   }

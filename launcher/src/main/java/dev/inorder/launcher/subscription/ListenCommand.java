@@ -223,6 +223,7 @@ public final class ListenCommand extends ClientCommand {
         output.warn(
             Hint.of("failed to delete the subscription; run ./inorder subscriptions delete ")
                 + name);
+        output.failLater(e);
       }
     }
   }

@@ -21,6 +21,7 @@ public final class Output {
   private boolean isJson;
 
   private final Terminal terminal = Terminal.ofOutput();
+  private volatile ExitCode exitCode = ExitCode.DONE;
 
   /** Prints the answer as it came, or the lines that people read. */
   public void print(JsonNode answer, Supplier<List<String>> lines) {
@@ -71,6 +72,15 @@ public final class Output {
   /** Says on standard error what is no part of the output. */
   public void warn(String line) {
     command.commandLine().getErr().println(message(line));
+  }
+
+  /** Lets the command go on after a part of it has failed, but not end with exit code 0. */
+  public void failLater(CommandFailed failure) {
+    exitCode = failure.exitCode();
+  }
+
+  ExitCode exitCode() {
+    return exitCode;
   }
 
   /** Whether nobody reads the output any more. */

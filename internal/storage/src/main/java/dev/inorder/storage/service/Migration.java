@@ -4,6 +4,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.service.ServiceProcess;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.StandardOutput;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresDatabase;
@@ -32,7 +33,7 @@ public record Migration(Schema ofFile, Schema ofServer) {
    */
   public void runAndExit(String service, List<String> arguments) {
     ServiceProcess.escapeUncaughtExceptions();
-    System.exit(run(service, arguments));
+    StandardOutput.exit(service, run(service, arguments));
   }
 
   private int run(String service, List<String> arguments) {

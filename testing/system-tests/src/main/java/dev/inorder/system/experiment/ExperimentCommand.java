@@ -1,5 +1,6 @@
 package dev.inorder.system.experiment;
 
+import dev.inorder.kit.service.StandardOutput;
 import dev.inorder.launcher.InorderCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ public final class ExperimentCommand implements Callable<Integer> {
       command.getErr().println("inorder: " + failure.getMessage());
       return FAILED;
     });
-    System.exit(command.execute(arguments));
+    StandardOutput.exit("inorder", command.execute(arguments));
   }
 
   @Override
