@@ -119,23 +119,23 @@ public final class SchemaCommand implements Callable<Integer> {
             .map(key -> PostgresUrl.schemaOfSource(inbox, key))
             .toList();
     var workers = Stream.concat(applications.stream(), file.workerRoles().stream()).distinct();
-    return withScript(
+    return SchemaScript.ofNode(
+        withScript(
             Service.PRODUCER,
             file.outboxSchema(),
             script ->
                 script.createOrUpgrade(
                     List.of(),
                     new Callers(applications, List.of("append", "append_validated")),
-                    new Callers(erasers, List.of("erase"))))
-        + "\n"
-        + withScript(
+                    new Callers(erasers, List.of("erase")))),
+        withScript(
             Service.CONSUMER,
             inbox,
             script ->
                 script.createOrUpgrade(
                     upstreams,
                     new Callers(workers.toList(), List.of("take", "fail")),
-                    new Callers(applications, List.of("subscribe"))));
+                    new Callers(applications, List.of("subscribe")))));
   }
 
   private String serviceScript(String given) {
@@ -176,7 +176,7 @@ public final class SchemaCommand implements Callable<Integer> {
   }
 
   /** The launcher does not link the services, but reads their jars. */
-  private String withScript(Service service, String target, Function<SchemaScript, String> print) {
+  private <T> T withScript(Service service, String target, Function<SchemaScript, T> print) {
     var jar = service.jar(InorderCommand.home());
     var schemaClass =
         service == Service.PRODUCER

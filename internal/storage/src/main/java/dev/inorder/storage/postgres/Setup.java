@@ -6,12 +6,12 @@ import dev.inorder.storage.Schema;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
 import dev.inorder.storage.postgres.schema.Ddl;
+import dev.inorder.storage.postgres.schema.MigrationLocks;
 import dev.inorder.storage.postgres.schema.Requirements;
 import dev.inorder.storage.postgres.schema.Sequences;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -28,7 +28,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout', 'enable_seqscan')\
       """;
 
-  /** Only a migration waits without limit, because others wait behind the lock that this holds. */
+  /** Other instances wait behind the lock that this holds, and calls behind those of an upgrade. */
   private static final String LIMIT_LOCK_WAITS = "SET LOCAL lock_timeout = '5s'";
 
   private static final String MAY_USE_SCHEMA =
@@ -40,8 +40,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       AND pg_has_role(relowner, 'USAGE') AND has_schema_privilege(relnamespace, 'CREATE')\
       """;
 
-  /** PostgreSQL reports a deadlock after a second; the other instance gives up after five. */
-  private static final int DEADLOCK_ATTEMPTS = 30;
+  private static final int UPGRADE_ATTEMPTS = 30;
 
   /**
    * A database that has its tables.
@@ -81,7 +80,13 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
         create(tx, home, filledFrom, now);
       }
       var found = Identity.read(tx);
-      migrate(tx, found, home);
+      if (needsUpgrade(tx, found, home)) {
+        events.accept(
+            new DatabaseEvent.Migrating(PostgresUrl.name(url), found.version(), schema.version()));
+        upgrade(tx, connection, found.version());
+      } else {
+        migrate(tx, found.version());
+      }
       requireFilling(found, filledFrom);
       Requirements.requireTables(tx, schema);
       tx.runScript(ddl().pinSearchPaths());
@@ -157,7 +162,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
     return isCopy ? new DatabaseEvent.Restored(name, id) : new DatabaseEvent.Opened(name, id);
   }
 
-  private void migrate(Statements tx, Identity found, SchemaChoice home) {
+  private boolean needsUpgrade(Statements tx, Identity found, SchemaChoice home) {
     if (found.service() != schema.applicationId()) {
       throw new DatabaseUnusable(
           "it belongs to another service; give each service its own database or currentSchema");
@@ -167,38 +172,53 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
           "it was written by a newer version: its schema version is %d, but this version supports up to %d; run the newer version"
               .formatted(found.version(), schema.version()));
     }
-    if (found.version() > 0 && found.version() < schema.version()) {
-      if (!tx.exists(MAY_MIGRATE)) {
-        throw new DatabaseUnusable(
-            "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run the script of inorder schema --from %2$d"
-                .formatted(home.name(), found.version(), schema.version()));
-      }
-      events.accept(
-          new DatabaseEvent.Migrating(PostgresUrl.name(url), found.version(), schema.version()));
+    boolean isOlder = found.version() > 0 && found.version() < schema.version();
+    if (isOlder && !tx.exists(MAY_MIGRATE)) {
+      throw new DatabaseUnusable(
+          "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run the script of inorder schema --from %2$d"
+              .formatted(home.name(), found.version(), schema.version()));
     }
-    for (int version = found.version() + 1; version <= schema.version(); version++) {
-      tx.list(LIFT_LIMITS, _ -> true);
-      runWithRetries(tx, ddl().migration(version));
-    }
+    return isOlder;
   }
 
   /**
-   * An older instance that is still running may lock tables in another order. The savepoint keeps
-   * the work and the locks of earlier scripts, so a retry does not recreate the deadlock from the
-   * start.
+   * A script that changes rows can still meet an older replica that holds one of them. The upgrade
+   * then releases all its locks and starts again.
    */
-  private static void runWithRetries(Statements tx, List<String> scripts) {
-    tx.run("SAVEPOINT script");
+  private void upgrade(Statements tx, Connection connection, int from) throws SQLException {
+    tx.run("SAVEPOINT upgrade");
     for (int attempt = 1; ; attempt++) {
+      lockChangedTables(connection, from);
       try {
-        scripts.forEach(tx::runScript);
+        migrate(tx, from);
         return;
       } catch (SqlFailure e) {
-        if (!SqlState.of(e).isDeadlock() || attempt == DEADLOCK_ATTEMPTS) {
+        var state = SqlState.of(e);
+        if (!(state.isDeadlock() || state.isLocked()) || attempt == UPGRADE_ATTEMPTS) {
           throw e;
         }
-        tx.run("ROLLBACK TO SAVEPOINT script");
+        tx.run("ROLLBACK TO SAVEPOINT upgrade");
+        reportWait("another transaction holds a row that the upgrade changes; it will try again");
       }
+    }
+  }
+
+  /** The wait can be long, so its warnings are reported while the statement runs. */
+  private void lockChangedTables(Connection connection, int from) throws SQLException {
+    var block = MigrationLocks.acquire(MigrationLocks.changedAfter(schema, String.valueOf(from)));
+    try (var statement = connection.createStatement();
+        var _ = new LiveWarnings(statement, this::reportWait)) {
+      statement.execute("DO $$ " + block + " $$");
+    }
+  }
+
+  private void reportWait(String cause) {
+    events.accept(new DatabaseEvent.MigrationWaits(PostgresUrl.name(url), cause));
+  }
+
+  private void migrate(Statements tx, int from) {
+    for (int version = from + 1; version <= schema.version(); version++) {
+      ddl().migration(version).forEach(tx::runScript);
     }
   }
 

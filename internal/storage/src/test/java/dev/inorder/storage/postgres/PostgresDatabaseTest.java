@@ -10,7 +10,6 @@ import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.RowsLocked;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.SqlFailure;
 import java.net.SocketTimeoutException;
@@ -290,34 +289,6 @@ class PostgresDatabaseTest {
       assertThat(events).containsOnlyOnce(new DatabaseEvent.Migrating(PostgresUrl.name(url), 1, 2));
       assertThatThrownBy(() -> one.read(view -> view.find("SELECT pg_sleep(60)", _ -> true)))
           .hasRootCauseInstanceOf(SocketTimeoutException.class);
-    }
-  }
-
-  @Test
-  @Tag("proof")
-  void migrationSurvivesADeadlockWithAnOlderInstance() {
-    int service = SERVICE + 200;
-    var place = PostgresServer.newPlace();
-    var upgraded =
-        schema(
-            service,
-            "001-note.sql",
-            "002-counter.sql",
-            "003-lock-note.sql",
-            "004-lock-counter.sql");
-    var noteIsLocked =
-        "SELECT 1 FROM pg_locks WHERE relation = to_regclass('note') AND mode = 'AccessExclusiveLock'";
-    try (var older = open(place, schema(service, "001-note.sql", "002-counter.sql"))) {
-      var starting =
-          CompletableFuture.supplyAsync(() -> open(place, upgraded), Thread::startVirtualThread);
-      await().until(() -> older.read(view -> view.find(noteIsLocked, _ -> true)).isPresent());
-
-      assertThatThrownBy(() -> older.write(tx -> tx.change(SET_NUMBER, 1) + tx.change(ADD, "a", 1)))
-          .isInstanceOf(RowsLocked.class);
-      try (var newer = starting.join()) {
-        countUp(older);
-        assertThat(number(newer)).isEqualTo(1);
-      }
     }
   }
 

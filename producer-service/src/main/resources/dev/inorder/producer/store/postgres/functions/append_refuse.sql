@@ -1,5 +1,9 @@
 -- Refuses an append. The SQLSTATE is IN and the status with which the HTTP API refuses the same event.
 CREATE OR REPLACE FUNCTION append_refuse(status integer, message text) RETURNS text LANGUAGE plpgsql AS $$
 BEGIN
+  IF current_setting('transaction_isolation') <> 'read committed' AND current_setting('transaction_read_only') = 'off' THEN
+    -- To a snapshot from before an upgrade, a table that it rewrote looks empty. This makes that a serialization failure.
+    PERFORM FROM identity FOR SHARE;
+  END IF;
   RAISE USING ERRCODE = 'IN' || status, MESSAGE = message;
 END $$;

@@ -1,0 +1,1 @@
+CREATE VIEW total AS SELECT (SELECT count(*) FROM note) AS notes, (SELECT number FROM counter);

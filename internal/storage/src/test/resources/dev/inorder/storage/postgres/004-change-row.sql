@@ -1,0 +1,2 @@
+ALTER TABLE note ADD COLUMN author text;
+UPDATE counter SET number = number + 10;

@@ -1,1 +1,0 @@
-ALTER TABLE counter ADD COLUMN name text;
