@@ -116,21 +116,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>released-api</id>
-            <configuration>
-              <parameter>
-                <!-- japicmp takes a new annotation element for an abstract method, although it has a default. -->
-                <excludes combine.children="append">
-                  <exclude>dev.inorder.spring.InorderHandler#source()</exclude>
-                  <exclude>dev.inorder.spring.InorderHandler#schema()</exclude>
-                  <exclude>dev.inorder.spring.InorderHandler#from()</exclude>
-                </excludes>
-              </parameter>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
