@@ -91,6 +91,7 @@ public final class RecordedSession {
           case "<text>" -> actual.isTextual();
           case "<time>" -> TIME.matcher(actual.asText()).matches();
           case "<number>" -> actual.isIntegralNumber();
+          case "<seconds>" -> actual.isNumber();
           default -> recorded.equals(actual);
         };
     return matches
@@ -102,7 +103,11 @@ public final class RecordedSession {
 
   private static HttpRequest request(JsonNode recorded, URI service) {
     boolean hasBody = recorded.has("body");
-    return HttpRequest.newBuilder(service.resolve(recorded.path("path").asText()))
+    var request = HttpRequest.newBuilder(service.resolve(recorded.path("path").asText()));
+    if (recorded.has("token")) {
+      request.header("Authorization", "Bearer " + recorded.path("token").asText());
+    }
+    return request
         .timeout(Duration.ofSeconds(30))
         .header(
             hasBody ? "Content-Type" : "Accept",

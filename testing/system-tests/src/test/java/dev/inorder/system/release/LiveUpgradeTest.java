@@ -47,7 +47,7 @@ class LiveUpgradeTest {
   @ParameterizedTest
   @EnumSource
   void noCallFailsAndEachEventIsHandledOnce(Upgrader upgrader) throws Exception {
-    var data = SecondRelease.installed(Engine.POSTGRES, folder);
+    var data = Release.SECOND.installed(Engine.POSTGRES, folder);
     var url = data.producer();
     try (var load = new LiveUpgradeLoad(url)) {
       load.awaitProgress();

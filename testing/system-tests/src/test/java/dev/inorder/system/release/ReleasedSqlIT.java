@@ -27,9 +27,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The schema scripts, grants, SQL calls and client jars of 44a1cedc, on the current schema. */
+/** The schema scripts, grants, SQL calls and client jars of releases, on the current schema. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 class ReleasedSqlIT extends StackTest {
   private static final PostgresServer SERVER = PostgresServer.with("fsync=off");
@@ -61,29 +62,38 @@ class ReleasedSqlIT extends StackTest {
   }
 
   /** An upgraded database is also compared with a new one. */
-  static List<Origin> origins() {
-    return TestSize.of(
-        List.of(Origin.values()), List.of(Origin.UPGRADED_BY_SCRIPT, Origin.UPGRADED_BY_SERVICES));
+  static Stream<Arguments> origins() {
+    var origins =
+        TestSize.of(
+            List.of(Origin.values()),
+            List.of(Origin.UPGRADED_BY_SCRIPT, Origin.UPGRADED_BY_SERVICES));
+    return Stream.of(Release.values())
+        .flatMap(release -> origins.stream().map(origin -> Arguments.of(release, origin)));
   }
 
   @ParameterizedTest
   @MethodSource("origins")
-  void releasedApplicationWorksWithOnlyTheReleasedGrants(Origin origin) throws Exception {
-    var database = prepare(origin);
-    start(as(origin == Origin.UPGRADED_BY_SERVICES ? "migrator" : "service", database));
+  void releasedApplicationWorksWithOnlyTheReleasedGrants(Release release, Origin origin)
+      throws Exception {
+    var database = prepare(release, origin);
+    start(release, as(origin == Origin.UPGRADED_BY_SERVICES ? "migrator" : "service", database));
 
     assertThat(describe(database))
         .as("the same objects and rights as in a new database")
-        .containsExactlyInAnyOrderElementsOf(describe(prepare(Origin.NEW)));
+        .containsExactlyInAnyOrderElementsOf(describe(prepare(release, Origin.NEW)));
     callFunctions(as("app", database));
-    addTimeout();
-    runReleasedClient(as("app", database));
+    if (release != Release.SECOND) {
+      callLaterFunctions(as("app", database));
+    }
+    addTimeout(release);
+    runReleasedClient(release, as("app", database));
   }
 
   @Test
   void upgradeKeepsViewsOnTheFunctionsAndGrantOptions() throws Exception {
+    var release = Release.SECOND;
     var url = emptyDatabase();
-    SecondRelease.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
+    release.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
     ReleasedData.execute(
         url,
         """
@@ -93,30 +103,47 @@ class ReleasedSqlIT extends StackTest {
         GRANT EXECUTE ON FUNCTION inbox.take TO app WITH GRANT OPTION
         """);
 
-    ReleasedData.execute(url, script("producer", SecondRelease.FROM));
-    ReleasedData.execute(url, script("consumer", SecondRelease.FROM));
+    ReleasedData.execute(url, script("producer", release.from("producer")));
+    ReleasedData.execute(url, script("consumer", release.from("consumer")));
 
     var app = as("app", url);
-    assertThatThrownBy(() -> SecondRelease.rows(app, "TABLE taken"))
+    assertThatThrownBy(() -> Release.rows(app, "TABLE taken"))
         .hasMessageContaining("subscription 'lines' does not exist");
-    assertThatThrownBy(() -> SecondRelease.rows(app, "TABLE appended"))
+    assertThatThrownBy(() -> Release.rows(app, "TABLE appended"))
         .hasMessageContaining("schema is 0");
     var grants =
         "SELECT has_function_privilege('inbox.take'::regproc, 'EXECUTE WITH GRANT OPTION'), has_function_privilege('public', 'inbox.take'::regproc, 'EXECUTE')";
-    assertThat(SecondRelease.rows(app, grants)).containsExactly("t f");
+    assertThat(Release.rows(app, grants)).containsExactly("t f");
   }
 
-  /** The released library would refuse the key, if it were shown it. */
-  private void addTimeout() throws IOException {
+  @Test
+  void nodeScriptUpgradesTheReleasedOneToWhatItCreatesAnew() throws Exception {
+    var file =
+        Files.writeString(
+            folder.resolve("inorder.yaml"),
+            "{name: billing, database: 'postgres://localhost/billing', upstreams: {library: {url: 8081, from: now}}}");
+    var script = script("--node=" + file, "--app=app", "--eraser=app");
+    var upgraded = emptyDatabase();
+    Release.THIRD.run(upgraded, "schema/node.sql");
+    var created = emptyDatabase();
+
+    ReleasedData.execute(upgraded, script);
+    ReleasedData.execute(created, script);
+
+    assertThat(describe(upgraded)).containsExactlyInAnyOrderElementsOf(describe(created));
+  }
+
+  /** The second release's library would refuse the key, if it were shown it. */
+  private void addTimeout(Release release) throws IOException {
     var timed =
-        Files.readString(SecondRelease.FIXTURES.resolve("flows/order.yaml"))
+        Files.readString(release.file("flows/order.yaml"))
             .replace("{ on: { item_added", "{ after: { 1h: cancelled }, on: { item_added");
     assertThat(producer().put("/flow-types/order", timed).body().path("result").asText())
         .isEqualTo("updated");
   }
 
   private void callFunctions(String app) throws SQLException {
-    assertThat(SecondRelease.rows(app, APPENDS)).containsExactly("1", "2", "3", "4");
+    assertThat(Release.rows(app, APPENDS)).containsExactly("1", "2", "3", "4");
     awaitLag("lines", 4);
     assertThat(columnsOf(app, "SELECT * FROM inbox.take('lines')"))
         .containsExactly(
@@ -137,14 +164,14 @@ class ReleasedSqlIT extends StackTest {
           inbox.fail(subscription => 'lines', flow_id => 's', seq => 1, error => 'no', source => '%s')
         """
             .formatted(source);
-    assertThat(SecondRelease.rows(app, fails)).containsExactly("t f t");
+    assertThat(Release.rows(app, fails)).containsExactly("t f t");
 
     var take =
         """
         SELECT source, flow_id, seq, kind, schema, payload FROM inbox.take(subscription => 'lines', max_events => 2)
         """;
     List<String> taken = new ArrayList<>();
-    await().until(() -> taken.addAll(SecondRelease.rows(app, take)) && taken.size() >= 4);
+    await().until(() -> taken.addAll(Release.rows(app, take)) && taken.size() >= 4);
     assertThat(taken)
         .containsExactly(
             source + " s 1 log.text 1 {\"a\":1.50}",
@@ -153,15 +180,28 @@ class ReleasedSqlIT extends StackTest {
             source + " s 4 log.empty 1 {}");
   }
 
-  private void runReleasedClient(String app) throws Exception {
+  /** The functions that came with the third release. */
+  private void callLaterFunctions(String app) throws SQLException {
+    var subscribe = "SELECT inbox.subscribe('forget', ARRAY['log.@erased'], start => 'now')";
+    assertThat(Release.rows(app, subscribe)).containsExactly("created");
+    var dryRun =
+        "SELECT outbox.erase(flow_id => 's', actor => 'anna', reason => 'asked', dry_run => true)";
+    assertThat(Release.rows(app, dryRun)).containsExactly("5");
+    assertThat(Release.rows(app, "SELECT outbox.erase('s')")).containsExactly("5");
+    awaitLag("forget", 1);
+    assertThat(Release.rows(app, "SELECT flow_id, seq, kind FROM inbox.peek('forget')"))
+        .containsExactly("s 5 log.@erased");
+  }
+
+  private void runReleasedClient(Release release, String app) throws Exception {
     var output = folder.resolve("client.log");
     var process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                releasedClassPath(),
-                SecondRelease.FIXTURES.resolve("ReleasedClient.java").toString(),
+                releasedClassPath(release),
+                Release.SECOND.file("ReleasedClient.java").toString(),
                 app,
                 producer().url().toString(),
                 consumer().url().toString())
@@ -192,8 +232,8 @@ class ReleasedSqlIT extends StackTest {
   }
 
   /** The released jars, and the producer's third-party libraries, which include theirs. */
-  private static String releasedClassPath() throws IOException {
-    try (var released = Files.list(SecondRelease.FIXTURES.resolve("jars"));
+  private static String releasedClassPath(Release release) throws IOException {
+    try (var released = Files.list(release.file("jars"));
         var current = Files.list(HOME.resolve("producer-service/target/lib"))) {
       var thirdParty = current.filter(jar -> !jar.getFileName().toString().contains("SNAPSHOT"));
       return Stream.concat(released, thirdParty)
@@ -203,18 +243,18 @@ class ReleasedSqlIT extends StackTest {
   }
 
   /** Returns the owner's URL. Upgraded databases get the grants before the upgrade. */
-  private static String prepare(Origin origin) throws IOException, SQLException {
+  private static String prepare(Release release, Origin origin) throws IOException, SQLException {
     var url = emptyDatabase();
     if (origin == Origin.NEW) {
       ReleasedData.execute(url, script("producer") + script("consumer"));
-      ReleasedData.execute(url, script("consumer", "--source=" + SecondRelease.SECOND_SOURCE));
+      ReleasedData.execute(url, script("consumer", "--source=" + Release.SECOND_SOURCE));
     } else {
-      SecondRelease.run(url, "schema/producer.sql", "schema/consumer.sql", "schema/source.sql");
+      release.run(url, "schema/producer.sql", "schema/consumer.sql", "schema/source.sql");
     }
-    SecondRelease.run(url, "grants.sql");
+    release.run(url, "grants.sql");
     if (origin == Origin.UPGRADED_BY_SCRIPT) {
-      ReleasedData.execute(url, script("producer", SecondRelease.FROM));
-      ReleasedData.execute(url, script("consumer", SecondRelease.FROM));
+      ReleasedData.execute(url, script("producer", release.from("producer")));
+      ReleasedData.execute(url, script("consumer", release.from("consumer")));
     }
     return url;
   }
@@ -225,9 +265,9 @@ class ReleasedSqlIT extends StackTest {
     return as("migrator", SERVER.url().replace("/postgres?", "/" + name + "?"));
   }
 
-  private void start(String url) {
-    var flows = SecondRelease.FIXTURES.resolve("flows").toAbsolutePath().toString();
-    var data = SecondRelease.in(url);
+  private void start(Release release, String url) {
+    var flows = release.file("flows").toString();
+    var data = Release.in(url);
     stack.start(Service.PRODUCER, Map.of("PRODUCER_DB", data.producer(), "PRODUCER_FLOWS", flows));
     var source = producer().get("/epoch").body().path("source").asText();
     stack.start(
@@ -238,7 +278,7 @@ class ReleasedSqlIT extends StackTest {
             "CONSUMER_FLOWS",
             flows,
             "CONSUMER_SOURCES",
-            source + "," + SecondRelease.SECOND_SOURCE));
+            source + "," + Release.SECOND_SOURCE));
     stack.start(Service.RELAY);
     for (var kinds : Map.of("lines", "log.*", "stock", "order.*").entrySet()) {
       var definition = "{\"kinds\":[\"%s\"]}".formatted(kinds.getValue());
