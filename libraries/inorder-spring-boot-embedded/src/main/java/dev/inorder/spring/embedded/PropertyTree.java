@@ -2,7 +2,6 @@ package dev.inorder.spring.embedded;
 
 import static org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form.ORIGINAL;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,6 +30,10 @@ final class PropertyTree {
   private static final String OF_NODE =
       "(name|database|database_file|schemas|connections|flows|retention|ports|host|tokens|tokens_file|guarded|tls[.](certificate|key)|webhook_hosts|upstreams|subscriptions)([.].*)?";
 
+  /** These are numbers or switches, or are also bound by Spring itself. All others are text. */
+  private static final String AS_PARSED =
+      "(ports|connections|retention|schemas)([.].*)?|subscriptions[.][^.]+[.]webhook[.](concurrency|timeout_ms|rate_limit|temporary)";
+
   private static final List<String> COMPOUND_KEYS =
       List.of(
           "database_file",
@@ -51,7 +54,7 @@ final class PropertyTree {
     var all = new PropertyTree();
     for (var source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource properties) {
-        all.addFallback(of(properties));
+        all.addFallback(of(properties, environment));
       }
     }
     return all.mapping(environment);
@@ -62,7 +65,8 @@ final class PropertyTree {
     return text.replace("${", "$${");
   }
 
-  private static PropertyTree of(IterableConfigurationPropertySource source) {
+  private static PropertyTree of(
+      IterableConfigurationPropertySource source, Environment environment) {
     boolean isOfProcess =
         source.getUnderlyingSource() instanceof PropertySource<?> underlying
             && underlying.getName().startsWith("system");
@@ -80,7 +84,11 @@ final class PropertyTree {
         tree.isList = key.matches("[0-9]{1,9}");
         tree = tree.members.computeIfAbsent(key, absent -> new PropertyTree());
       }
-      tree.value = Optional.of(property.getValue().toString());
+      tree.value =
+          Optional.of(
+              String.join(".", keys).matches(AS_PARSED)
+                  ? property.getValue().toString()
+                  : WrittenText.of(property, environment));
     }
     return root;
   }
@@ -150,14 +158,11 @@ final class PropertyTree {
         .map(text -> typed(key, literal(text.strip())));
   }
 
-  /** Every property is text, but a subscription's definition is typed. */
+  /** Every property is text, but a subscription's definition has lists. */
   private static Object typed(String key, String text) {
     var lower = text.toLowerCase(Locale.ROOT);
     return switch (key) {
       case "kinds", "secrets" -> Stream.of(text.split(",", -1)).map(String::strip).toList();
-      case "concurrency", "timeout_ms", "rate_limit" ->
-          text.matches("[0-9]{1,9}([.][0-9]{1,9})?") ? new BigDecimal(text) : text;
-      case "temporary" -> lower.matches("true|false") ? Boolean.valueOf(text) : text;
       // Spring's YAML reads off as a boolean.
       case "retention" -> lower.equals("false") ? "off" : text;
       default -> text;

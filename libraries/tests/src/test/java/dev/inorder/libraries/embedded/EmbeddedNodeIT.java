@@ -14,6 +14,7 @@ import dev.inorder.spring.InorderHandler;
 import dev.inorder.spring.InorderOutbox;
 import dev.inorder.spring.embedded.EmbeddedNode;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -351,6 +352,26 @@ class EmbeddedNodeIT {
     eventually(() ->
         assertThat(database.handled())
             .containsExactly("A parcel.sent", "A parcel.scanned", "A parcel.delivered"));
+  }
+
+  @Test
+  void tokensThatYamlTakesForNumbersAreUsedAsWritten() throws IOException {
+    var file =
+        Files.writeString(
+            folder.resolve("tokens.yaml"),
+            """
+            secret: 0012345670123456
+            inorder.tokens: { read: [&first 1234567890123456e12, 0x1234567890abcdef, "${secret}"] }
+            """);
+
+    var context = start(database, "--spring.config.additional-location=file:" + file);
+
+    var url = context.getBean(EmbeddedNode.class).producerUrl().resolve("/epoch").toURL();
+    for (var token : List.of("1234567890123456e12", "0x1234567890abcdef", "0012345670123456")) {
+      var request = (HttpURLConnection) url.openConnection();
+      request.setRequestProperty("Authorization", "Bearer " + token);
+      assertThat(request.getResponseCode()).as(token).isEqualTo(200);
+    }
   }
 
   @Test
