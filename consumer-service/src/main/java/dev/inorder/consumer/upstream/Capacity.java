@@ -1,31 +1,40 @@
 package dev.inorder.consumer.upstream;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.BehindFlow;
-import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /** The bytes that are left in a request, and the flows that its report may still list. */
 final class Capacity {
+  private final Feed.Spare spare;
   private int bytes;
   private int flows = FeedLimits.REPORTED_FLOWS;
 
-  Capacity(int bytes) {
+  Capacity(Feed.Spare spare) {
+    this(spare, spare.bytes());
+  }
+
+  private Capacity(Feed.Spare spare, int bytes) {
+    this.spare = spare;
     this.bytes = bytes;
   }
 
   Capacity copy() {
-    return new Capacity(bytes);
+    return new Capacity(spare, bytes);
+  }
+
+  List<FlowId> takeSettled(List<FlowId> settled, int percent) {
+    return take(settled, spare.ofSettled(), percent);
   }
 
   /** Takes the leading items that fit into a percentage of what is left. */
-  <T> List<T> take(List<T> items, Function<T, ObjectNode> json, int percent) {
+  <T> List<T> take(List<T> items, ToIntFunction<T> size, int percent) {
     int kept = bytes - bytes * percent / 100;
     int count = 0;
-    while (count < items.size() && take(FetchJson.bytes(json.apply(items.get(count))), kept)) {
+    while (count < items.size() && take(size.applyAsInt(items.get(count)), kept)) {
       count++;
     }
     return items.subList(0, count);
@@ -34,7 +43,7 @@ final class Capacity {
   /** The same for flows of the report, without their details. */
   List<BehindFlow> takeFlows(List<BehindFlow> behind, int percent) {
     var allowed = behind.subList(0, Math.min(behind.size(), flows * percent / 100));
-    var taken = take(allowed, flow -> BehindFlowJson.reported(flow.withoutDetail()), percent);
+    var taken = take(allowed, flow -> bytesOf(flow.withoutDetail()), percent);
     flows -= taken.size();
     return taken;
   }
@@ -43,10 +52,15 @@ final class Capacity {
   List<BehindFlow> takeDetails(List<BehindFlow> taken) {
     List<BehindFlow> listed = new ArrayList<>();
     for (var flow : taken) {
-      boolean fits = flow.detail().map(text -> take(FetchJson.detailBytes(text), 0)).orElse(true);
+      boolean fits =
+          flow.detail().isEmpty() || take(bytesOf(flow) - bytesOf(flow.withoutDetail()), 0);
       listed.add(fits ? flow : flow.withoutDetail());
     }
     return listed;
+  }
+
+  private int bytesOf(BehindFlow flow) {
+    return spare.ofBehind().applyAsInt(flow);
   }
 
   private boolean take(int size, int kept) {

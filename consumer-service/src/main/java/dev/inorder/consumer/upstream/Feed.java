@@ -1,6 +1,7 @@
 package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.consumer.recovery.OperatorActions;
 import dev.inorder.consumer.upstream.parking.Parked;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /** A producer's feed, as its reader sees it. */
 public interface Feed extends AutoCloseable {
@@ -24,8 +26,16 @@ public interface Feed extends AutoCloseable {
    */
   Optional<Page> fetch(Fetch request) throws InterruptedException;
 
-  /** The bytes that a request may have in addition to these. */
-  int capacity(Fetch bare);
+  /** What a request may carry in addition to this. */
+  Spare capacity(Fetch bare);
+
+  /** A number of bytes, and how many of them each element of a request takes. */
+  record Spare(
+      int bytes,
+      ToIntFunction<OperatorActions.Action> ofAction,
+      ToIntFunction<Parked> ofParked,
+      ToIntFunction<FlowId> ofSettled,
+      ToIntFunction<BehindFlow> ofBehind) {}
 
   /** Ends a fetch that is waiting. */
   @Override

@@ -50,15 +50,15 @@ final class FetchJson {
     return body;
   }
 
-  static ObjectNode flow(FlowId flow) {
+  private static ObjectNode flow(FlowId flow) {
     return ConsumerJson.object().put("flow_id", flow.value());
   }
 
-  static ObjectNode bySeq(Parked parked) {
+  private static ObjectNode bySeq(Parked parked) {
     return flow(parked.flow()).put("after_seq", parked.seq() - 1);
   }
 
-  static ObjectNode decision(OperatorActions.Action action) {
+  private static ObjectNode decision(OperatorActions.Action action) {
     var target = action.target().orElseThrow();
     return flow(action.flow().orElseThrow())
         .put("act", action.what().word())
@@ -73,8 +73,13 @@ final class FetchJson {
     return object.toString().getBytes(UTF_8).length + 1;
   }
 
-  static int detailBytes(String detail) {
-    return bytes(ConsumerJson.object().put("detail", detail));
+  static Feed.Spare spare(int bytes) {
+    return new Feed.Spare(
+        bytes,
+        action -> bytes(decision(action)),
+        parked -> bytes(bySeq(parked)),
+        id -> bytes(flow(id)),
+        behind -> bytes(BehindFlowJson.reported(behind)));
   }
 
   private static ObjectNode part(Feed.Part part) {

@@ -52,8 +52,9 @@ public final class HttpFeed implements Feed {
   }
 
   @Override
-  public int capacity(Fetch bare) {
-    return sizes.capacity(FetchJson.bytes(FetchJson.write(caller, bare)), System.nanoTime());
+  public Spare capacity(Fetch bare) {
+    return FetchJson.spare(
+        sizes.capacity(FetchJson.bytes(FetchJson.write(caller, bare)), System.nanoTime()));
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -65,16 +65,17 @@ final class Reporter {
       UpstreamInbox.State state,
       List<Parked> due,
       Collection<String> definitions,
-      ToIntFunction<Feed.Fetch> spare) {
+      Function<Feed.Fetch, Feed.Spare> beyond) {
     var none = new Feed.Report(List.of(), false, state.report().stalledFlows(), Optional.empty());
     var bare = new Feed.Fetch(state.with(List.of()), none, List.of(), definitions, Duration.ZERO);
-    var capacity = new Capacity(spare.applyAsInt(bare));
-    var actions = capacity.take(state.actions(), FetchJson::decision, 100);
+    var spare = beyond.apply(bare);
+    var capacity = new Capacity(spare);
+    var actions = capacity.take(state.actions(), spare.ofAction(), 100);
     var flows =
         due.subList(
             0,
             Math.clamp(
-                capacity.take(due, FetchJson::bySeq, 50).size(),
+                capacity.take(due, spare.ofParked(), 50).size(),
                 Math.min(1, due.size()),
                 due.size()));
     var report =
@@ -154,8 +155,7 @@ final class Reporter {
         capacity.takeFlows(
             named(found, watched.stream().filter(flow -> !fetched.contains(flow))), percent / 2));
     var idle = scope().named().stream().filter(flow -> !found.named().containsKey(flow));
-    var settled =
-        capacity.take(idle.limit(FeedLimits.REPORTED_FLOWS).toList(), FetchJson::flow, percent / 2);
+    var settled = capacity.takeSettled(idle.limit(FeedLimits.REPORTED_FLOWS).toList(), percent / 2);
     var range =
         found.behind().stream()
             .filter(flow -> !listed.contains(flow))

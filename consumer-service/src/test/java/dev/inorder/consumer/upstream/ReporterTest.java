@@ -37,7 +37,11 @@ class ReporterTest {
 
     var request =
         new Reporter()
-            .request(state, List.of(), List.of(), bare -> FeedLimits.REQUEST_BYTES - bytes(bare));
+            .request(
+                state,
+                List.of(),
+                List.of(),
+                bare -> FetchJson.spare(FeedLimits.REQUEST_BYTES - bytes(bare)));
 
     assertThat(bytes(request)).isLessThanOrEqualTo(256 * 1024);
     assertThat(request.report().isComplete()).isTrue();
