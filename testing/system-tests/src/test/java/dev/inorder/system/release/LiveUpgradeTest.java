@@ -1,6 +1,7 @@
 package dev.inorder.system.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
@@ -19,12 +20,13 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upgrades each release's PostgreSQL database while an application appends and takes. */
@@ -36,6 +38,9 @@ class LiveUpgradeTest {
       AND mode NOT IN ('AccessShareLock', 'RowShareLock', 'RowExclusiveLock')\
       """;
 
+  private static final String WAITING_UPGRADE =
+      "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep' AND query LIKE '%DO $%'";
+
   @TempDir Path folder;
 
   enum Upgrader {
@@ -44,28 +49,47 @@ class LiveUpgradeTest {
     SCRIPT_OF_A_NODE
   }
 
+  static Stream<Arguments> upgrades() {
+    return Stream.of(Release.values())
+        .flatMap(release -> Stream.of(Upgrader.values()).map(how -> Arguments.of(release, how)));
+  }
+
   @ParameterizedTest
-  @EnumSource
-  void noCallFailsAndEachEventIsHandledOnce(Upgrader upgrader) throws Exception {
-    var data = Release.SECOND.installed(Engine.POSTGRES, folder);
+  @MethodSource("upgrades")
+  void noCallFailsAndEachEventIsHandledOnce(Release release, Upgrader upgrader) throws Exception {
+    var data = release.installed(Engine.POSTGRES, folder);
     var url = data.producer();
-    try (var load = new LiveUpgradeLoad(url)) {
+    try (var load = new LiveUpgradeLoad(url);
+        var slowQuery = DriverManager.getConnection(url)) {
+      slowQuery.setAutoCommit(false);
+      Jdbc.run(slowQuery, "SELECT count(*) FROM outbox.flow, inbox.inbox");
       load.awaitProgress();
-      for (var script : scripts(upgrader, url)) {
-        ReleasedData.execute(url, script);
-        load.awaitProgress();
-      }
-      try (var consumer =
-              Served.consumer(
-                  folder,
-                  100_000,
-                  Map.of("CONSUMER_DB", data.consumer(), "CONSUMER_APPLY", "auto"));
-          var producer = Served.producer(folder, 100_000, data.settings());
-          var _ = Served.relay(producer.port(), consumer.port())) {
+
+      var upgrade = new FutureTask<>(() -> upgradeAndStart(upgrader, data));
+      Thread.startVirtualThread(upgrade);
+      await().until(() -> upgrade.isDone() || !Release.rows(url, WAITING_UPGRADE).isEmpty());
+      load.awaitProgress();
+      slowQuery.commit();
+
+      var services = upgrade.get();
+      try {
         load.awaitProgress();
         load.assertEachEventIsHandledOnceAndInOrder();
+      } finally {
+        services.forEach(Served::close);
       }
     }
+  }
+
+  private List<Served> upgradeAndStart(Upgrader upgrader, ReleasedData data) throws SQLException {
+    for (var script : scripts(upgrader, data.producer())) {
+      ReleasedData.execute(data.producer(), script);
+    }
+    var consumer =
+        Served.consumer(
+            folder, 100_000, Map.of("CONSUMER_DB", data.consumer(), "CONSUMER_APPLY", "auto"));
+    var producer = Served.producer(folder, 100_000, data.settings());
+    return List.of(Served.relay(producer.port(), consumer.port()), producer, consumer);
   }
 
   static Stream<Named<Schema>> schemas() {
@@ -128,9 +152,7 @@ class LiveUpgradeTest {
   }
 
   private static int version(String url, String schema) throws SQLException {
-    try (var connection = DriverManager.getConnection(url)) {
-      return Integer.parseInt(
-          Jdbc.run(connection, "SELECT version FROM %s.identity".formatted(schema)).getFirst());
-    }
+    return Integer.parseInt(
+        Release.rows(url, "SELECT version FROM %s.identity".formatted(schema)).getFirst());
   }
 }
