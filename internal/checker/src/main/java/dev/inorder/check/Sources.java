@@ -9,7 +9,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.service.Storage;
-import dev.inorder.storage.sqlite.Links;
+import dev.inorder.storage.sqlite.files.Links;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.service.Storage;
-import dev.inorder.storage.sqlite.Links;
+import dev.inorder.storage.sqlite.files.Links;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

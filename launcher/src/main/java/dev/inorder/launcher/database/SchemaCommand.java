@@ -95,9 +95,6 @@ public final class SchemaCommand implements Callable<Integer> {
     erasers.forEach(role -> requireRole("--eraser", role));
     var out = command.commandLine().getOut();
     out.print(word.map(this::serviceScript).orElseGet(this::nodeScript));
-    if (out.checkError() || System.out.checkError()) {
-      throw new CommandFailed(ExitCode.BROKEN, "failed to write the script");
-    }
     return ExitCode.DONE.code();
   }
 

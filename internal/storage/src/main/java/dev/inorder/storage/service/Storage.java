@@ -6,7 +6,7 @@ import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
-import dev.inorder.storage.sqlite.Links;
+import dev.inorder.storage.sqlite.files.Links;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

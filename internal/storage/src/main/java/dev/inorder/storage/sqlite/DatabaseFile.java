@@ -5,6 +5,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Statements;
+import dev.inorder.storage.sqlite.files.LeftLog;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

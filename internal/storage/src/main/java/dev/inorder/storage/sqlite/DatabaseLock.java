@@ -3,6 +3,7 @@ package dev.inorder.storage.sqlite;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.sqlite.files.FileOwner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

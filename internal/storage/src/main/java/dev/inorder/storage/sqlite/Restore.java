@@ -4,6 +4,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.sqlite.files.FileOwner;
+import dev.inorder.storage.sqlite.files.Links;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

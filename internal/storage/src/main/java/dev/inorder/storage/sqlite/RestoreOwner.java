@@ -1,5 +1,7 @@
 package dev.inorder.storage.sqlite;
 
+import dev.inorder.storage.sqlite.files.FileOwner;
+import dev.inorder.storage.sqlite.files.Links;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

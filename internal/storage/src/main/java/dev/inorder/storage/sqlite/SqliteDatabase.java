@@ -8,6 +8,8 @@ import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.sqlite.files.Links;
+import dev.inorder.storage.sqlite.files.NativeLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Schema;
+import dev.inorder.storage.sqlite.files.FileOwner;
+import dev.inorder.storage.sqlite.files.Links;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.inorder.storage.sqlite;
+package dev.inorder.storage.sqlite.files;
 
 import dev.inorder.kit.database.DatabaseUnusable;
 import java.nio.file.Files;

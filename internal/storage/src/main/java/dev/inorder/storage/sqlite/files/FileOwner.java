@@ -1,4 +1,4 @@
-package dev.inorder.storage.sqlite;
+package dev.inorder.storage.sqlite.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -43,16 +43,16 @@ public record FileOwner(int user, int group, int mode) {
         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
   }
 
-  boolean isRoot() {
+  public boolean isRoot() {
     return user == ROOT;
   }
 
-  boolean isGroupWritable() {
+  public boolean isGroupWritable() {
     return (mode & GROUP_WRITES) == GROUP_WRITES;
   }
 
   /** For a file in a folder of this owner. Under root's folder, a service relies on the group. */
-  FileOwner ofNewFile() {
+  public FileOwner ofNewFile() {
     boolean isShared = isRoot() && isGroupWritable();
     return new FileOwner(user, group, isShared ? OWNER_WRITES | GROUP_WRITES : OWNER_WRITES);
   }
@@ -62,7 +62,7 @@ public record FileOwner(int user, int group, int mode) {
    *
    * @return whether the owner can now read and write it
    */
-  boolean tryToOwn(Path file) throws IOException {
+  public boolean tryToOwn(Path file) throws IOException {
     int wanted = mode | OWNER_WRITES;
     // A folder can be searched by whoever can read it.
     if (!Files.isSymbolicLink(file)) {
@@ -75,14 +75,14 @@ public record FileOwner(int user, int group, int mode) {
   }
 
   /** Whether this owner can read and write a file of another. */
-  boolean canOpen(FileOwner other) {
+  public boolean canOpen(FileOwner other) {
     return isRoot()
         || other.user == user
         || (other.group == group && other.isGroupWritable())
         || (other.mode & ALL_WRITE) == ALL_WRITE;
   }
 
-  DatabaseUnusable mustOwn(Path file) {
+  public DatabaseUnusable mustOwn(Path file) {
     return new DatabaseUnusable(
         "%s must belong to user %d, or the service cannot open it; run this command as that user or as root"
             .formatted(file, user));
@@ -93,7 +93,7 @@ public record FileOwner(int user, int group, int mode) {
    *
    * @throws DatabaseUnusable if the owner could not use it; the file is then deleted
    */
-  void own(Path file) throws IOException {
+  public void own(Path file) throws IOException {
     if (!tryToOwn(file)) {
       Files.delete(file);
       throw mustOwn(file);

@@ -1,4 +1,4 @@
-package dev.inorder.storage.sqlite;
+package dev.inorder.storage.sqlite.files;
 
 import dev.inorder.kit.database.DatabaseUnusable;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
  *
  * <p>The layouts are those of <a href="https://sqlite.org/walformat.html">WAL-mode File Format</a>.
  */
-record LeftLog(Path file, Index index) {
+public record LeftLog(Path file, Index index) {
   private static final int HEADER = 32;
   private static final int CHECKSUM = 24;
   private static final int PAGE_HEADER = 24;
@@ -27,7 +27,7 @@ record LeftLog(Path file, Index index) {
    *
    * @throws DatabaseUnusable if some of it is missing or damaged
    */
-  static void requireWhole(Path database) {
+  public static void requireWhole(Path database) {
     var indexFile = Path.of(database + "-shm");
     try {
       var log = new LeftLog(Path.of(database + "-wal"), Index.read(indexFile));

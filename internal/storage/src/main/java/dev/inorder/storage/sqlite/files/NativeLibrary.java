@@ -1,4 +1,4 @@
-package dev.inorder.storage.sqlite;
+package dev.inorder.storage.sqlite.files;
 
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -10,13 +10,13 @@ import org.sqlite.util.OSInfo;
  * that the driver unpacks it into the temporary folder at every start, which fails where nothing
  * may be executed from there, and leaves the copy behind when the process is killed.
  */
-final class NativeLibrary {
+public final class NativeLibrary {
   private static final Path FOLDER =
       beside().resolve("org/sqlite/native").resolve(system()).resolve(OSInfo.getArchName());
 
   private NativeLibrary() {}
 
-  static void locate() {
+  public static void locate() {
     if (Files.isDirectory(FOLDER)) {
       System.setProperty("org.sqlite.lib.path", FOLDER.toString());
     }
