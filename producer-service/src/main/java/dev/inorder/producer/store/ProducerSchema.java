@@ -80,6 +80,7 @@ public final class ProducerSchema {
               "append_refuse_step",
               "append_refuse_conflict",
               "append_schema",
+              "append_sequence",
               "append_position",
               "append_validated",
               "append_text",

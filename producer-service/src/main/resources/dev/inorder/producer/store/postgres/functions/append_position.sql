@@ -2,7 +2,7 @@
 -- does not promise once an administrator has cached it or set it back.
 CREATE OR REPLACE FUNCTION append_position() RETURNS bigint LANGUAGE plpgsql SET enable_seqscan = off AS $$
 DECLARE
-  counter constant pg_catalog.regclass := pg_get_serial_sequence('outbox_log', 'position');
+  counter constant pg_catalog.regclass := append_sequence();
   bound bigint;
   taken bigint;
   cached bigint;

@@ -26,14 +26,17 @@ DECLARE
   recorded pg_catalog.record;
   seen_seq bigint;
   seq bigint;
+  last_position bigint;
   new_position bigint;
   flow pg_catalog.record;
 BEGIN
   SELECT coalesce(own.untimed_digest, own.digest), own.rules,
     EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C"),
     (SELECT restored_at IS NULL AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid))
-      FROM epoch ORDER BY number DESC LIMIT 1)
-  INTO stored_digest, rules, is_used, may_commit FROM flow_type AS own WHERE type = type_name;
+      FROM epoch ORDER BY number DESC LIMIT 1),
+    CASE WHEN current_setting('transaction_isolation') <> 'serializable' THEN greatest(pg_sequence_last_value(append_sequence()),
+      (SELECT own.position FROM outbox_log AS own ORDER BY own.position DESC LIMIT 1)) END
+  INTO stored_digest, rules, is_used, may_commit, last_position FROM flow_type AS own WHERE type = type_name;
   IF (is_used AND schema = 1 AND expected_seq IS NULL AND event_id IS NULL AND traceparent IS NULL
     AND payload IS NOT NULL AND octet_length(flow_id) <= 255 AND flow_id COLLATE "C" ~ '^[0-9A-Za-z][ -~]*$') IS NOT TRUE
   THEN
@@ -98,16 +101,20 @@ BEGIN
     WHERE own.type = type_name AND own.seq = coalesce(expected_seq, seen_seq, own.seq)
       AND append_next_state(rules, own.state, event_name) IS NOT NULL
     RETURNING own.seq, own.history INTO seq, history;
+    -- The common case of append_position, without its cost. That function handles a tuned sequence and SERIALIZABLE.
+    new_position := CASE WHEN FOUND AND last_position IS NOT NULL THEN nextval(append_sequence()) END;
+    IF FOUND AND (new_position > last_position) IS NOT TRUE THEN
+      new_position := append_position();
+    END IF;
     IF FOUND AND event_id IS NULL THEN
       -- A generated ID cannot conflict, and checking for that costs a second search of the index.
       INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, traceparent, committed_at, history)
-      VALUES (append_position(), id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
-      RETURNING own.position INTO new_position;
+      VALUES (new_position, id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history);
       EXIT;
     ELSIF FOUND THEN
       INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, traceparent, committed_at, history)
-      VALUES (append_position(), id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
-      ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING RETURNING own.position INTO new_position;
+      VALUES (new_position, id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
+      ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING;
       EXIT WHEN FOUND;
     END IF;
 
