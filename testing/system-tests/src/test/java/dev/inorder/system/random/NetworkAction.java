@@ -25,6 +25,8 @@ enum NetworkAction {
           .until(network.anyOf(network.edges).link().hang(network.random))),
   HOLD_TRANSACTIONS(NetworkAction::holdTransactions),
   CUT_LISTENERS(NetworkAction::cutListeners),
+  TUNE_SEQUENCE(NetworkAction::tuneSequence),
+  STEP_CLOCK_BACK(NetworkAction::stepClockBack),
   CHANGE_TYPE(NetworkAction::changeType),
   RESTORE_PRODUCER(NetworkAction::restoreProducer),
   RESTORE_SAGA_NODE(NetworkAction::restoreSagaNode),
@@ -80,6 +82,26 @@ enum NetworkAction {
     var cut =
         "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE query LIKE 'LISTEN%'";
     network.await("a node listens").until(() -> !network.server.query(cut).equals("0"));
+  }
+
+  /** Events must arrive while the outbox's sequence is cached, and after it was set back. */
+  private static void tuneSequence(Network network) throws SQLException {
+    for (var change : List.of("CACHE 20", "CACHE 1 RESTART")) {
+      network.orders.database().run("ALTER SEQUENCE outbox.outbox_position_seq " + change);
+      network.awaitTraffic();
+    }
+  }
+
+  /** A dead replica's lease looks as it does after the database's clock went back an hour. */
+  private static void stepClockBack(Network network) throws SQLException {
+    var edge = network.upstreamsOf(network.orders).getFirst();
+    network
+        .orders
+        .database()
+        .run(
+            "UPDATE inbox_%s.upstream SET lease_owner = 'dead', lease_until = lease_until + 3600000"
+                .formatted(edge.producer().name));
+    network.awaitTraffic();
   }
 
   private static void changeType(Network network) {
