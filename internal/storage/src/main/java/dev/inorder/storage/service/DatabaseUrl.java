@@ -4,7 +4,6 @@ import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.storage.postgres.DriverUrls;
 import dev.inorder.storage.postgres.PostgresUrl;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +66,7 @@ final class DatabaseUrl {
     var parameters = new UrlParameters(setting, form, environment).translate(given, service);
     var tls = new UrlTls(setting, parameters);
     if (form == Form.LIBPQ) {
-      tls.addLibpqDefaults(
-          Path.of(environment.getOrDefault("HOME", System.getProperty("user.home"))));
+      tls.addLibpqDefaults(environment);
     }
     var result = PostgresUrl.withParameters(url, parameters);
     var target =

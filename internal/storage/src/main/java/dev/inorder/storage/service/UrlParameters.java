@@ -92,8 +92,8 @@ final class UrlParameters {
   private static final List<String> WITH_VARIABLES =
       List.of(
           ("password options application_name connect_timeout target_session_attrs channel_binding"
-                  + " require_auth gssencmode krbsrvname sslmode requiressl sslnegotiation sslcert"
-                  + " sslkey sslcertmode sslrootcert sslcrl sslcrldir sslsni"
+                  + " require_auth gssencmode krbsrvname sslmode requiressl sslrootcert sslcert"
+                  + " sslkey sslcertmode sslnegotiation sslcrl sslcrldir sslsni"
                   + " ssl_min_protocol_version ssl_max_protocol_version")
               .split(" "));
 
@@ -133,6 +133,9 @@ final class UrlParameters {
     given.forEach((name, value) -> {
       if (form == DatabaseUrl.Form.LIBPQ && name.matches("schema|search_path")) {
         result.put("currentSchema", value);
+      } else if (name.equals("ssl") && value.matches(CHOICES.getOrDefault("sslmode", ""))) {
+        // This is how asyncpg spells sslmode.
+        result.putIfAbsent("sslmode", value);
       } else if (KNOWN.contains(name)) {
         add(name, value, "the parameter " + name, result);
       } else {
@@ -166,11 +169,41 @@ final class UrlParameters {
     if (value.isEmpty() || result.containsKey(target) || service.containsKey(target)) {
       return;
     }
-    if (name.equals("options") && value.matches("(?is).*(search[_-]path|role).*")) {
+    var subject = "%s from the variable %s".formatted(name, variable);
+    if (isOverruled(name, value, into)) {
+      setting.warn("does not use the variable %s, which does not fit it".formatted(variable));
+    } else if (name.equals("options") && value.matches("(?is).*(search[_-]path|role).*")) {
       throw refused(
           "would get another schema or role from the variable PGOPTIONS; unset it, or add options to the URL");
+    } else {
+      add(name, value, subject, into);
     }
-    add(name, value, "%s from the variable %s".formatted(name, variable), into);
+  }
+
+  /** A variable neither weakens nor stops a URL that names its own schema, user or TLS mode. */
+  private boolean isOverruled(String name, String value, Map<String, String> defaults) {
+    if (name.equals("options")) {
+      return value.matches("(?is).*search[_-]path.*")
+          ? result.containsKey("currentSchema")
+          : value.matches("(?is).*role.*") && result.containsKey("user");
+    }
+    if (!name.contains("ssl") || !new UrlTls(setting, result).namesMode()) {
+      return false;
+    }
+    if (name.matches("sslmode|requiressl")) {
+      return !value.equals("verify-full");
+    }
+    try {
+      var trial = new LinkedHashMap<>(defaults);
+      add(name, value, name, trial);
+      trial.putAll(result);
+      var tls = new UrlTls(setting, trial);
+      tls.addLibpqDefaults(environment);
+      tls.check();
+      return false;
+    } catch (SettingsInvalid _) {
+      return true;
+    }
   }
 
   private void add(String name, String value, String subject, Map<String, String> into) {
@@ -192,7 +225,7 @@ final class UrlParameters {
       }
       case "passfile" -> {
         if (!value.equals(environment.get("PGPASSFILE"))) {
-          throw refused("cannot use passfile; name the file in the variable PGPASSFILE instead");
+          setting.warn("does not use passfile; name the file in the variable PGPASSFILE instead");
         }
       }
       default -> {
@@ -227,7 +260,7 @@ final class UrlParameters {
             refused("has %s, which must be %s".formatted(subject, choices.replace("|", " or "))));
   }
 
-  /** A JDBC URL may be shared with an application whose pool or plugins have other parameters. */
+  /** A URL may be shared with an application whose pool or plugins have other parameters. */
   private void checkUnknown(String name, Map<String, String> given) {
     var meant =
         name.matches("schema|search_path")
@@ -243,15 +276,8 @@ final class UrlParameters {
         meant.filter(word -> word.matches(CRITICAL)).isPresent()
             || name.matches("(?is)(ssl|tls).*");
     boolean hasPlugin = PLUGINS.stream().anyMatch(given::containsKey);
-    if (hasPlugin
-        ? isCritical && meant.isPresent()
-        : isCritical || form == DatabaseUrl.Form.LIBPQ) {
-      var caution =
-          meant
-              .filter(word -> word.matches("currentSchema|options|user"))
-              .map(
-                  _ -> " If the service has already run with this URL, remove it to keep its data");
-      throw refused(problem + advice.orElse("; remove it") + caution.orElse(""));
+    if (isCritical && (!hasPlugin || meant.isPresent())) {
+      throw refused(problem + advice.orElse("; remove it"));
     }
     setting.warn(problem + ", which the PostgreSQL driver ignores" + advice.orElse(""));
   }

@@ -40,7 +40,12 @@ record UrlTarget(Setting setting, Map<String, String> actual) {
       }
       setting.warn("does not use the variable PGSERVICE; add service=NAME to the URL instead");
     }
-    check("host", environment.getOrDefault("PGHOSTADDR", ""), "the variable PGHOSTADDR");
+    var address = environment.getOrDefault("PGHOSTADDR", "");
+    if (omitted.contains("host")) {
+      check("host", address, "the variable PGHOSTADDR");
+    } else if (!address.isEmpty()) {
+      setting.warn("does not use the variable PGHOSTADDR, because it names its own host");
+    }
     for (var part : omitted) {
       var entry = service.get(part.equals("user") ? part : "PG" + part.toUpperCase(Locale.ROOT));
       var variable = Objects.requireNonNull(VARIABLES.get(part));

@@ -21,8 +21,15 @@ record UrlTls(Setting setting, Map<String, String> parameters) {
   private static final String MODE = "sslmode";
 
   /** Applies what libpq assumes and the driver does not. */
-  void addLibpqDefaults(Path home) {
-    if (!has(ROOT) && !hasOtherFactory()) {
+  void addLibpqDefaults(Map<String, String> environment) {
+    var driverHome = System.getProperty("user.home");
+    var home = Path.of(environment.getOrDefault("HOME", driverHome));
+    // Where the driver verifies the server by itself, its own file comes first.
+    if (!has(ROOT) && !hasOtherFactory() && mode().startsWith("verify")) {
+      addIfExists(ROOT, Path.of(driverHome, ".postgresql/root.crt"));
+    }
+    // That file may be for another server, and libpq then still connects unless TLS is required.
+    if (!has(ROOT) && !hasOtherFactory() && (isEncrypted() || isSslTrue())) {
       addIfExists(ROOT, home.resolve(".postgresql/root.crt"));
     }
     if (has(ROOT) && !has("sslcrl") && !has("sslcrldir") && !hasOtherFactory()) {
@@ -32,6 +39,11 @@ record UrlTls(Setting setting, Map<String, String> parameters) {
     if (isSslTrue() && (has(MODE) ? !isEncrypted() : !has(ROOT) && !hasOtherFactory())) {
       parameters.put(MODE, "require");
     }
+  }
+
+  /** Whether the parameters say or imply how the connection is protected. */
+  boolean namesMode() {
+    return has(MODE) || isSslTrue() || is(ROOT, TlsSockets.SYSTEM);
   }
 
   private void addIfExists(String name, Path file) {

@@ -36,7 +36,11 @@ class DatabaseUrlTest {
           dbname=other                          | !names another database
           Host=other                            | !did you mean host?
           user=u&password=p                     | ?user=u&password=p
-          passfile=/madeup                      | !PGPASSFILE
+          passfile=/madeup                      | ``
+          pgbouncer=true&connection_limit=1&pool_timeout=9 | ?pgbouncer=true&connection_limit=1&pool_timeout=9
+          pool=5&socket_timeout=5&currentschema=s | ?pool=5&socket_timeout=5&currentschema=s
+          ssl=require                           | ?sslmode=require
+          sslmode=verify-ca&ssl=require         | ?sslmode=verify-ca
           service=madeup                        | !names a service that is not in
           require_auth=md5                      | ?requireAuth=md5
           channel_binding=require               | ?channelBinding=require
@@ -107,10 +111,17 @@ class DatabaseUrlTest {
       quoteCharacter = '`',
       textBlock =
           """
-          postgres://h/o?pgbouncer=true      |                       | !unknown parameter named pgbouncer
-          jdbc:postgresql://h/o?pgbouncer=1  |                       | ?pgbouncer=1
-          postgres://h/o?shema=s             |                       | !unknown parameter named shema
-          postgres://h/o?currentschema=s     |                       | !remove it to keep its data
+          postgres://h/o?schema=s&pgbouncer=true |                   | ?currentSchema=s&pgbouncer=true
+          postgres://h/o?ssl=true&sslrootcert=pom.xml | PGSSLMODE=require | ?ssl=true&sslrootcert=pom.xml
+          postgres://h/o?ssl=true&sslrootcert=pom.xml | PGREQUIRESSL=1 | ?ssl=true&sslrootcert=pom.xml
+          postgres://h/o?ssl=true            | PGSSLMODE=verify-full | ?ssl=true&sslmode=verify-full
+          postgres://h/o?sslrootcert=system  | PGSSLMODE=require     | ?sslrootcert=system&sslmode=verify-full
+          postgres://h/o?sslmode=disable     | PGSSLROOTCERT=system  | ?sslmode=disable
+          postgres://h/o?sslmode=disable     | PGSSLNEGOTIATION=direct | ?sslmode=disable
+          postgres://h/o?sslmode=require     | PGSSLCERT=madeup      | ?sslmode=require
+          postgres://h/o?sslmode=require     | PGSSLROOTCERT=pom.xml | ?sslmode=require&sslrootcert=pom.xml
+          postgres://h/o?schema=s            | PGOPTIONS=-csearch_path=t | ?currentSchema=s
+          postgres://u@h/o                   | PGOPTIONS=-crole=r    | ?user=u
           postgres://h/o?ssl=true            |                       | ?ssl=true&sslmode=require
           postgres://h/o?ssl=true            | PGSSLMODE=disable     | ?ssl=true&sslmode=require
           jdbc:postgresql://h/o?ssl=true     |                       | ?ssl=true
@@ -118,7 +129,8 @@ class DatabaseUrlTest {
           postgres://%2Frun%2Fpostgresql/o   |                       | !instead of a socket folder
           postgres:///o                      | PGHOST=madeup         | !the variable PGHOST names another host
           postgres://h/o                     | PGHOST=other          | ``
-          postgres://h/o                     | PGHOSTADDR=192.0.2.1  | !PGHOSTADDR
+          postgres://h/o                     | PGHOSTADDR=192.0.2.1  | ``
+          postgres:///o                      | PGHOSTADDR=192.0.2.1  | !PGHOSTADDR
           postgres://h/o                     | PGPORT=5433           | !PGPORT
           postgres://h/o                     | PGPORT=5432           | ``
           postgres://u@h                     | PGDATABASE=madeup     | !PGDATABASE
@@ -135,16 +147,32 @@ class DatabaseUrlTest {
           postgres://h/o?passfile=f          | PGPASSFILE=f          | ``
           jdbc:postgresql://h/o              | PGPORT=5433           | ``
           """)
-  void libpqFormIsStricterAndReadsVariables(String url, @Nullable String variable, String result) {
+  void libpqFormTakesWhatItOmitsFromVariables(
+      String url, @Nullable String variable, String result) {
     var parts = (variable == null ? "NONE=" : variable).split("=", 2);
     assertResult(url, Map.of(parts[0], parts[1]), result);
   }
 
   @Test
-  void rootCertificateInTheHomeFolderCountsAsGiven() throws IOException {
+  void rootCertificateInTheHomeFolderCountsIfTlsIsRequired() throws IOException {
     Files.createFile(Files.createDirectory(home.resolve(".postgresql")).resolve("root.crt"));
     assertThat(read("postgres://h/o?sslmode=require", Map.of()))
         .containsPattern("sslrootcert=.*root.crt$");
+    assertResult("postgres://h/o", Map.of(), "");
+  }
+
+  @Test
+  void sslTrueKeepsVerifyingWithTheDriversRootCertificateIfHomeIsElsewhere(@TempDir Path other)
+      throws IOException {
+    Files.createFile(Files.createDirectory(other.resolve(".postgresql")).resolve("root.crt"));
+    var before = System.setProperty("user.home", other.toString());
+    try {
+      assertThat(read("postgres://h/o?ssl=true", Map.of()))
+          .contains("sslrootcert=")
+          .doesNotContain("sslmode");
+    } finally {
+      System.setProperty("user.home", before);
+    }
   }
 
   @Test

@@ -94,6 +94,13 @@ class StorageSettingTest {
   }
 
   @Test
+  void parameterOfAnotherToolGetsAWarning() {
+    assertThat(read("postgres://h/o?pgbouncer=true"))
+        .isEqualTo(new Storage.Server("jdbc:postgresql://h/o?pgbouncer=true"));
+    assertThat(warnings).singleElement().asString().contains("pgbouncer", "ignores");
+  }
+
+  @Test
   void ignoredJdbcParameterStaysIgnoredWithAWarning() {
     var url = "jdbc:postgresql://h/o?search_path=s";
     assertThat(read(url)).isEqualTo(new Storage.Server(url));
