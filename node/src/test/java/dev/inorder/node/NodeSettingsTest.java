@@ -190,6 +190,8 @@ class NodeSettingsTest {
           name: b                              | the key "name" is given twice
           ports: [1, 2, 3]                     | ports must be a single value
           ports: 65534                         | ports must be an integer from 0 to 65533
+          ports: true                          | from 0 to 65533, but is a boolean
+          connections: many                    | from 4 to 200, but is a string
           ports: ${SECRET}                     | ports must be an integer
           ports: { producer: 8082 }            | ports must be different
           ports: { producer:8081 }             | put a space after the colon

@@ -186,7 +186,14 @@ public record ConfigValue(Path file, Element element, Settings settings) {
         .filter(text -> text.matches("\\+?[0-9]{1,9}"))
         .map(Integer::valueOf)
         .filter(number -> min <= number && number <= max)
-        .orElseThrow(() -> invalid("must be an integer from %d to %d".formatted(min, max)));
+        .orElseThrow(() ->
+            invalid("must be an integer from %d to %d%s".formatted(min, max, butIsNoNumber())));
+  }
+
+  /** Every single value is kept as text, so only its spelling shows its type. */
+  private String butIsNoNumber() {
+    var found = typed(text());
+    return found.isNumber() ? "" : element.with(found).butIs();
   }
 
   /** A path, relative to the file. */
@@ -245,9 +252,11 @@ public record ConfigValue(Path file, Element element, Settings settings) {
       return nodes.nullNode();
     }
     var text = expanded();
-    if (!typed.contains(element.pointer().toString())) {
-      return nodes.textNode(text);
-    }
+    return typed.contains(element.pointer().toString()) ? typed(text) : nodes.textNode(text);
+  }
+
+  private static JsonNode typed(String text) {
+    var nodes = JsonNodeFactory.instance;
     return text.matches("(?i)true|false")
         ? nodes.booleanNode(Boolean.parseBoolean(text))
         : ExactNumber.parse(text).<JsonNode>map(nodes::numberNode).orElse(nodes.textNode(text));
