@@ -52,13 +52,13 @@ class ProxiedWebhookTest extends SubscriptionFixture {
 
   @Test
   void socksProxyIsRefusedAtStartOnlyIfAWebhookCouldNeedIt() {
-    var socks = new Settings(Map.of("ALL_PROXY", "socks5://127.0.0.1:1"));
+    var socks = new Settings(Map.of("HTTPS_PROXY", "socks5://127.0.0.1:1"));
 
     assertThat(ConsumerSettings.from(socks.with(Map.of("CONSUMER_WEBHOOK_HOSTS", "stock:8080"))))
         .isNotNull();
     assertThatThrownBy(() ->
             ConsumerSettings.from(socks.with(Map.of("CONSUMER_WEBHOOK_HOSTS", "*.hooks.test"))))
-        .hasMessageContaining("ALL_PROXY has the scheme socks5");
+        .hasMessageContaining("HTTPS_PROXY has the scheme socks5");
   }
 
   private String at(String url) {

@@ -18,28 +18,24 @@ import java.util.stream.Stream;
 public final class Proxies {
   public static final Proxies NONE = new Proxies(Optional.empty(), Optional.empty(), List.of());
 
-  private final Optional<ForwardProxy> http;
-  private final Optional<ForwardProxy> https;
+  private final Optional<Setting> http;
+  private final Optional<Setting> https;
   private final List<Exemption> exemptions;
 
-  private Proxies(
-      Optional<ForwardProxy> http, Optional<ForwardProxy> https, List<Exemption> exemptions) {
+  private Proxies(Optional<Setting> http, Optional<Setting> https, List<Exemption> exemptions) {
     this.http = http;
     this.https = https;
     this.exemptions = exemptions;
   }
 
-  /**
-   * Reads the variables.
-   *
-   * @throws SettingsInvalid if one is not a proxy's URL
-   */
+  /** Reads the variables. */
   public static Proxies from(Settings settings) {
-    var http = proxy(settings, "HTTP_PROXY");
-    var https = proxy(settings, "HTTPS_PROXY");
-    return http.isEmpty() && https.isEmpty()
+    var http = spellings(settings, "HTTP_PROXY").findFirst();
+    var https = spellings(settings, "HTTPS_PROXY").findFirst();
+    var all = http.isPresent() && https.isPresent() ? Optional.<Setting>empty() : forAll(settings);
+    return http.isEmpty() && https.isEmpty() && all.isEmpty()
         ? NONE
-        : new Proxies(http, https, exemptions(settings));
+        : new Proxies(http.or(() -> all), https.or(() -> all), exemptions(settings));
   }
 
   /** The proxy for one URL. No variable is read, and so none is refused, if the URL is local. */
@@ -69,7 +65,8 @@ public final class Proxies {
     var proxy =
         (scheme.equals("https") ? https : http)
             .filter(_ -> !Hosts.isLocal(host))
-            .filter(_ -> exemptions.stream().noneMatch(each -> each.covers(host, port)));
+            .filter(_ -> exemptions.stream().noneMatch(each -> each.covers(host, port)))
+            .map(ForwardProxy::parse);
     if (proxy.isPresent() && !proxy.get().url().getScheme().equals("http")) {
       throw new SettingsInvalid(
           "%s has the scheme %s, but only http:// proxies are supported, which also tunnel HTTPS; change it, or add %s to NO_PROXY"
@@ -83,11 +80,12 @@ public final class Proxies {
     return url.getRawAuthority().replaceAll("^.*@|:\\d*$", "");
   }
 
-  private static Optional<ForwardProxy> proxy(Settings settings, String name) {
-    return Stream.of(name, "ALL_PROXY")
-        .flatMap(each -> spellings(settings, each))
-        .findFirst()
-        .map(ForwardProxy::parse);
+  /** A SOCKS proxy in this variable is usual, and is meant for the programs that support one. */
+  private static Optional<Setting> forAll(Settings settings) {
+    var all = spellings(settings, "ALL_PROXY").findFirst();
+    var socks = all.filter(setting -> setting.text().matches("(?is)socks\\w*://.*"));
+    socks.ifPresent(setting -> setting.warn("is ignored, because SOCKS proxies are not supported"));
+    return all.filter(_ -> socks.isEmpty());
   }
 
   private static List<Exemption> exemptions(Settings settings) {

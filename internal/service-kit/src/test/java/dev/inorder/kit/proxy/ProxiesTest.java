@@ -74,7 +74,7 @@ class ProxiesTest {
         "orders_node"
       })
   void loopbackAndServiceNamesNeverGoToAProxy(String host) {
-    var proxies = Proxies.from(new Settings(Map.of("ALL_PROXY", "socks5://p.test:1")));
+    var proxies = Proxies.from(new Settings(Map.of("HTTP_PROXY", "http://p.test/proxy.pac")));
 
     assertThat(proxies.select(URI.create("http://" + host + ":8081"))).isEmpty();
   }
@@ -142,6 +142,13 @@ class ProxiesTest {
         .isInstanceOf(SettingsInvalid.class)
         .hasMessageStartingWith("HTTPS_PROXY ")
         .hasMessageNotContaining("s3cret");
+  }
+
+  @Test
+  void socksProxyForAllProgramsIsIgnoredWithAWarning() {
+    assertThat(select("https://a.test", Map.of("all_proxy", "socks5://ann:s3cret@p.test:1")))
+        .isEmpty();
+    assertThat(warnings).singleElement().asString().contains("all_proxy").doesNotContain("s3cret");
   }
 
   @Test
