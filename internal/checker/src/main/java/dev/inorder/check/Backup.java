@@ -80,6 +80,7 @@ public final class Backup {
         var first = FrozenFile.open(consumerDb, ConsumerRows.APPLICATION_ID)) {
       var sources = new TreeSet<>(Sources.beside(new Storage.LocalFile(consumerDb), first));
       try (var draft = BackupDraft.begin(folder)) {
+        draft.requireAbsent(files());
         draft.requireAbsent(files(List.copyOf(sources)));
         var copies = new Backup(BackupDraft.in(folder));
         var owners = new HashMap<String, FileOwner>();

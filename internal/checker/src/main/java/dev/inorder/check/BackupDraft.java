@@ -13,7 +13,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The subfolder in which a backup is written and checked. The copies then move up, and the manifest
@@ -73,14 +72,14 @@ final class BackupDraft implements AutoCloseable {
     }
   }
 
-  /** Fails if the folder has a file that a backup with these copies would replace. */
+  /** Fails if the folder has one of these copies. A manifest without copies may be replaced. */
   void requireAbsent(List<Path> copies) {
     var manifest = new Manifest(folder).file();
     var advice =
         Files.exists(manifest)
             ? "the folder holds a complete backup, so choose another one"
             : "choose another folder, or delete the copies in this one if an interrupted backup left them";
-    for (var file : Stream.concat(copies.stream(), Stream.of(manifest)).toList()) {
+    for (var file : copies) {
       var taken = folder.resolve(file.getFileName());
       if (Files.exists(taken, LinkOption.NOFOLLOW_LINKS)) {
         throw new DatabaseUnusable(
@@ -95,6 +94,7 @@ final class BackupDraft implements AutoCloseable {
     DatabaseUnusable.ifFails(
         "failed to complete the backup in " + folder,
         () -> {
+          Files.deleteIfExists(new Manifest(folder).file());
           for (var files : List.of(copies, List.of(new Manifest(draft).file()))) {
             for (var file : files) {
               Files.move(Restore.sync(file), folder.resolve(file.getFileName()));

@@ -88,6 +88,20 @@ class BackupTest {
   }
 
   @Test
+  void folderIsUsedAgainOnceAllOfItsCopiesAreMovedAway() throws IOException {
+    make();
+    Files.delete(to.resolve("producer.db"));
+    var source =
+        Files.move(to.resolve("consumer.db"), to.resolve("consumer.db." + UUID.randomUUID()));
+    assertThatThrownBy(this::make).hasMessageStartingWith(source + " already exists");
+    Files.delete(source);
+
+    make();
+
+    assertThat(new Backup(to).restoreProducer(folder.resolve("restored.db")).database()).exists();
+  }
+
+  @Test
   void secondBackupIntoTheSameFolderIsRefused() {
     try (var _ = BackupDraft.begin(to)) {
       assertThatThrownBy(this::make).hasMessageContaining("another backup is being written");
