@@ -64,6 +64,11 @@ public record Definition(
       return WebhookSecrets.shown(url);
     }
 
+    private Webhook withKeysOf(Webhook stored) {
+      var whole = WebhookSecrets.restored(url, stored.url);
+      return new Webhook(whole, secrets, headers, rateLimit, concurrency, timeout, isTemporary);
+    }
+
     /** Whether a receiver's verdict on one holds for the other. Only the limits may differ then. */
     public boolean isSameEndpoint(Webhook other) {
       return url.equals(other.url)
@@ -98,6 +103,12 @@ public record Definition(
   /** Whether both have a webhook, and the failures of one say nothing about the other. */
   public boolean hasOtherEndpointThan(Definition other) {
     return webhook.flatMap(own -> other.webhook.filter(not(own::isSameEndpoint))).isPresent();
+  }
+
+  /** This definition with the path of the stored webhook, if it repeats that as it is shown. */
+  Definition withKeysOf(Definition stored) {
+    var whole = webhook.map(own -> stored.webhook.map(own::withKeysOf).orElse(own));
+    return new Definition(name, kinds, from, whole, roles);
   }
 
   Optional<String> predecessor() {

@@ -67,7 +67,9 @@ public record Subscriptions(
               definition.name(), "/webhook/url", policy.hosts.refusal(url));
         });
     policy.sqlWorkers.ifPresent(roles -> roles.requireExisting(definition));
-    return put(List.of(created(definition, false))).getFirst();
+    var whole =
+        stored(definition).map(old -> definition.withKeysOf(old.definition())).orElse(definition);
+    return put(List.of(created(whole, false))).getFirst();
   }
 
   /**
@@ -111,8 +113,7 @@ public record Subscriptions(
   private List<Result> put(List<Subscription> subscriptions) {
     List<Subscription> redirected = new ArrayList<>();
     for (var wanted : subscriptions) {
-      var stored =
-          find(wanted.name()).or(() -> wanted.definition().predecessor().flatMap(this::find));
+      var stored = stored(wanted.definition());
       stored
           .filter(old -> old.definition().hasOtherEndpointThan(wanted.definition()))
           .ifPresent(redirected::add);
@@ -127,6 +128,11 @@ public record Subscriptions(
       changed.run();
     }
     return results;
+  }
+
+  /** The subscription that a definition would update or take over. */
+  private Optional<Subscription> stored(Definition wanted) {
+    return find(wanted.name()).or(() -> wanted.predecessor().flatMap(this::find));
   }
 
   private void forgetFailures(Subscription subscription) {

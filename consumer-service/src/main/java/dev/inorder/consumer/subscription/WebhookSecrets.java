@@ -57,6 +57,14 @@ public final class WebhookSecrets {
     return shown.toString();
   }
 
+  /** The URL with the stored path, if it has the same origin and that path as it is shown. */
+  static HttpUrl restored(HttpUrl given, HttpUrl stored) {
+    var withoutQuery = given.newBuilder().query(null).fragment(null).toString();
+    return withoutQuery.equals(shown(stored))
+        ? given.newBuilder().encodedPath(stored.encodedPath()).build()
+        : given;
+  }
+
   private static boolean isWords(String segment) {
     return WORDS.matcher(segment).matches();
   }

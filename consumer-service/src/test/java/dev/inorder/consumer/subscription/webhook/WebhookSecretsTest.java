@@ -7,6 +7,7 @@ import dev.inorder.consumer.subscription.Receiver;
 import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 import java.net.URLEncoder;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class WebhookSecretsTest extends SubscriptionFixture {
@@ -58,6 +59,25 @@ class WebhookSecretsTest extends SubscriptionFixture {
       eventually(() ->
           assertThat(consumer.get(path).body().toString()).contains("status 404: no ***, ***"));
     }
+  }
+
+  @Test
+  void urlThatIsPutBackAsItIsShownKeepsItsKey() {
+    var paths = new CopyOnWriteArrayList<String>();
+    receiver.behave((_, exchange) -> {
+      paths.add(exchange.getRequestURI().getPath());
+      exchange.sendResponseHeaders(204, -1);
+    });
+    subscribe("mail", receiver.webhook("").replace("/hook", "/hook/KEY2xYzAbC9dEf8GhI7j"));
+    var shown = status("mail").at("/webhook/url").asText();
+
+    subscribe("mail", receiver.webhook(",\"concurrency\":3").replace(receiver.url(), shown));
+    apply(logged("A", 1));
+
+    assertThat(shown).endsWith("/***");
+    eventually(() -> assertThat(paths).containsOnly("/hook/KEY2xYzAbC9dEf8GhI7j"));
+    assertThat(consumer.tables().rows("SELECT definition FROM subscription").toString())
+        .contains("KEY2xYzAbC9dEf8GhI7j");
   }
 
   private void failOnce() {
