@@ -26,6 +26,10 @@ final class Capacity {
     return new Capacity(spare, bytes);
   }
 
+  boolean isExceeded() {
+    return bytes < 0;
+  }
+
   List<FlowId> takeSettled(List<FlowId> settled, int percent) {
     return take(settled, spare.ofSettled(), percent);
   }

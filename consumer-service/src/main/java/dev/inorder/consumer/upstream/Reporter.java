@@ -142,7 +142,7 @@ final class Reporter {
   }
 
   /**
-   * Empty if not even one flow of the range fits.
+   * Empty if not even one flow of the range fits, or the request is too large without a part.
    *
    * @param percent of the capacity for the flows that have had events; the other named flows get
    *     half as much of the rest
@@ -162,7 +162,7 @@ final class Reporter {
             .sorted(comparing(BehindFlow::flow))
             .toList();
     var taken = capacity.takeFlows(range, 100);
-    if (taken.isEmpty() && !range.isEmpty()) {
+    if (taken.isEmpty() && (!range.isEmpty() || capacity.isExceeded())) {
       return Optional.empty();
     }
     var through =

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,6 +48,22 @@ class ReporterTest {
     assertThat(request.report().isComplete()).isTrue();
     assertThat(request.report().stalledFlows()).isEqualTo(500);
     assertThat(request.report().behind()).hasSizeGreaterThanOrEqualTo(leastListed);
+  }
+
+  /** A request that can shrink is repeated at once after status 413, and no failure is shown. */
+  @Test
+  void emptyLastPartIsLeftOutWhenNothingFits() {
+    var rest =
+        new UpstreamInbox.Report(
+            Optional.of(new FlowId("Z")), Optional.empty(), List.of(), Map.of(), 500);
+    var state =
+        new UpstreamInbox.State(
+            "c", "", Optional.empty(), Optional.empty(), "", 0, rest, List.of(), List.of());
+
+    var request = new Reporter().request(state, List.of(), List.of(), _ -> FetchJson.spare(-1));
+
+    assertThat(request.canShrink()).isFalse();
+    assertThat(request.report().isComplete()).isFalse();
   }
 
   private static int bytes(Feed.Fetch request) {
