@@ -67,6 +67,7 @@ public final class OperatorActionTable {
 
   public static void add(Transaction tx, OnSubscription act, Instant now) {
     var by = act.by();
+    tx.refreshSequence("act");
     tx.changeOne(
         ADD_ON_SUBSCRIPTION,
         act.what().word(),
@@ -116,6 +117,7 @@ public final class OperatorActionTable {
   }
 
   static void addApplying(Transaction tx, FlowId flow, Signature by, Instant now) {
+    tx.refreshSequence("act");
     tx.changeOne(
         ADD_ON_FLOW, What.APPLY.word(), flow.value(), now.toEpochMilli(), by.actor(), by.reason());
     var subject = "flow " + flow;
@@ -123,6 +125,7 @@ public final class OperatorActionTable {
   }
 
   public static void addDecision(Transaction tx, What what, int schema, Signature by, Instant now) {
+    tx.refreshSequence("act");
     tx.changeOne(ADD_ON_SCHEMA, what.word(), schema, now.toEpochMilli(), by.actor(), by.reason());
   }
 

@@ -9,6 +9,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -73,6 +77,65 @@ class TunedDatabaseTest extends Network {
     assertThat(orders.rows("SELECT event_id FROM outbox.outbox ORDER BY position")).isEqualTo(sent);
     assertThat(payments.rows("SELECT event_id FROM inbox_orders.effect ORDER BY position"))
         .isEqualTo(sent);
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void serializableAppendAndOperatorsActionsFollowARestartOfTheirSequences() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    try (var session = connect(orders)) {
+      session.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+      for (var action : List.of("pause", "resume")) {
+        orders.inOutbox(
+            """
+            ALTER SEQUENCE outbox_position_seq RESTART; ALTER SEQUENCE redelivery_position_seq RESTART;
+            ALTER SEQUENCE inbox.act_position_seq RESTART\
+            """);
+
+        append(session);
+        orders.append("order.noted", action, 1);
+
+        assertThat(orders.producer("POST", "/flows/" + action + "/erase", SIGNED).status())
+            .isBetween(200, 202);
+        assertThat(orders.consumer("POST", "/subscriptions/all/" + action, SIGNED).status())
+            .isEqualTo(200);
+      }
+    }
+    assertThat(
+            orders.rows("SELECT event_id FROM outbox.outbox WHERE flow_id = 'A' ORDER BY position"))
+        .isEqualTo(sent);
+    assertThat(orders.rows("SELECT act FROM inbox.act ORDER BY position"))
+        .containsExactly("pause", "resume");
+    assertThat(orders.rows("SELECT act FROM outbox.redelivery")).containsExactly("erase", "erase");
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void concurrentAppendsFollowRestartsOfTheSequence() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    append(orders);
+    Callable<Void> appender =
+        () -> {
+          try (var session = connect(orders);
+              var statement = session.createStatement()) {
+            for (int i = 0; i < 40; i++) {
+              statement.execute("SELECT outbox.append('F' || pg_backend_pid(), 'order.noted')");
+            }
+          }
+          return null;
+        };
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+        var admin = connect(orders);
+        var statement = admin.createStatement()) {
+      var appenders = Stream.generate(() -> threads.submit(appender)).limit(4).toList();
+      while (!appenders.stream().allMatch(Future::isDone)) {
+        statement.execute("ALTER SEQUENCE outbox.outbox_position_seq RESTART");
+      }
+      for (var each : appenders) {
+        each.get();
+      }
+    }
+    assertThat(orders.rows("SELECT count(*) FROM outbox.outbox")).containsExactly("161");
   }
 
   @Test

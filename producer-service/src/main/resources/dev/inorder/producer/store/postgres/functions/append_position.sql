@@ -3,18 +3,18 @@
 CREATE OR REPLACE FUNCTION append_position() RETURNS bigint LANGUAGE plpgsql SET enable_seqscan = off AS $$
 DECLARE
   counter constant pg_catalog.regclass := append_sequence();
-  bound bigint;
+  bound bigint := pg_sequence_last_value(counter);
   taken bigint;
   cached bigint;
 BEGIN
-  IF current_setting('transaction_isolation') <> 'serializable' THEN
-    SELECT position INTO bound FROM outbox_log ORDER BY position DESC LIMIT 1;
+  -- A sequence that was restarted has no last value.
+  IF bound IS NULL OR current_setting('transaction_isolation') <> 'serializable' THEN
+    bound := greatest(bound, (SELECT position FROM outbox_log ORDER BY position DESC LIMIT 1), 0);
   ELSE
     -- Reading the end of the outbox would make all concurrent appends conflict.
-    bound := greatest((SELECT max(position) FROM typed_archive),
+    bound := greatest(bound, (SELECT max(position) FROM typed_archive),
       (SELECT first_position + length - 1 FROM feed_run ORDER BY first_position DESC LIMIT 1));
   END IF;
-  bound := greatest(bound, pg_sequence_last_value(counter), 0);
   taken := nextval(counter);
   IF taken > bound THEN
     RETURN taken;
@@ -24,7 +24,15 @@ BEGIN
   WHERE seqrelid = counter AND seqcache <= 10000 AND seqincrement > 0 AND (NOT seqcycle OR seqmax >= 2 ^ 62);
   IF FOUND THEN
     IF pg_sequence_last_value(counter) < bound THEN
-      PERFORM setval(counter, greatest(bound, max(position))) FROM outbox_log;
+      -- Of several sessions only the first may set it, since it then takes a position. The rollback releases the lock.
+      BEGIN
+        PERFORM pg_advisory_xact_lock(counter::integer, 0);
+        IF pg_sequence_last_value(counter) < bound THEN
+          PERFORM setval(counter, greatest(bound, max(position))) FROM outbox_log;
+        END IF;
+        RAISE no_data_found;
+      EXCEPTION WHEN no_data_found THEN
+      END;
     END IF;
     -- This uses up the session's cache. DISCARD SEQUENCES would also affect the application's own sequences.
     FOR i IN 1..cached LOOP
