@@ -209,12 +209,11 @@ public final class SharedNumbering implements Numbering {
     var state = tx.one(STATE, State::read);
 
     List<Run> runs = new ArrayList<>();
+    var grown = state.open.spans().stream().filter(span -> span.mayHaveGrown(state.seen)).toList();
     var swept = sweepFrom.flatMap(from -> furtherRun(tx, from));
     sweepFrom.ifPresent(
-        from -> runs.addAll(stranded(tx, state.open, from, swept.orElse(Long.MAX_VALUE))));
-    state.open.spans().stream()
-        .filter(span -> span.mayHaveGrown(state.seen))
-        .forEach(span -> runs.addAll(search(tx, span)));
+        from -> runs.addAll(stranded(tx, grown, from, swept.orElse(Long.MAX_VALUE))));
+    grown.forEach(span -> runs.addAll(search(tx, span)));
     var tail = tail(tx, state);
     runs.addAll(tail);
     if (runs.isEmpty()) {
@@ -260,11 +259,12 @@ public final class SharedNumbering implements Numbering {
     return runs;
   }
 
-  /** The events in holes that were thought to be closed. */
-  private static List<Run> stranded(Transaction tx, OpenSpans open, long from, long to) {
+  /** The events in holes where none was expected, which are those outside the searched spans. */
+  private static List<Run> stranded(
+      Transaction tx, List<OpenSpans.Span> searched, long from, long to) {
     return tx.list(STRANDED, SharedNumbering::run, from, to, 1L).stream()
         .filter(run ->
-            open.spans().stream()
+            searched.stream()
                 .noneMatch(span -> span.first() <= run.last() && run.first() <= span.last()))
         .toList();
   }

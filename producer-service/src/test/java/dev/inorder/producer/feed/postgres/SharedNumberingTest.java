@@ -173,6 +173,23 @@ class SharedNumberingTest {
   }
 
   @Test
+  void strandedEventDoesNotWaitForAnUnrelatedTransaction() throws SQLException {
+    var first = open();
+    execute(first, "ALTER SEQUENCE outbox_position_seq CACHE 20");
+    append(first, "a").commit();
+    var unrelated = open();
+    execute(unrelated, "SELECT pg_current_xact_id()");
+    append(open(), "b").commit();
+    numbering.catchUp();
+    append(first, "stranded").commit();
+
+    assertThat(new SharedNumbering(database).catchUp()).isEqualTo(3);
+    unrelated.commit();
+    assertThat(new SharedNumbering(database).catchUp()).isEqualTo(3);
+    assertThat(numbered()).containsExactly("a", "b", "stranded");
+  }
+
+  @Test
   void openSpanOverAHugeJumpOfTheSequenceIsSearched() throws SQLException {
     var slow = append(open(), "slow");
     var session = open();
