@@ -9,7 +9,6 @@ import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.feed.Numbering;
-import dev.inorder.producer.feed.TypeFilter;
 import dev.inorder.producer.recovery.Recovery;
 import dev.inorder.producer.retention.ErasureRoutes;
 import dev.inorder.producer.retention.Erasures;
@@ -17,9 +16,7 @@ import dev.inorder.producer.retention.SqlErasures;
 import dev.inorder.producer.retention.SqlOutboxHolds;
 import dev.inorder.producer.retention.SqlOutboxLedger;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** The wiring of retention and erasure. */
@@ -39,28 +36,13 @@ record ProducerDeletion(Deleting loop, Erasures erasures, InstantSource clock) {
               // A base keeps the number of its last event, also for readers that come later.
               engine.numbering().ifPresent(Numbering::catchUp);
               return new SqlOutboxLedger(
-                  database,
-                  clock,
-                  new SqlOutboxHolds(
-                      settings.hasRelay(), recovery.isRestored(), permittedTypes(settings)));
+                  database, clock, new SqlOutboxHolds(settings.hasRelay(), recovery.isRestored()));
             });
     var telemetry = new DeletionTelemetry(kit);
     var loop = new Deleting(deletions, settings.retention(), clock, telemetry);
     var _ = telemetry.show(() -> List.of(loop), clock);
     return new ProducerDeletion(
         loop, new SqlErasures(database, clock, recovery::isRestored), clock);
-  }
-
-  /** A node's own consumer reads without a token, so no token of that name limits it. */
-  private static Map<String, TypeFilter> permittedTypes(ProducerSettings settings) {
-    Map<String, TypeFilter> permitted = new HashMap<>();
-    settings
-        .entrance()
-        .feedTypes()
-        .orElse(Map.of())
-        .forEach((reader, types) -> permitted.put(reader, TypeFilter.of(types)));
-    settings.name().ifPresent(permitted::remove);
-    return permitted;
   }
 
   List<Route> routes(Flows flows, AfterCommit afterCommit) {

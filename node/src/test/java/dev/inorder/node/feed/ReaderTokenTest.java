@@ -162,18 +162,17 @@ class ReaderTokenTest extends Network {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
-  void absentReaderHoldsBackNoErasureOfATypeThatItsTokenHasLost(Engine engine) throws Exception {
+  void mistypedTokenReleasesNoHoldOfAReaderThatHasNotUsedIt(Engine engine) throws Exception {
     var orders = guarded(engine, "shop");
     readerOf(orders, "shop").stop();
-    orders.start(tokens(orders, "shop:order"));
+    orders.start(tokens(orders, "shop:ordre"));
     orders.append("order.noted", "A", 1);
-    orders.append("refund.noted", "R", 1);
 
     orders.producer("POST", "/flows/A/erase", SIGNED);
-    orders.producer("POST", "/flows/R/erase", SIGNED);
 
-    eventually(
-        () -> assertThat(orders.producer("GET", "/outbox/R-1", "").status()).isNotEqualTo(200));
+    eventually(() ->
+        assertThat(orders.producer("/flows/A").path("erasure_held_by").toString())
+            .contains("shop"));
     assertThat(orders.producer("GET", "/outbox/A-1", "").status()).isEqualTo(200);
   }
 

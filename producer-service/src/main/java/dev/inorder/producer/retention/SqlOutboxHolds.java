@@ -9,7 +9,6 @@ import dev.inorder.event.Standing;
 import dev.inorder.flowtypes.retention.Hold;
 import dev.inorder.flowtypes.retention.Prefix;
 import dev.inorder.flowtypes.retention.StoredStep;
-import dev.inorder.producer.feed.TypeFilter;
 import dev.inorder.producer.reader.Reader;
 import dev.inorder.producer.reader.ReaderTable;
 import dev.inorder.storage.Row;
@@ -24,11 +23,8 @@ import java.util.function.ToLongFunction;
  * Says which events of the outbox somebody still needs.
  *
  * @param isRestored whether the producer waits for {@code resume}
- * @param permitted by reader, what its tokens permit now, which may be less than it last fetched. A
- *     reader without a token keeps its holds until it is deleted.
  */
-public record SqlOutboxHolds(
-    boolean hasRelay, boolean isRestored, Map<String, TypeFilter> permitted) {
+public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
   private static final String FLOWS =
       """
       SELECT flow_id, seq, state, amount, history, type, applied,
@@ -67,13 +63,11 @@ public record SqlOutboxHolds(
   /**
    * The readers, the slowest first, and by flow and reader the seq that one is known to be held at.
    */
-  private record Reading(
-      List<Reader> readers, Map<String, TypeFilter> permitted, Map<List<String>, Long> behind) {
+  private record Reading(List<Reader> readers, Map<List<String>, Long> behind) {
     /** An event without a number waits for one, which its base needs. */
     Optional<Hold> hold(String type, StoredStep step, long number) {
       return readers.stream()
           .filter(reader -> reader.filter().matches(type))
-          .filter(reader -> permitted.getOrDefault(reader.name(), reader.filter()).matches(type))
           .filter(reader ->
               number == 0
                   || number > reader.progress().proven()
@@ -98,7 +92,7 @@ public record SqlOutboxHolds(
             ? Map.of()
             : view.map(
                 BEHIND, row -> List.of(row.text(1), row.text(2)), row -> row.integer(3), ids);
-    var reading = new Reading(readers, permitted, behind);
+    var reading = new Reading(readers, behind);
     Map<FlowId, Prefix> prefixes = new HashMap<>();
     for (var flow : view.list(FLOWS, Found::read, ids)) {
       var base = Optional.ofNullable(bases.get(flow.now.flowId()));

@@ -18,7 +18,7 @@ public final class MigrationLocks {
   /** The statements that lock a relation against readers or writers. */
   private static final Pattern CHANGE =
       Pattern.compile(
-          "\\b(?:(?:ALTER|DROP|REPLACE) (?:TABLE|VIEW)|REFERENCES|(?:INDEX|TRIGGER) [^;]*?\\bON) (\\w+(?:, \\w+)*)");
+          "\\b(?:(?:ALTER|DROP|REPLACE) (?:TABLE|VIEW)(?: IF EXISTS| ONLY)*|TRUNCATE|REFERENCES|(?:INDEX|TRIGGER) [^;]*?\\bON) (\\w+(?:, \\w+)*)");
 
   private static final String CHANGED =
       """
