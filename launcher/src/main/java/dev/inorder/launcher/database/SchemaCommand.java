@@ -116,23 +116,23 @@ public final class SchemaCommand implements Callable<Integer> {
             .map(key -> PostgresUrl.schemaOfSource(inbox, key))
             .toList();
     var workers = Stream.concat(applications.stream(), file.workerRoles().stream()).distinct();
-    return SchemaScript.ofNode(
-        withScript(
-            Service.PRODUCER,
-            file.outboxSchema(),
-            script ->
-                script.createOrUpgrade(
-                    List.of(),
-                    new Callers(applications, List.of("append", "append_validated")),
-                    new Callers(erasers, List.of("erase")))),
-        withScript(
-            Service.CONSUMER,
-            inbox,
-            script ->
-                script.createOrUpgrade(
-                    upstreams,
-                    new Callers(workers.toList(), List.of("take", "fail")),
-                    new Callers(applications, List.of("subscribe")))));
+    return withScript(
+        Service.PRODUCER,
+        file.outboxSchema(),
+        producer ->
+            withScript(
+                Service.CONSUMER,
+                inbox,
+                consumer ->
+                    SchemaScript.ofNode(
+                        producer.createOrUpgrade(
+                            List.of(),
+                            new Callers(applications, List.of("append", "append_validated")),
+                            new Callers(erasers, List.of("erase"))),
+                        consumer.createOrUpgrade(
+                            upstreams,
+                            new Callers(workers.toList(), List.of("take", "fail")),
+                            new Callers(applications, List.of("subscribe"))))));
   }
 
   private String serviceScript(String given) {
@@ -172,8 +172,10 @@ public final class SchemaCommand implements Callable<Integer> {
         : node.file().map(NodeFile::inboxSchema).orElse("inbox");
   }
 
-  /** The launcher does not link the services, but reads their jars. */
-  private <T> T withScript(Service service, String target, Function<SchemaScript, T> print) {
+  /**
+   * The launcher does not link the services, but reads their jars, only while {@code print} runs.
+   */
+  private String withScript(Service service, String target, Function<SchemaScript, String> print) {
     var jar = service.jar(InorderCommand.home());
     var schemaClass =
         service == Service.PRODUCER

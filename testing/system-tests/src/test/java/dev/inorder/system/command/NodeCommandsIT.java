@@ -1,6 +1,7 @@
 package dev.inorder.system.command;
 
 import static dev.inorder.system.StackTest.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -120,6 +121,26 @@ class NodeCommandsIT {
     }
     assertThat(sql(owner, "SELECT nspname FROM pg_namespace WHERE nspname ~ 'box'"))
         .containsExactlyInAnyOrder("outbox", "inbox", "inbox_order_desk", "inbox_stock");
+  }
+
+  /** Only in its own process does the launcher lack the services' classes and read their jars. */
+  @Test
+  void launcherPrintsTheSameScriptInItsOwnProcess() throws Exception {
+    write(ON_SERVER);
+    var process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dinorder.home=" + StackTest.HOME,
+                "-jar",
+                StackTest.HOME.resolve("launcher/target/launcher.jar").toString(),
+                "schema",
+                "--node=" + folder)
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(process.getInputStream()).asString(UTF_8).contains(run("schema").ok());
+    assertThat(process.waitFor()).isZero();
   }
 
   @Test
