@@ -270,7 +270,7 @@ final class UrlParameters {
                 KNOWN.stream().sorted().toList(),
                 word -> word.toLowerCase(Locale.ROOT),
                 name.length() < 6 ? 1 : 2);
-    var problem = "has an unknown parameter" + shown(name, given);
+    var problem = "has an unknown parameter" + shown(name);
     var advice = meant.map("; did you mean %s?"::formatted);
     boolean isCritical =
         meant.filter(word -> word.matches(CRITICAL)).isPresent()
@@ -282,13 +282,14 @@ final class UrlParameters {
     setting.warn(problem + ", which the PostgreSQL driver ignores" + advice.orElse(""));
   }
 
-  /** What follows a password, or comes before an @, may be part of a password. */
-  private static String shown(String name, Map<String, String> given) {
+  /** In the query, what follows a password or comes before an @ may be part of a password. */
+  private String shown(String name) {
+    var query = setting.text().replaceFirst("^[^?]*+", "");
+    int at = query.lastIndexOf(name);
     boolean mayBeSecret =
-        given.keySet().stream()
-                .takeWhile(each -> !each.equals(name))
-                .anyMatch(each -> each.matches("(?is).*(pass|pwd|secret).*"))
-            || given.toString().contains("@");
+        at < 0
+            || query.contains("@")
+            || query.substring(0, at).matches("(?is).*(pass|pwd|secret).*");
     return mayBeSecret || !name.matches("[A-Za-z_.-]{1,40}") ? "" : " named " + name;
   }
 

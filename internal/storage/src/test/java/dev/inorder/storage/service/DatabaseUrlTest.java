@@ -111,6 +111,9 @@ class DatabaseUrlTest {
       quoteCharacter = '`',
       textBlock =
           """
+          postgres://u:p%40@h/o?sslaccept=strict |                   | !unknown parameter named sslaccept
+          postgres://u:p@h/o?password=a&sslmadeup=1 |                | !has an unknown parameter;
+          postgres://h/o?sslmadeup=1@h       |                       | !has an unknown parameter;
           postgres://h/o?schema=s&pgbouncer=true |                   | ?currentSchema=s&pgbouncer=true
           postgres://h/o?ssl=true&sslrootcert=pom.xml | PGSSLMODE=require | ?ssl=true&sslrootcert=pom.xml
           postgres://h/o?ssl=true&sslrootcert=pom.xml | PGREQUIRESSL=1 | ?ssl=true&sslrootcert=pom.xml
