@@ -87,6 +87,7 @@ class ReaderTokenTest extends Network {
     eventually(
         () -> assertThat(shop.consumer("/projection/Erased?source=orders").has("base")).isTrue());
     restore.call();
+    awaitAhead(orders, "shop");
     var resume = "resume --timeout=0 --reader=shop=http://127.0.0.1:" + shop.consumerPort;
 
     orders.start(tokens(orders));
