@@ -6,6 +6,7 @@ import dev.inorder.storage.Schema;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
 import dev.inorder.storage.postgres.schema.Ddl;
+import dev.inorder.storage.postgres.schema.LiveWarnings;
 import dev.inorder.storage.postgres.schema.MigrationLocks;
 import dev.inorder.storage.postgres.schema.Requirements;
 import dev.inorder.storage.postgres.schema.Sequences;

@@ -1,4 +1,4 @@
-package dev.inorder.storage.postgres;
+package dev.inorder.storage.postgres.schema;
 
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes on a statement's warnings while it runs. The driver adds them as they arrive. */
-final class LiveWarnings implements AutoCloseable {
+public final class LiveWarnings implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
   private final ScheduledExecutorService timer =
@@ -20,7 +20,7 @@ final class LiveWarnings implements AutoCloseable {
   private final Consumer<String> listener;
   private @Nullable SQLWarning last;
 
-  LiveWarnings(Statement statement, Consumer<String> listener) {
+  public LiveWarnings(Statement statement, Consumer<String> listener) {
     this.statement = statement;
     this.listener = listener;
     var _ =
