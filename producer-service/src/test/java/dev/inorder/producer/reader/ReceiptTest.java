@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the parts of a report prove. The clock stands still, which must not matter. */
+/** What the parts of a report prove. The clock is fixed, which must not matter. */
 class ReceiptTest {
   private static final Instant NOW = Instant.ofEpochMilli(1_000);
   private static final Reader.Progress AT_TEN = new Reader.Progress(10, 10, 0, NOW);

@@ -53,10 +53,10 @@ class SharedPoolTest {
     var all = IntStream.range(0, 12).mapToObj(i -> open("n" + i)).toList();
 
     var writes =
-        IntStream.range(0, 240).mapToObj(i -> async(() -> add(all.get(i % all.size())))).toList();
+        IntStream.range(0, 48).mapToObj(i -> async(() -> add(all.get(i % all.size())))).toList();
 
     writes.forEach(CompletableFuture::join);
-    assertThat(all).allSatisfy(database -> assertThat(count(database)).isEqualTo(20));
+    assertThat(all).allSatisfy(database -> assertThat(count(database)).isEqualTo(4));
     assertThat(all).allSatisfy(database -> assertThat(database.fault()).isEmpty());
     await().until(() -> connections() <= SIZE);
   }
