@@ -63,9 +63,6 @@ public final class EffectTable {
   private EffectTable() {}
 
   static void add(Transaction tx, List<Applied> steps, Instant now) {
-    if (!steps.isEmpty()) {
-      tx.refreshSequence("effect");
-    }
     tx.changeOneEach(ADD, steps.stream().map(step -> row(step, now)).toList());
     for (var step : steps) {
       var effect = step.effect();

@@ -79,7 +79,6 @@ public final class StallTable {
   }
 
   static void put(Transaction tx, FlowId flow, Stalled step, Instant since) {
-    tx.refreshSequence("stall");
     // The row that the flow had makes way, so that the new one gets a position of its own.
     remove(tx, List.of(flow));
     switch (step) {

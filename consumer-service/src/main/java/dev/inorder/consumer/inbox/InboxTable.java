@@ -156,7 +156,6 @@ public final class InboxTable {
   public static void keep(Transaction tx, List<InboxEntry> entries) {
     if (!entries.isEmpty()) {
       tx.lock("inbox_log");
-      tx.refreshSequence("inbox_log");
     }
     tx.changeOneEach(KEEP, entries.stream().map(InboxTable::row).toList());
   }

@@ -67,7 +67,6 @@ public final class OperatorActionTable {
 
   public static void add(Transaction tx, OnSubscription act, Instant now) {
     var by = act.by();
-    tx.refreshSequence("act");
     tx.changeOne(
         ADD_ON_SUBSCRIPTION,
         act.what().word(),
@@ -85,7 +84,6 @@ public final class OperatorActionTable {
   /** The audit chain makes these transactions commit in the order of their positions. */
   public static void addOnEvent(
       Transaction tx, What what, InboxEntry event, Signature by, Instant now) {
-    tx.refreshSequence("act");
     tx.changeOne(
         ADD_ON_EVENT,
         what.word(),
@@ -117,7 +115,6 @@ public final class OperatorActionTable {
   }
 
   static void addApplying(Transaction tx, FlowId flow, Signature by, Instant now) {
-    tx.refreshSequence("act");
     tx.changeOne(
         ADD_ON_FLOW, What.APPLY.word(), flow.value(), now.toEpochMilli(), by.actor(), by.reason());
     var subject = "flow " + flow;
@@ -125,7 +122,6 @@ public final class OperatorActionTable {
   }
 
   public static void addDecision(Transaction tx, What what, int schema, Signature by, Instant now) {
-    tx.refreshSequence("act");
     tx.changeOne(ADD_ON_SCHEMA, what.word(), schema, now.toEpochMilli(), by.actor(), by.reason());
   }
 

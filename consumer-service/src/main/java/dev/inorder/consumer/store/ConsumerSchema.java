@@ -52,8 +52,10 @@ public final class ConsumerSchema {
               "postgres/014-workers.sql",
               "postgres/015-subscribe.sql",
               "postgres/016-cheaper-take.sql",
-              "postgres/017-functions.sql"),
+              "postgres/017-positions.sql"),
           List.of(
+              "position_raise",
+              "position_refresh",
               "inbox_insert",
               "inbox_delete",
               "subscription_now",

@@ -49,18 +49,4 @@ public enum Dialect {
         + " SELECT CAST('unexpected row count ' || count(*) AS integer) FROM changed HAVING count(*) <> ?"
         + parameter;
   }
-
-  /** Raises a table's sequence if it is behind the rows, and fails if it does not count upwards. */
-  static String raiseSequence(String table) {
-    return """
-    SELECT CASE
-      WHEN seqincrement < 0 OR seqcycle AND seqmax < 2 ^ 62
-        THEN CAST(concat(CAST(seqrelid AS regclass), ' needs INCREMENT 1 NO CYCLE') AS bigint)
-      WHEN NOT has_sequence_privilege(seqrelid, 'SELECT, USAGE') THEN NULL
-      WHEN used > coalesce(pg_sequence_last_value(seqrelid), 0) THEN setval(seqrelid, used) END
-    FROM pg_sequence, (SELECT max(position) AS used FROM %1$s) AS stored
-    WHERE seqrelid = (SELECT CAST(pg_get_serial_sequence('%1$s', 'position') AS regclass))\
-    """
-        .formatted(table);
-  }
 }

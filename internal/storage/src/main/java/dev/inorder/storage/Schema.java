@@ -17,6 +17,7 @@ import java.util.Map;
  *     a database from {@code user_version} n - 1 to n
  * @param functions on PostgreSQL, the files in {@code postgres/functions}, without {@code .sql}.
  *     They are applied in this order after the last script, so a change to one needs a new script.
+ *     Those that both services have lie beside this class.
  * @param sharedSequences on PostgreSQL, by table, the other tables that hold positions from its
  *     sequence
  * @param lockedFirst on PostgreSQL, the tables with which applications' calls begin. A migration
@@ -51,7 +52,8 @@ public record Schema(
   }
 
   private String read(String name) {
-    try (var in = owner.getResourceAsStream(name)) {
+    var home = owner.getResource(name) == null ? Schema.class : owner;
+    try (var in = home.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException("the migration " + name + " is not in the jar");
       }

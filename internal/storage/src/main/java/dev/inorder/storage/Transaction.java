@@ -55,17 +55,6 @@ public interface Transaction extends Snapshot {
   }
 
   /**
-   * Call before inserting into a table, and after any {@link #lock}. The new positions are then
-   * above all earlier ones, even if an administrator has cached the sequence or set it back.
-   */
-  default void refreshSequence(String table) {
-    if (dialect() == Dialect.POSTGRES) {
-      defer("DISCARD SEQUENCES");
-      defer(Dialect.raiseSequence(table));
-    }
-  }
-
-  /**
    * Writes many rows. SQLite's statement runs once per row. PostgreSQL's is {@linkplain #defer
    * deferred} and runs once, with an array per argument.
    */

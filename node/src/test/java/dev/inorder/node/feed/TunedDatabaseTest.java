@@ -140,6 +140,24 @@ class TunedDatabaseTest extends Network {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void appendWithAnOlderSnapshotFollowsARestartOfTheSequence() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    append(orders);
+    try (var session = connect(orders);
+        var statement = session.createStatement()) {
+      statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+      orders.append("order.noted", "B", 1, 2, 3);
+      orders.inOutbox("ALTER SEQUENCE outbox_position_seq RESTART");
+
+      append(session);
+      statement.execute("COMMIT");
+    }
+    assertThat(orders.rows("SELECT flow_id FROM outbox.outbox ORDER BY position"))
+        .containsExactly("A", "B", "B", "B", "A");
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void strandedEventOfAnOlderReplicaArrivesAfterARestart() throws Exception {
     var orders = orders(Engine.POSTGRES);
     var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);

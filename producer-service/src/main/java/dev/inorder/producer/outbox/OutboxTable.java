@@ -115,9 +115,6 @@ public final class OutboxTable {
   }
 
   public static void append(Transaction tx, List<Committed> steps, Instant now) {
-    if (!steps.isEmpty()) {
-      tx.refreshSequence("outbox_log");
-    }
     tx.changeOneEach(APPEND, steps.stream().map(step -> row(step, now)).toList());
   }
 

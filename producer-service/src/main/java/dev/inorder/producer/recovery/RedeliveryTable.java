@@ -42,7 +42,6 @@ public final class RedeliveryTable {
   public static void add(Transaction tx, Outbox.Released act, Instant now) {
     var event = act.entry().eventId();
     var by = act.by();
-    tx.refreshSequence("redelivery");
     tx.changeOne(ADD, event.value(), by.actor(), by.reason(), now.toString(), act.action().word());
     AuditTable.add(
         tx, now, new Entry(act.action().word(), "event " + event, by.actor(), by.reason()));
@@ -50,7 +49,6 @@ public final class RedeliveryTable {
 
   /** Records who asked for a flow's erasure. */
   public static void addErasure(Transaction tx, FlowId flow, Signature by, Instant at) {
-    tx.refreshSequence("redelivery");
     tx.change(ADD_ERASURE, flow.value(), by.actor(), by.reason(), at.toString(), ERASE);
     AuditTable.add(tx, at, new Entry(ERASE, "flow " + flow, by.actor(), by.reason()));
   }

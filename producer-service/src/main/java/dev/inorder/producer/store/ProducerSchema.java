@@ -80,6 +80,8 @@ public final class ProducerSchema {
               "append_refuse_step",
               "append_refuse_conflict",
               "append_schema",
+              "position_raise",
+              "position_refresh",
               "append_sequence",
               "append_position",
               "append_validated",

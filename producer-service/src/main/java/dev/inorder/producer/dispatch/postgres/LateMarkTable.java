@@ -25,7 +25,7 @@ final class LateMarkTable {
 
   private static final String ADD =
       """
-      INSERT INTO late_mark SELECT nextval(pg_get_serial_sequence('outbox_log', 'position')), event_id
+      INSERT INTO late_mark SELECT append_position(), event_id
       FROM outbox_log WHERE position = ? AND committed_at < ? RETURNING position, event_id\
       """;
 
@@ -33,7 +33,6 @@ final class LateMarkTable {
 
   /** Marks the event at a position, if it was appended long before now. */
   static Optional<LateMark> add(Transaction tx, long position, Instant now) {
-    tx.refreshSequence("outbox_log");
     return tx.find(ADD, row -> read(row, 1), position, now.minus(LONG_TRANSACTION).toEpochMilli())
         .flatMap(mark -> mark);
   }

@@ -11,6 +11,8 @@ import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +134,46 @@ class MixedVersionsIT {
     append(oldLibrary.producer(), "loan:b", "opened");
     oldLibrary.close();
     Handled.takeOnly(billingUrl, "charge", "b 1");
+  }
+
+  /** The current nodes only migrate, so every row is written by a released replica. */
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void releasedReplicasLoseNothingToSequencesThatAreTunedAfterTheUpgrade() throws Exception {
+    var libraryUrl = ReleasedData.newDatabase();
+    var libraryKeys = "flows: %s\ndatabase: %s".formatted(FLOWS, libraryUrl);
+    var billingUrl = ReleasedData.newDatabase();
+    var billingKeys =
+        "database: %s\nsubscriptions: {charge: {kinds: [loan.*], from: beginning}}\n"
+            .formatted(billingUrl);
+    var library = startNode("library", Version.RELEASED, libraryKeys);
+    var billing = startNode("billing", Version.RELEASED, billingKeys + upstream(library));
+    library.awaitStart();
+    billing.awaitStart();
+    try (var newLibrary = startNode("library", Version.CURRENT, libraryKeys);
+        var newBilling = startNode("billing", Version.CURRENT, billingKeys + upstream(library))) {
+      newLibrary.awaitStart();
+      newBilling.awaitStart();
+    }
+
+    int flow = 0;
+    for (var change :
+        List.of(
+            "ALTER SEQUENCE %s CACHE 20", "SELECT setval('%s', 2)", "ALTER SEQUENCE %s RESTART")) {
+      execute(libraryUrl, change.formatted("outbox.outbox_position_seq"));
+      execute(billingUrl, change.formatted("inbox_library.effect_position_seq"));
+      for (int i = 0; i < 5; i++) {
+        append(library.producer(), "loan:" + ++flow, "opened");
+        Handled.takeOnly(billingUrl, "charge", flow + " 1");
+      }
+    }
+  }
+
+  private static void execute(String url, String sql) throws SQLException {
+    try (var connection = DriverManager.getConnection(url);
+        var statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 
   private static void deliverEventsTimeoutAndErasure(

@@ -26,7 +26,8 @@ DECLARE
   recorded pg_catalog.record;
   seen_seq bigint;
   seq bigint;
-  last_position bigint;
+  last_given bigint;
+  last_used bigint;
   new_position bigint;
   flow pg_catalog.record;
 BEGIN
@@ -34,9 +35,12 @@ BEGIN
     EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C"),
     (SELECT restored_at IS NULL AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid))
       FROM epoch ORDER BY number DESC LIMIT 1),
-    CASE WHEN current_setting('transaction_isolation') <> 'serializable' THEN greatest(pg_sequence_last_value(append_sequence()),
-      (SELECT own.position FROM outbox_log AS own ORDER BY own.position DESC LIMIT 1)) END
-  INTO stored_digest, rules, is_used, may_commit, last_position FROM flow_type AS own WHERE type = type_name;
+    pg_sequence_last_value(append_sequence()),
+    CASE WHEN current_setting('transaction_isolation') <> 'serializable' THEN
+      (SELECT own.position FROM outbox_log AS own ORDER BY own.position DESC LIMIT 1) END,
+    -- This turns the trigger outbox_position off until the transaction ends.
+    set_config('inorder.has_position', 'on', true)
+  INTO stored_digest, rules, is_used, may_commit, last_given, last_used FROM flow_type AS own WHERE type = type_name;
   IF (is_used AND schema = 1 AND expected_seq IS NULL AND event_id IS NULL AND traceparent IS NULL
     AND payload IS NOT NULL AND octet_length(flow_id) <= 255 AND flow_id COLLATE "C" ~ '^[0-9A-Za-z][ -~]*$') IS NOT TRUE
   THEN
@@ -102,8 +106,8 @@ BEGIN
       AND append_next_state(rules, own.state, event_name) IS NOT NULL
     RETURNING own.seq, own.history INTO seq, history;
     -- The common case of append_position, without its cost. That function handles a tuned sequence and SERIALIZABLE.
-    new_position := CASE WHEN FOUND AND last_position IS NOT NULL THEN nextval(append_sequence()) END;
-    IF FOUND AND (new_position > last_position) IS NOT TRUE THEN
+    new_position := CASE WHEN FOUND AND last_given >= last_used THEN nextval(append_sequence()) END;
+    IF FOUND AND (new_position > last_given) IS NOT TRUE THEN
       new_position := append_position();
     END IF;
     IF FOUND AND event_id IS NULL THEN

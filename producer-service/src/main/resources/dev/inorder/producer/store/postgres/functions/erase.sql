@@ -42,6 +42,8 @@ BEGIN
   history := 'sha256:' || encode(sha256(convert_to(body, 'UTF8')), 'hex');
   UPDATE flow_state AS own SET seq = seq, state = '@erased', history = history, due_at = NULL
   WHERE own.flow_id = flow_id COLLATE "C";
+  -- This turns the trigger outbox_position off until the transaction ends.
+  PERFORM set_config('inorder.has_position', 'on', true);
   INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, committed_at, history)
   VALUES (append_position(), id, flow_id, seq, body, now_ms, history) RETURNING own.position INTO new_position;
   INSERT INTO outbox_pending (position, seq, flow_id) VALUES (new_position, seq, flow_id);

@@ -1,1 +1,0 @@
--- No table changes. This version applies the functions in functions/.

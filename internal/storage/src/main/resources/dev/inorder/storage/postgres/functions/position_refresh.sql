@@ -1,0 +1,23 @@
+-- Runs before an insert, so that its positions are above all earlier ones even if an administrator has cached the table's
+-- sequence or set it back. As a trigger it also covers replicas of the previous release. Its argument is the margin of position_raise.
+CREATE OR REPLACE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+DECLARE
+  target constant pg_catalog.text := TG_RELID::regclass;
+  counter constant pg_catalog.regclass := pg_get_serial_sequence(target, 'position');
+  cached bigint;
+  used bigint;
+BEGIN
+  SELECT seqcache INTO cached FROM pg_sequence WHERE seqrelid = counter AND seqincrement > 0 AND (NOT seqcycle OR seqmax >= 2 ^ 62);
+  IF NOT FOUND THEN
+    RAISE 'the sequence % must count upwards; run ALTER SEQUENCE % INCREMENT 1 NO CYCLE NO MAXVALUE', counter, counter;
+  ELSIF cached > 1 THEN
+    DISCARD SEQUENCES;
+  END IF;
+  IF has_sequence_privilege(counter, 'SELECT, USAGE') THEN
+    EXECUTE 'SELECT max(position) FROM ' || target INTO used;
+    IF used > coalesce(pg_sequence_last_value(counter), 0) THEN
+      PERFORM position_raise(counter, used, TG_ARGV[0]::integer);
+    END IF;
+  END IF;
+  RETURN NULL;
+END $$;
