@@ -1,6 +1,7 @@
 package dev.inorder.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inorder.fixtures.Engine;
 import java.sql.Connection;
@@ -140,20 +141,51 @@ class TunedDatabaseTest extends Network {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  void appendWithAnOlderSnapshotFollowsARestartOfTheSequence() throws Exception {
+  void appendWithAnOlderSnapshotFollowsSetvalAndIsRetriedAfterARestart() throws Exception {
     var orders = orders(Engine.POSTGRES);
     append(orders);
     try (var session = connect(orders);
         var statement = session.createStatement()) {
       statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
-      orders.append("order.noted", "B", 1, 2, 3);
-      orders.inOutbox("ALTER SEQUENCE outbox_position_seq RESTART");
-
+      orders.append("order.noted", "B", 1, 2);
+      orders.inOutbox("SELECT setval('outbox_position_seq', 1, false)");
       append(session);
       statement.execute("COMMIT");
+
+      statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+      orders.append("order.noted", "B", 3);
+      orders.inOutbox("ALTER SEQUENCE outbox_position_seq RESTART");
+      assertThatExceptionOfType(SQLException.class)
+          .isThrownBy(() -> append(session))
+          .returns("40001", SQLException::getSQLState);
+      statement.execute("ROLLBACK");
+      append(session);
     }
     assertThat(orders.rows("SELECT flow_id FROM outbox.outbox ORDER BY position"))
-        .containsExactly("A", "B", "B", "B", "A");
+        .containsExactly("A", "B", "B", "A", "B", "A");
+  }
+
+  /** The session plays an applier, which takes its snapshot before it waits for its turn. */
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void effectWithAnOlderSnapshotDoesNotFillAHoleAfterSetval() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
+    append(orders);
+    awaitAll(payments);
+    try (var session = connect(payments);
+        var statement = session.createStatement()) {
+      statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+      payments.inSource("orders", "SELECT nextval('effect_position_seq')");
+      append(orders);
+      awaitAll(payments);
+      payments.inSource("orders", "SELECT setval('effect_position_seq', 1, false)");
+
+      statement.execute(
+          "INSERT INTO inbox_orders.effect (event_id, flow_id, seq, kind, held) VALUES ('B-1', 'B', 1, 'order.noted', 0); COMMIT");
+    }
+    assertThat(payments.rows("SELECT event_id FROM inbox_orders.effect ORDER BY position"))
+        .containsExactly("A-1", "A-2", "B-1");
   }
 
   @Test

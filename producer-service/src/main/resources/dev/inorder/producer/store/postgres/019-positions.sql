@@ -1,5 +1,5 @@
 -- Their bodies are in functions/. They belong to the owner of the older tables, whichever role runs this migration.
-CREATE FUNCTION position_raise(counter regclass, used bigint, margin integer) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
+CREATE FUNCTION position_raise(counter regclass, used bigint) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION append_sequence() RETURNS regclass LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION append_position() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN END';
@@ -9,8 +9,8 @@ DO $$ BEGIN
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'flow_state'::regclass));
 END $$;
 
--- Rows that come through the view outbox have positions. So have those of append and erase, which say so in a setting.
+-- Rows that come through the view outbox have positions. So have those of append, erase and an import, which say so in a setting.
 CREATE TRIGGER outbox_position BEFORE INSERT ON outbox_log
-WHEN (pg_trigger_depth() = 0 AND current_setting('inorder.has_position', true) IS DISTINCT FROM 'on')
-EXECUTE FUNCTION position_refresh(1000);
-CREATE TRIGGER redelivery_position BEFORE INSERT ON redelivery EXECUTE FUNCTION position_refresh(0);
+WHEN (pg_trigger_depth() = 0 AND current_setting('inorder.has_position', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION position_refresh();
+CREATE TRIGGER redelivery_position BEFORE INSERT ON redelivery
+WHEN (current_setting('inorder.has_position', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION position_refresh();

@@ -159,10 +159,11 @@ class MixedVersionsIT {
     int flow = 0;
     for (var change :
         List.of(
-            "ALTER SEQUENCE %s CACHE 20", "SELECT setval('%s', 2)", "ALTER SEQUENCE %s RESTART")) {
+            "SELECT setval('%s', 100)",
+            "SELECT setval('%s', 50)", "ALTER SEQUENCE %s CACHE 20", "ALTER SEQUENCE %s RESTART")) {
       execute(libraryUrl, change.formatted("outbox.outbox_position_seq"));
       execute(billingUrl, change.formatted("inbox_library.effect_position_seq"));
-      for (int i = 0; i < 5; i++) {
+      for (int i = 0; i < 3; i++) {
         append(library.producer(), "loan:" + ++flow, "opened");
         Handled.takeOnly(billingUrl, "charge", flow + " 1");
       }

@@ -52,6 +52,9 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
       SELECT %2$s FROM json_populate_recordset(CAST(NULL AS %1$s), CAST(? AS json))\
       """;
 
+  /** Turns off the triggers that would raise a sequence after every page. */
+  private static final String HAS_POSITIONS = "SET LOCAL inorder.has_position = 'on'";
+
   /** What is done with rows that an earlier transfer brought. */
   public enum Beginning {
     /** They stay, since nothing has changed in the file. */
@@ -167,7 +170,11 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
     var write = WRITE.formatted(table.into, String.join(", ", columns));
     for (var page = page(table, columns); !page.equals("[]"); page = page(table, columns)) {
       var rows = page;
-      var _ = to.write(tx -> tx.change(write, rows));
+      var _ =
+          to.write(tx -> {
+            tx.defer(HAS_POSITIONS);
+            return tx.change(write, rows);
+          });
     }
     if (hasIncarnation) {
       takeIncarnation(table.into);

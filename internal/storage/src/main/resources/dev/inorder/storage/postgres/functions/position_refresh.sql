@@ -1,6 +1,6 @@
 -- Runs before an insert, so that its positions are above all earlier ones even if an administrator has cached the table's
--- sequence or set it back. As a trigger it also covers replicas of the previous release. Its argument is the margin of position_raise.
-CREATE OR REPLACE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+-- sequence or set it back. As a trigger it also covers replicas of the previous release.
+CREATE OR REPLACE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   target constant pg_catalog.text := TG_RELID::regclass;
   counter constant pg_catalog.regclass := pg_get_serial_sequence(target, 'position');
@@ -14,9 +14,11 @@ BEGIN
     DISCARD SEQUENCES;
   END IF;
   IF has_sequence_privilege(counter, 'SELECT, USAGE') THEN
+    -- This waits for a RESTART, and the rows must be read after that.
+    PERFORM pg_sequence_last_value(counter);
     EXECUTE 'SELECT max(position) FROM ' || target INTO used;
     IF used > coalesce(pg_sequence_last_value(counter), 0) THEN
-      PERFORM position_raise(counter, used, TG_ARGV[0]::integer);
+      EXECUTE format('SELECT %I.position_raise($1, $2)', TG_TABLE_SCHEMA) USING counter, used;
     END IF;
   END IF;
   RETURN NULL;

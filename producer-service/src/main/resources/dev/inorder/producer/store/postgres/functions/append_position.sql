@@ -28,7 +28,7 @@ BEGIN
   WHERE seqrelid = counter AND seqcache <= 10000 AND seqincrement > 0 AND (NOT seqcycle OR seqmax >= 2 ^ 62);
   IF FOUND THEN
     IF taken IS NULL THEN
-      PERFORM position_raise(counter, used, 1000);
+      PERFORM position_raise(counter, used);
     END IF;
     -- This uses up the session's cache. DISCARD SEQUENCES would also affect the application's own sequences.
     FOR i IN 1..cached LOOP

@@ -28,6 +28,7 @@ DECLARE
   seq bigint;
   last_given bigint;
   last_used bigint;
+  setting pg_catalog.text COLLATE pg_catalog."C";
   new_position bigint;
   flow pg_catalog.record;
 BEGIN
@@ -40,7 +41,7 @@ BEGIN
       (SELECT own.position FROM outbox_log AS own ORDER BY own.position DESC LIMIT 1) END,
     -- This turns the trigger outbox_position off until the transaction ends.
     set_config('inorder.has_position', 'on', true)
-  INTO stored_digest, rules, is_used, may_commit, last_given, last_used FROM flow_type AS own WHERE type = type_name;
+  INTO stored_digest, rules, is_used, may_commit, last_given, last_used, setting FROM flow_type AS own WHERE type = type_name;
   IF (is_used AND schema = 1 AND expected_seq IS NULL AND event_id IS NULL AND traceparent IS NULL
     AND payload IS NOT NULL AND octet_length(flow_id) <= 255 AND flow_id COLLATE "C" ~ '^[0-9A-Za-z][ -~]*$') IS NOT TRUE
   THEN
