@@ -10,8 +10,8 @@ public sealed interface DatabaseEvent {
   /** A schema migration starts; the database is not served until it ends. */
   record Migrating(String name, int from, int to) implements DatabaseEvent {}
 
-  /** A schema migration has not got its locks yet. */
-  record MigrationWaits(String name, String cause) implements DatabaseEvent {}
+  /** A schema migration is waiting for its locks, or has found something to check. */
+  record MigrationWarning(String name, String cause) implements DatabaseEvent {}
 
   /** An existing one was found sound. */
   record Opened(String name, String identity) implements DatabaseEvent {}

@@ -89,7 +89,7 @@ public final class KitTelemetry {
       case DatabaseEvent.Migrating(var name, int from, int to) ->
           // Logged at every level: the launcher lifts its start timeout on this line.
           serving.info("migrating the database {} from schema version {} to {}", name, from, to);
-      case DatabaseEvent.MigrationWaits(var name, var cause) -> log.warn("{}: {}", name, cause);
+      case DatabaseEvent.MigrationWarning(var name, var cause) -> log.warn("{}: {}", name, cause);
       case DatabaseEvent.Opened(var name, var identity) ->
           log.info("opened the database {} ({})", name, identity);
       case DatabaseEvent.Restored(var name, var identity) ->

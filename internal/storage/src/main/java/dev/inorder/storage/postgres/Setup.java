@@ -86,7 +86,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
             new DatabaseEvent.Migrating(PostgresUrl.name(url), found.version(), schema.version()));
         upgrade(tx, connection, found.version());
       } else {
-        migrate(tx, found.version());
+        migrate(found.version(), tx::runScript);
       }
       requireFilling(found, filledFrom);
       Requirements.requireTables(tx, schema);
@@ -186,12 +186,13 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
    * A script that changes rows can still meet an older replica that holds one of them. The upgrade
    * then releases all its locks and starts again.
    */
-  private void upgrade(Statements tx, Connection connection, int from) throws SQLException {
+  private void upgrade(Statements tx, Connection connection, int from) {
     tx.run("SAVEPOINT upgrade");
     for (int attempt = 1; ; attempt++) {
-      lockChangedTables(connection, from);
+      var locks = MigrationLocks.acquire(MigrationLocks.changedAfter(schema, String.valueOf(from)));
+      runWithWarnings(connection, "DO $$ " + locks + " $$");
       try {
-        migrate(tx, from);
+        migrate(from, sql -> runWithWarnings(connection, sql));
         return;
       } catch (SqlFailure e) {
         var state = SqlState.of(e);
@@ -199,27 +200,28 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
           throw e;
         }
         tx.run("ROLLBACK TO SAVEPOINT upgrade");
-        reportWait("another transaction holds a row that the upgrade changes; it will try again");
+        warn("another transaction holds a row that the upgrade changes; it will try again");
       }
     }
   }
 
-  /** The wait can be long, so its warnings are reported while the statement runs. */
-  private void lockChangedTables(Connection connection, int from) throws SQLException {
-    var block = MigrationLocks.acquire(MigrationLocks.changedAfter(schema, String.valueOf(from)));
+  /** A wait for locks can be long, so warnings are reported while the script runs. */
+  private void runWithWarnings(Connection connection, String script) {
     try (var statement = connection.createStatement();
-        var _ = new LiveWarnings(statement, this::reportWait)) {
-      statement.execute("DO $$ " + block + " $$");
+        var _ = new LiveWarnings(statement, this::warn)) {
+      statement.executeUpdate(script);
+    } catch (SQLException e) {
+      throw new SqlFailure(script, e);
     }
   }
 
-  private void reportWait(String cause) {
-    events.accept(new DatabaseEvent.MigrationWaits(PostgresUrl.name(url), cause));
+  private void warn(String cause) {
+    events.accept(new DatabaseEvent.MigrationWarning(PostgresUrl.name(url), cause));
   }
 
-  private void migrate(Statements tx, int from) {
+  private void migrate(int from, Consumer<String> runner) {
     for (int version = from + 1; version <= schema.version(); version++) {
-      ddl().migration(version).forEach(tx::runScript);
+      ddl().migration(version).forEach(runner);
     }
   }
 

@@ -51,6 +51,13 @@ class UpgradeLocksTest {
   }
 
   @Test
+  void warningOfAMigrationIsReported() {
+    open(schema("004-change-all.sql"));
+
+    assertThat(waits).containsOnlyOnce("check the notes");
+  }
+
+  @Test
   void slowTransactionIsNamedAndHoldsUpNoOtherCall() throws Exception {
     var slow = begin("TABLE counter");
     var upgrade = upgrade("004-change-all.sql");
@@ -170,7 +177,7 @@ class UpgradeLocksTest {
             schema,
             InstantSource.system(),
             event -> {
-              if (event instanceof DatabaseEvent.MigrationWaits(var _, var cause)) {
+              if (event instanceof DatabaseEvent.MigrationWarning(var _, var cause)) {
                 waits.add(cause);
               }
             })

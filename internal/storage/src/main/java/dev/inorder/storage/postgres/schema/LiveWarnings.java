@@ -42,5 +42,6 @@ public final class LiveWarnings implements AutoCloseable {
   @Override
   public void close() {
     timer.close();
+    passOn();
   }
 }
