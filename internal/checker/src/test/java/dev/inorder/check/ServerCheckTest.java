@@ -82,7 +82,7 @@ class ServerCheckTest {
         .hasMessageEndingWith("belongs to another service");
     assertThatThrownBy(() -> check(PostgresServer.newPlace(), consumerUrl))
         .isInstanceOf(DatabaseUnusable.class)
-        .hasMessageEndingWith("contains no Inorder tables");
+        .hasMessageContainingAll("contains no Inorder tables", "currentSchema");
   }
 
   private static Report check(String producer, String consumer) {

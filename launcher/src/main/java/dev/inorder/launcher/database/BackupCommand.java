@@ -70,8 +70,8 @@ public @Command(
     lines.addAll(report.lines());
     lines.add(
         Hint.of(
-                "To restore a database, stop its service, then run: ./inorder restore producer %s (or consumer)")
-            .formatted(Printable.shellQuoted(folder.toString())));
+                "To restore a database, stop its service, then run: ./inorder restore producer %s%s (or consumer)")
+            .formatted(Printable.shellQuoted(folder.toString()), databases.nodeOption()));
     return lines;
   }
 

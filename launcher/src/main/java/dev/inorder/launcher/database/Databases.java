@@ -5,6 +5,7 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import dev.inorder.check.ServiceCheck;
 import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.text.Printable;
 import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
@@ -45,6 +46,13 @@ final class Databases {
   /** The file of the node that the command is run for, if there is one. */
   Optional<NodeFile> nodeFile() {
     return node.file();
+  }
+
+  /** What a suggested command needs in order to reach the same node. */
+  String nodeOption() {
+    return nodeFile()
+        .map(file -> " --node " + Printable.shellQuoted(file.path().toString()))
+        .orElse("");
   }
 
   Storage producer() {

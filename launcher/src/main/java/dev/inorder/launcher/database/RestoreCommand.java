@@ -120,9 +120,13 @@ public final class RestoreCommand implements Callable<Integer> {
     lines.add(
         "Start the %s. ".formatted(service)
             + switch (which) {
-              case PRODUCER -> Hint.of("It rejects new events until you run ./inorder resume");
+              case PRODUCER ->
+                  Hint.of("It rejects new events until you run ./inorder resume")
+                      + databases.nodeOption();
               case CONSUMER -> "Missing events are redelivered automatically.";
-              case ALL -> Hint.of("The producer rejects new events until you run ./inorder resume");
+              case ALL ->
+                  Hint.of("The producer rejects new events until you run ./inorder resume")
+                      + databases.nodeOption();
             });
 
     return lines;

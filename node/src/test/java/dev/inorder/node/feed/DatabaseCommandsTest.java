@@ -82,7 +82,7 @@ class DatabaseCommandsTest extends Network {
     eventually(() -> assertThat(payments.handled("orders", "A")).hasSize(1));
     payments.stop();
     assertThat(at(payments, "backup " + backup).ok())
-        .contains("consumer.db.orders", "1 in the inbox");
+        .contains("consumer.db.orders", "1 in the inbox", backup + " --node ");
     payments.restart();
     orders.append("order.noted", "A", 2);
     eventually(() -> assertThat(payments.handled("orders", "A")).hasSize(2));
@@ -106,7 +106,8 @@ class DatabaseCommandsTest extends Network {
     assertThat(at(payments, "check").exit(1)).contains("missing source: orders");
     Files.move(data, payments.folder.resolve("lost"));
     assertThat(at(payments, "restore all " + backup).ok())
-        .contains("producer.db from", "consumer.db from", "consumer.db.orders from");
+        .contains(
+            "producer.db from", "consumer.db from", "consumer.db.orders from", "resume --node ");
     assertThat(payments.restart().producer("/epoch").has("restored")).isTrue();
     payments.stop();
     Files.delete(backup.resolve("consumer.db.orders"));

@@ -83,7 +83,9 @@ public final class FrozenSchema implements FrozenDatabase {
       tx.list(LIFT_LIMITS, _ -> true);
       var home = SchemaChoice.resolve(tx, new PostgresUrl(url), service);
       if (!home.isInstalled(tx)) {
-        throw new DatabaseUnusable(name() + " contains no Inorder tables");
+        throw new DatabaseUnusable(
+            name()
+                + " contains no Inorder tables; if they are in another schema, such as a node's outbox or inbox, add currentSchema=NAME to the URL");
       }
       if (find(SERVICE, row -> row.integer(1)).orElse(0L) != service) {
         throw new DatabaseUnusable(name() + " belongs to another service");
