@@ -181,6 +181,12 @@ final class AdditionalSources implements AutoCloseable {
     if (!incomplete.isEmpty()) {
       discover();
     }
+    // A source that can be read but not written would otherwise seem to recover.
+    for (var source : faults.current().keySet()) {
+      Optional.ofNullable(pipelines.get(source))
+          .flatMap(pipeline -> pipeline.engine.database().fault())
+          .ifPresent(cause -> faults.report(source, cause));
+    }
     return RETRY;
   }
 }

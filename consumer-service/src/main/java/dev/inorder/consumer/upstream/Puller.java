@@ -98,10 +98,14 @@ public final class Puller implements AutoCloseable {
     return upstream;
   }
 
-  /** As the fetching replica has published it, unless this one cannot read that. */
+  /**
+   * As the fetching replica has published it. This replica adds its own failure, which it cannot
+   * publish if the database is what fails.
+   */
   public UpstreamInbox.Status status() {
     try {
-      return target.get().inbox().status();
+      var published = target.get().inbox().status();
+      return contact.failure().map(published::withFailureIfNone).orElse(published);
     } catch (RuntimeException e) {
       var failure =
           contact.failure().orElseGet(() -> new UpstreamInbox.Failure(message(e), clock.instant()));

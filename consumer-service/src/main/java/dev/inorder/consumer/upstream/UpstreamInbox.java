@@ -133,5 +133,11 @@ public interface UpstreamInbox {
       Contact contact,
       long parkedFlows,
       long blockedFlows,
-      boolean isFetched) {}
+      boolean isFetched) {
+    Status withFailureIfNone(Failure failure) {
+      var failing =
+          new Contact(contact.at(), contact.lag(), Optional.of(contact.failure().orElse(failure)));
+      return new Status(source, from, failing, parkedFlows, blockedFlows, isFetched);
+    }
+  }
 }

@@ -190,6 +190,32 @@ class TunedDatabaseTest extends Network {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void upstreamFailsVisiblyWhileItsSourceHasARefusedChange() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
+    append(orders);
+    awaitAll(payments);
+
+    payments.inSource("orders", "ALTER SEQUENCE effect_position_seq CACHE 20000");
+
+    eventually(() -> {
+      append(orders);
+      assertThat(payments.consumer("/upstreams").at("/items/0/error").asText())
+          .contains("run ALTER SEQUENCE");
+    });
+    assertThat(payments.consumer("/health/ready").toString()).contains("unusable_sources");
+    assertThat(payments.consumer("/sources").toString()).contains("run ALTER SEQUENCE");
+
+    payments.inSource("orders", "ALTER SEQUENCE effect_position_seq CACHE 1");
+
+    awaitAll(payments);
+    eventually(() ->
+        assertThat(payments.consumer("/upstreams").at("/items/0/state").asText())
+            .isEqualTo("reading"));
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void strandedEventOfAnOlderReplicaArrivesAfterARestart() throws Exception {
     var orders = orders(Engine.POSTGRES);
     var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
