@@ -148,8 +148,11 @@ final class UpstreamReaders implements AutoCloseable {
     var log = shared.kit().log();
     switch (event) {
       case UpstreamEvent.Reading _ -> log.info("reading upstream {}", name);
-      case UpstreamEvent.Failing(var message) ->
-          log.warn("cannot read upstream {}; will retry: {}", name, message);
+      case UpstreamEvent.Failing(var message) -> {
+        log.warn("cannot read upstream {}; will retry: {}", name, message);
+        // The probe lists the source as unusable if its database is the cause.
+        var _ = pipelines.fault();
+      }
       case UpstreamEvent.Rewound _ ->
           log.warn(
               "reading upstream {} again from an earlier point, because its types were widened or it was restored",
