@@ -179,10 +179,15 @@ class TunedDatabaseTest extends Network {
       payments.inSource("orders", "SELECT nextval('effect_position_seq')");
       append(orders);
       awaitAll(payments);
-      payments.inSource("orders", "SELECT setval('effect_position_seq', 1, false)");
+      payments.inSource("orders", "SELECT setval('effect_position_seq', 1)");
+      var insert =
+          "INSERT INTO inbox_orders.effect (event_id, flow_id, seq, kind, held) VALUES ('B-1', 'B', 1, 'order.noted', 0)";
 
-      statement.execute(
-          "INSERT INTO inbox_orders.effect (event_id, flow_id, seq, kind, held) VALUES ('B-1', 'B', 1, 'order.noted', 0); COMMIT");
+      assertThatExceptionOfType(SQLException.class)
+          .isThrownBy(() -> statement.execute(insert))
+          .returns("40001", SQLException::getSQLState);
+      statement.execute("ROLLBACK");
+      statement.execute(insert);
     }
     assertThat(payments.rows("SELECT event_id FROM inbox_orders.effect ORDER BY position"))
         .containsExactly("A-1", "A-2", "B-1");
@@ -203,8 +208,8 @@ class TunedDatabaseTest extends Network {
       assertThat(payments.consumer("/upstreams").at("/items/0/error").asText())
           .contains("run ALTER SEQUENCE");
     });
-    assertThat(payments.consumer("/health/ready").toString()).contains("unusable_sources");
     assertThat(payments.consumer("/sources").toString()).contains("run ALTER SEQUENCE");
+    assertThat(payments.consumer("/health/ready").toString()).contains("unusable_sources");
 
     payments.inSource("orders", "ALTER SEQUENCE effect_position_seq CACHE 1");
 

@@ -1,9 +1,23 @@
 -- Their bodies are in functions/. They belong to the owner of the older tables, whichever role runs this migration.
 CREATE FUNCTION position_raise(counter regclass, used bigint) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
-DO $$ BEGIN
-  EXECUTE format('ALTER FUNCTION position_raise OWNER TO %s; ALTER FUNCTION position_refresh OWNER TO %1$s',
+CREATE FUNCTION effect_order() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
+
+-- The position of the last effect. Unlike a row, a sequence also shows its value to a transaction with an older snapshot.
+CREATE SEQUENCE effect_high_water_mark;
+DO $$
+DECLARE
+  writer pg_catalog.text;
+BEGIN
+  EXECUTE format('ALTER FUNCTION position_raise OWNER TO %s; ALTER FUNCTION position_refresh OWNER TO %1$s;'
+    ' ALTER FUNCTION effect_order OWNER TO %1$s; ALTER SEQUENCE effect_high_water_mark OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'effect'::regclass));
+  FOR writer IN
+    SELECT grantee::regrole FROM pg_class, aclexplode(relacl) WHERE oid = 'effect'::regclass AND privilege_type = 'INSERT' AND grantee <> 0
+  LOOP
+    EXECUTE format('GRANT USAGE, UPDATE ON SEQUENCE effect_high_water_mark TO %s', writer);
+  END LOOP;
+  PERFORM setval('effect_high_water_mark', max(position)) FROM effect;
 END $$;
 
 -- Rows that come through the view inbox have positions. So have those of an import, which says so in a setting.
@@ -11,6 +25,7 @@ CREATE TRIGGER inbox_position BEFORE INSERT ON inbox_log
 WHEN (pg_trigger_depth() = 0 AND current_setting('inorder.has_position', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION position_refresh();
 CREATE TRIGGER effect_position BEFORE INSERT ON effect
 WHEN (current_setting('inorder.has_position', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION position_refresh();
+CREATE TRIGGER effect_order AFTER INSERT ON effect REFERENCING NEW TABLE AS added EXECUTE FUNCTION effect_order();
 CREATE TRIGGER stall_position BEFORE INSERT ON stall
 WHEN (current_setting('inorder.has_position', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION position_refresh();
 CREATE TRIGGER act_position BEFORE INSERT ON act

@@ -26,6 +26,7 @@ public record Ddl(Schema schema) {
       "coalesce(nullif(current_setting('inorder.first_schema', true), ''), substring(%s FROM '^(.*)%s$'))";
 
   static final Pattern VIEW = Pattern.compile("(?m)^CREATE (?:OR REPLACE )?VIEW (\\w+)");
+  private static final Pattern SEQUENCE = Pattern.compile("(?m)^CREATE SEQUENCE (\\w+)");
   private static final Pattern FUNCTION =
       Pattern.compile("(?m)^CREATE (?:OR REPLACE )?FUNCTION (\\w+)");
 
@@ -188,6 +189,11 @@ public record Ddl(Schema schema) {
   String relations() {
     return "%s || %s"
         .formatted(array(List.copyOf(Requirements.tables(schema))), names(VIEW, allScripts()));
+  }
+
+  /** The same for the sequences that belong to no column. */
+  String sequences() {
+    return names(SEQUENCE, allScripts());
   }
 
   /** The names of what a script creates, as an SQL array. */

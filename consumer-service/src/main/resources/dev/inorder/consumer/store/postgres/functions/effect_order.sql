@@ -1,0 +1,27 @@
+-- Rolls back effects whose positions are not above all earlier ones, since a subscription may have passed them. position_refresh
+-- misses a setval that comes during the insert, or that goes back only to the last row in the transaction's snapshot.
+CREATE OR REPLACE FUNCTION effect_order() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+  mark constant pg_catalog.regclass := format('%I.effect_high_water_mark', TG_TABLE_SCHEMA);
+  counter pg_catalog.regclass;
+  lowest bigint;
+  highest bigint;
+BEGIN
+  IF NOT (has_sequence_privilege(mark, 'UPDATE') AND has_sequence_privilege(mark, 'SELECT, USAGE')) THEN
+    RETURN NULL;
+  END IF;
+  SELECT min(position), max(position) INTO lowest, highest FROM added;
+  IF lowest <= pg_sequence_last_value(mark) THEN
+    counter := pg_get_serial_sequence(TG_RELID::regclass::text, 'position');
+    BEGIN
+      IF currval(counter) IN (SELECT position FROM added) THEN
+        EXECUTE format('SELECT %I.position_raise($1, $2)', TG_TABLE_SCHEMA) USING counter, pg_sequence_last_value(mark);
+        RAISE serialization_failure USING MESSAGE = format('the sequence %s was set back during this transaction; retry it', counter);
+      END IF;
+    EXCEPTION WHEN object_not_in_prerequisite_state THEN
+      -- This session has not used the sequence, so the rows are those of a data-only restore.
+    END;
+  END IF;
+  highest := setval(mark, highest);
+  RETURN NULL;
+END $$;
