@@ -1,6 +1,6 @@
 -- Runs before an insert, so that its positions are above all earlier ones even if an administrator has cached the table's
 -- sequence or set it back. As a trigger it also covers replicas of the previous release.
-CREATE OR REPLACE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off AS $$
 DECLARE
   target constant pg_catalog.text := TG_RELID::regclass;
   counter constant pg_catalog.regclass := pg_get_serial_sequence(target, 'position');
@@ -15,8 +15,14 @@ BEGIN
   END IF;
   IF has_sequence_privilege(counter, 'SELECT, USAGE') THEN
     -- This waits for a RESTART, and the rows must be read after that.
-    PERFORM pg_sequence_last_value(counter);
-    EXECUTE 'SELECT max(position) FROM ' || target INTO used;
+    used := pg_sequence_last_value(counter);
+    -- Planning would cost more than the insert, so the busy tables have cached statements. target is qualified unless it is on the path.
+    CASE target
+      WHEN 'outbox_log' THEN SELECT max(position) INTO used FROM outbox_log;
+      WHEN 'inbox_log' THEN SELECT max(position) INTO used FROM inbox_log;
+      WHEN 'effect' THEN SELECT max(position) INTO used FROM effect;
+      ELSE EXECUTE 'SELECT max(position) FROM ' || target INTO used;
+    END CASE;
     IF used > coalesce(pg_sequence_last_value(counter), 0) THEN
       EXECUTE format('SELECT %I.position_raise($1, $2)', TG_TABLE_SCHEMA) USING counter, used;
     END IF;
