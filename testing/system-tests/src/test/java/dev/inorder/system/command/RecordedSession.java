@@ -43,7 +43,9 @@ public final class RecordedSession {
     try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       for (var line : Files.readAllLines(file)) {
         var recorded = JSON.readTree(line);
-        if (recorded.path("repeat").asBoolean()) {
+        // A counter of background work, such as webhook requests, appears when it first counts.
+        boolean isMetrics = recorded.path("path").asText().equals("/metrics");
+        if (isMetrics || recorded.path("repeat").asBoolean()) {
           await()
               .untilAsserted(() ->
                   assertThat(
