@@ -175,6 +175,7 @@ class TunedDatabaseTest extends Network {
     awaitAll(payments);
     try (var session = connect(payments);
         var statement = session.createStatement()) {
+      statement.execute("SET ROLE " + roleWithOnlyTableGrants(session));
       statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
       payments.inSource("orders", "SELECT nextval('effect_position_seq')");
       append(orders);
@@ -191,6 +192,66 @@ class TunedDatabaseTest extends Network {
     }
     assertThat(payments.rows("SELECT event_id FROM inbox_orders.effect ORDER BY position"))
         .containsExactly("A-1", "A-2", "B-1");
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void servicesWithoutPrivilegesOnTheSequencesDoNotFillHolesAfterSetval() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
+    try (var outbox = connect(orders);
+        var inbox = connect(payments)) {
+      for (var node : List.of(orders, payments)) {
+        var role = roleWithOnlyTableGrants(node == orders ? outbox : inbox);
+        node.useDatabase(node.database().orElseThrow().replaceFirst("user=.*", "user=" + role));
+        node.restart();
+      }
+
+      for (int value : List.of(100, 10)) {
+        execute(outbox, "SELECT setval('outbox.outbox_position_seq', %d)".formatted(value));
+        execute(inbox, "SELECT setval('inbox_orders.effect_position_seq', %d)".formatted(value));
+        append(orders);
+        awaitAll(payments);
+      }
+    }
+    assertThat(orders.rows("SELECT event_id FROM outbox.outbox ORDER BY position")).isEqualTo(sent);
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void triggersWorkInARenamedSchemaButNotOnAnotherRolesTable() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    orders.stop();
+    try (var session = connect(orders)) {
+      var role = roleWithOnlyTableGrants(session);
+      execute(
+          session,
+          """
+          GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA inbox TO %1$s; ALTER SCHEMA inbox RENAME TO renamed; SET ROLE %1$s\
+          """
+              .formatted(role));
+      var insert =
+          "INSERT INTO renamed.effect (event_id, flow_id, seq, kind, held) VALUES ('A-%1$d', 'A', %1$d, 'order.noted', 0)";
+
+      execute(session, insert.formatted(1));
+      orders.rows("SELECT setval('renamed.effect_position_seq', 1, false)");
+      execute(session, insert.formatted(2));
+
+      for (var function : List.of("position_refresh", "effect_order")) {
+        var attach =
+            """
+            CREATE TEMPORARY TABLE effect (position serial); CREATE TEMPORARY SEQUENCE effect_high_water_mark;
+            CREATE TRIGGER mine AFTER INSERT ON effect REFERENCING NEW TABLE AS added EXECUTE FUNCTION renamed.%s();
+            INSERT INTO effect DEFAULT VALUES\
+            """
+                .formatted(function);
+        assertThatExceptionOfType(SQLException.class)
+            .isThrownBy(() -> execute(session, attach))
+            .withMessageContaining(function + " is only for Inorder's own tables");
+      }
+    }
+    assertThat(orders.rows("SELECT position FROM renamed.effect ORDER BY seq"))
+        .containsExactly("1", "100002");
   }
 
   @Test
@@ -302,8 +363,29 @@ class TunedDatabaseTest extends Network {
   }
 
   private void append(Connection session) throws SQLException {
+    execute(session, "SELECT outbox.append('A', 'order.noted', event_id => '" + nextId() + "')");
+  }
+
+  private static String roleWithOnlyTableGrants(Connection admin) throws SQLException {
+    var role = "writer_" + admin.getCatalog();
+    execute(
+        admin,
+        """
+        CREATE ROLE %1$s LOGIN;
+        DO $$ DECLARE place name; BEGIN
+          FOR place IN SELECT nspname FROM pg_namespace WHERE nspname ~ '^(in|out)box' LOOP
+            EXECUTE format('GRANT USAGE ON SCHEMA %%1$I TO %1$s;'
+              ' GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA %%1$I TO %1$s', place);
+          END LOOP;
+        END $$\
+        """
+            .formatted(role));
+    return role;
+  }
+
+  private static void execute(Connection session, String sql) throws SQLException {
     try (var statement = session.createStatement()) {
-      statement.execute("SELECT outbox.append('A', 'order.noted', event_id => '" + nextId() + "')");
+      statement.execute(sql);
     }
   }
 

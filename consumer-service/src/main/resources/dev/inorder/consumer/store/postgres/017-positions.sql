@@ -2,21 +2,14 @@
 CREATE FUNCTION position_raise(counter regclass, used bigint) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION effect_order() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
+REVOKE EXECUTE ON FUNCTION position_refresh, effect_order FROM PUBLIC;
 
 -- The position of the last effect. Unlike a row, a sequence also shows its value to a transaction with an older snapshot.
 CREATE SEQUENCE effect_high_water_mark;
-DO $$
-DECLARE
-  writer pg_catalog.text;
-BEGIN
+DO $$ BEGIN
   EXECUTE format('ALTER FUNCTION position_raise OWNER TO %s; ALTER FUNCTION position_refresh OWNER TO %1$s;'
     ' ALTER FUNCTION effect_order OWNER TO %1$s; ALTER SEQUENCE effect_high_water_mark OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'effect'::regclass));
-  FOR writer IN
-    SELECT grantee::regrole FROM pg_class, aclexplode(relacl) WHERE oid = 'effect'::regclass AND privilege_type = 'INSERT' AND grantee <> 0
-  LOOP
-    EXECUTE format('GRANT USAGE, UPDATE ON SEQUENCE effect_high_water_mark TO %s', writer);
-  END LOOP;
   PERFORM setval('effect_high_water_mark', max(position)) FROM effect;
 END $$;
 

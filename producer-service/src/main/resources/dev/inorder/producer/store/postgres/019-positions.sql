@@ -3,6 +3,7 @@ CREATE FUNCTION position_raise(counter regclass, used bigint) RETURNS void LANGU
 CREATE FUNCTION position_refresh() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION append_sequence() RETURNS regclass LANGUAGE plpgsql AS 'BEGIN END';
 CREATE FUNCTION append_position() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN END';
+REVOKE EXECUTE ON FUNCTION position_refresh FROM PUBLIC;
 DO $$ BEGIN
   EXECUTE format('ALTER FUNCTION position_raise OWNER TO %s; ALTER FUNCTION position_refresh OWNER TO %1$s;'
     ' ALTER FUNCTION append_sequence OWNER TO %1$s; ALTER FUNCTION append_position OWNER TO %1$s',

@@ -26,7 +26,6 @@ public record Ddl(Schema schema) {
       "coalesce(nullif(current_setting('inorder.first_schema', true), ''), substring(%s FROM '^(.*)%s$'))";
 
   static final Pattern VIEW = Pattern.compile("(?m)^CREATE (?:OR REPLACE )?VIEW (\\w+)");
-  private static final Pattern SEQUENCE = Pattern.compile("(?m)^CREATE SEQUENCE (\\w+)");
   private static final Pattern FUNCTION =
       Pattern.compile("(?m)^CREATE (?:OR REPLACE )?FUNCTION (\\w+)");
 
@@ -82,7 +81,7 @@ public record Ddl(Schema schema) {
         first_owner constant regrole := (
           SELECT proowner FROM pg_proc
           WHERE pronamespace = to_regnamespace(quote_ident(first_schema)) AND proname = ANY (%s)
-          AND prosecdef AND proowner <> to_regrole(quote_ident(current_user)) LIMIT 1);
+          AND prosecdef AND prorettype <> 'trigger'::regtype AND proowner <> to_regrole(quote_ident(current_user)) LIMIT 1);
       BEGIN
         IF first_owner IS NOT NULL THEN
           RAISE 'the schema %% must be created by %%, who owns the functions of %%; as that role, run the script of inorder schema for a node, or of inorder schema consumer --source',
@@ -189,11 +188,6 @@ public record Ddl(Schema schema) {
   String relations() {
     return "%s || %s"
         .formatted(array(List.copyOf(Requirements.tables(schema))), names(VIEW, allScripts()));
-  }
-
-  /** The same for the sequences that belong to no column. */
-  String sequences() {
-    return names(SEQUENCE, allScripts());
   }
 
   /** The names of what a script creates, as an SQL array. */

@@ -152,9 +152,6 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
           WHERE attidentity <> '' AND NOT attisdropped
           AND relnamespace = to_regnamespace(quote_ident(place)) AND relname = ANY (%2$s)
           UNION ALL
-          SELECT format('USAGE, UPDATE ON SEQUENCE %%s', oid::regclass) FROM pg_class
-          WHERE relnamespace = to_regnamespace(quote_ident(place)) AND relname = ANY (%4$s)
-          UNION ALL
           SELECT format('EXECUTE ON FUNCTION %%s', oid::regprocedure) FROM pg_proc
           WHERE pronamespace = to_regnamespace(quote_ident(place)) AND proname = ANY (%3$s)
         LOOP
@@ -259,8 +256,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     IntStream.rangeClosed(from + 1, schema.version()).mapToObj(migration).forEach(parts::add);
     parts.add(execute(ddl.pinSearchPaths()));
     if (!grantees.isEmpty()) {
-      parts.add(
-          GRANT.formatted(literals(grantees), ddl.relations(), ddl.functions(), ddl.sequences()));
+      parts.add(GRANT.formatted(literals(grantees), ddl.relations(), ddl.functions()));
     }
     return parts;
   }

@@ -30,7 +30,8 @@ public final class Sequences {
   private record Sequence(String table, String name, boolean maySet) {}
 
   /**
-   * Raises each sequence that is behind its rows. A sequence that is in use is never behind.
+   * Raises each sequence that is behind its rows. A sequence that is in use is never behind. One
+   * that the user may not read is left to the trigger of the next insert.
    *
    * @throws DatabaseUnusable if the user may not do that
    */
