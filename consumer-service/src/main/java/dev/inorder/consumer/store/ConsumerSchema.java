@@ -56,7 +56,7 @@ public final class ConsumerSchema {
           List.of(
               "position_raise",
               "position_refresh",
-              "effect_order",
+              "position_order",
               "inbox_insert",
               "inbox_delete",
               "subscription_now",

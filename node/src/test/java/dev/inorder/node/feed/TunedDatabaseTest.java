@@ -201,11 +201,8 @@ class TunedDatabaseTest extends Network {
     var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
     try (var outbox = connect(orders);
         var inbox = connect(payments)) {
-      for (var node : List.of(orders, payments)) {
-        var role = roleWithOnlyTableGrants(node == orders ? outbox : inbox);
-        node.useDatabase(node.database().orElseThrow().replaceFirst("user=.*", "user=" + role));
-        node.restart();
-      }
+      restartWithOnlyTableGrants(orders, outbox);
+      restartWithOnlyTableGrants(payments, inbox);
 
       for (int value : List.of(100, 10)) {
         execute(outbox, "SELECT setval('outbox.outbox_position_seq', %d)".formatted(value));
@@ -215,6 +212,29 @@ class TunedDatabaseTest extends Network {
       }
     }
     assertThat(orders.rows("SELECT event_id FROM outbox.outbox ORDER BY position")).isEqualTo(sent);
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void stallIsReportedAfterTheSequenceOfAnEmptiedTableIsRestarted() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    try (var admin = connect(orders)) {
+      restartWithOnlyTableGrants(orders, admin);
+      assertThat(orders.consumer("PUT", "/flow-types/order", "{'type':'order'}").status())
+          .isEqualTo(201);
+      deliver(orders, "A", 2);
+      eventually(() -> assertThat(orders.rows("SELECT flow_id FROM inbox.stall")).hasSize(1));
+      var cursor = orders.consumer("/progress").path("next").asText();
+      deliver(orders, "A", 1);
+      eventually(() -> assertThat(orders.rows("SELECT flow_id FROM inbox.stall")).isEmpty());
+
+      execute(admin, "ALTER SEQUENCE inbox.stall_position_seq RESTART");
+      deliver(orders, "B", 2);
+
+      eventually(() -> assertThat(orders.rows("SELECT flow_id FROM inbox.stall")).hasSize(1));
+      assertThat(orders.consumer("/progress?after=" + cursor).findValuesAsText("flow_id"))
+          .contains("B");
+    }
   }
 
   @Test
@@ -237,7 +257,7 @@ class TunedDatabaseTest extends Network {
       orders.rows("SELECT setval('renamed.effect_position_seq', 1, false)");
       execute(session, insert.formatted(2));
 
-      for (var function : List.of("position_refresh", "effect_order")) {
+      for (var function : List.of("position_refresh", "position_order")) {
         var attach =
             """
             CREATE TEMPORARY TABLE effect (position serial); CREATE TEMPORARY SEQUENCE effect_high_water_mark;
@@ -364,6 +384,19 @@ class TunedDatabaseTest extends Network {
 
   private void append(Connection session) throws SQLException {
     execute(session, "SELECT outbox.append('A', 'order.noted', event_id => '" + nextId() + "')");
+  }
+
+  private static void deliver(TestNode consumer, String flow, int seq) {
+    var event =
+        "{'event_id':'%1$s-%2$d','flow_id':'%1$s','seq':%2$d,'kind':'order.noted','schema':1,'payload':{}}"
+            .formatted(flow, seq);
+    assertThat(consumer.consumer("POST", "/inbox", event).status()).isEqualTo(202);
+  }
+
+  private static void restartWithOnlyTableGrants(TestNode node, Connection admin) throws Exception {
+    var role = roleWithOnlyTableGrants(admin);
+    node.useDatabase(node.database().orElseThrow().replaceFirst("user=.*", "user=" + role));
+    node.restart();
   }
 
   private static String roleWithOnlyTableGrants(Connection admin) throws SQLException {

@@ -36,6 +36,9 @@ class TuningTest {
           new Refused("ALTER SEQUENCE outbox_position_seq INCREMENT -1", "must count upwards"),
           new Refused(
               "ALTER SEQUENCE outbox_position_seq MAXVALUE 1000 CYCLE", "must count upwards"),
+          new Refused(
+              "REVOKE ALL ON outbox_position_seq, redelivery_position_seq FROM CURRENT_USER",
+              "the owner of the triggers lacks privileges"),
           new Refused("ALTER SEQUENCE outbox_position_seq CACHE 10001", "at most 10000"),
           new Refused("ALTER TABLE feed_run DROP CONSTRAINT feed_run_pkey", "(first_number)"),
           new Refused(
@@ -47,12 +50,13 @@ class TuningTest {
                   + " ALTER TABLE dispatch_turn ALTER flow_id TYPE text COLLATE lax",
               "treats different IDs as equal"));
 
-  private String url = PostgresServer.newPlace();
+  private final String owner = "owner_" + UUID.randomUUID().toString().replace("-", "");
+  private final String superuserUrl = PostgresServer.newPlace();
+  private String url = superuserUrl;
 
   /** A superuser is exempt from row-level security. */
   @BeforeEach
   void connectAsAnOwner() throws SQLException {
-    var owner = "owner_" + UUID.randomUUID().toString().replace("-", "");
     execute("CREATE ROLE %1$s LOGIN; CREATE SCHEMA AUTHORIZATION %1$s".formatted(owner));
     url = url.replaceFirst("user=.*", "user=" + owner);
   }
@@ -87,6 +91,16 @@ class TuningTest {
       execute(remedy(database.fault().orElseThrow()));
       await().until(() -> database.fault().isEmpty());
     }
+  }
+
+  @Test
+  void rowLevelSecurityThatIsForcedOnTheOwnerIsRefusedForAnExemptService() throws SQLException {
+    open().close();
+    execute("ALTER TABLE outbox_log ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
+
+    url = superuserUrl.replaceFirst("currentSchema=.*", "currentSchema=" + owner);
+
+    assertThatThrownBy(this::open).hasMessageContaining("row-level security");
   }
 
   private static String remedy(String message) {

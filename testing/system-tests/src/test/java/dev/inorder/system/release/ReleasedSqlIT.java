@@ -117,6 +117,25 @@ class ReleasedSqlIT extends StackTest {
   }
 
   @Test
+  void appendWorksAfterAnUpgradeIfOnlyTheOutboxHasAnotherOwner() throws Exception {
+    var url = emptyDatabase();
+    Release.THIRD.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
+    var superuser = as("inorder", url);
+    ReleasedData.execute(
+        superuser,
+        """
+        ALTER TABLE outbox.outbox_log OWNER TO service; GRANT USAGE ON SCHEMA outbox TO service;
+        GRANT ALL ON outbox.outbox_log TO migrator
+        """);
+
+    ReleasedData.execute(superuser, script("producer", Release.THIRD.from("producer")));
+    ReleasedData.execute(superuser, script("consumer", Release.THIRD.from("consumer")));
+
+    start(Release.THIRD, superuser);
+    assertThat(Release.rows(as("app", url), APPENDS)).containsExactly("1", "2", "3", "4");
+  }
+
+  @Test
   void nodeScriptUpgradesTheReleasedOneToWhatItCreatesAnew() throws Exception {
     var file =
         Files.writeString(

@@ -62,7 +62,7 @@ public final class Requirements {
       }
       if (!isUsable.get(table)) {
         throw new DatabaseUnusable(
-            "the database user lacks privileges on the table %s; grant SELECT, INSERT, UPDATE and DELETE on it, or use inorder schema --from %d --grant ROLE"
+            "the database user lacks privileges on the table %s; as its owner, run the script of inorder schema --from %d --grant ROLE"
                 .formatted(table, schema.version()));
       }
     }

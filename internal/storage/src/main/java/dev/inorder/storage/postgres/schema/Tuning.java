@@ -15,25 +15,44 @@ public final class Tuning {
   private static final String FAULT =
       """
       WITH own AS (
-        SELECT pg_class.oid, relname, relpersistence, format('%I.%I', nspname, relname) AS name
+        SELECT pg_class.oid, relname, relnamespace, relowner, relpersistence, relrowsecurity AND relforcerowsecurity AS is_forced,
+          format('%I.%I', nspname, relname) AS name
         FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
         WHERE nspname = current_schema() AND relname = ANY (?1::text[]::name[])
+      ), counter AS (
+        SELECT own.oid AS target, pg_sequence.*
+        FROM own JOIN pg_depend ON refclassid = 'pg_class'::regclass AND refobjid = own.oid
+          JOIN pg_attribute ON attrelid = own.oid AND attnum = refobjsubid AND attname = 'position'
+          JOIN pg_sequence ON classid = 'pg_class'::regclass AND seqrelid = objid
       )
       SELECT format('the table %1$s is unlogged, so a crash would empty it; run ALTER TABLE %1$s SET LOGGED', name)
       FROM own WHERE relpersistence = 'u'
       UNION ALL
       SELECT format('row-level security may hide rows of %1$s; run ALTER TABLE %1$s DISABLE ROW LEVEL SECURITY', name)
-      FROM own WHERE row_security_active(oid)
+      FROM own WHERE row_security_active(oid) OR is_forced AND (SELECT NOT (rolsuper OR rolbypassrls) FROM pg_roles WHERE oid = relowner)
       UNION ALL
       SELECT format('the trigger %2$I is disabled; run ALTER TABLE %1$s ENABLE TRIGGER %2$I', name, tgname)
       FROM own JOIN pg_trigger ON tgrelid = own.oid WHERE tgenabled IN ('D', 'R') AND tgname = ANY (?2::text[]::name[])
       UNION ALL
       SELECT format('the sequence %1$s must count upwards and cache at most 10000 values;'
-        || ' run ALTER SEQUENCE %1$s INCREMENT 1 CACHE 1 NO CYCLE NO MAXVALUE', (pg_identify_object(classid, objid, 0)).identity)
-      FROM own JOIN pg_depend ON refclassid = 'pg_class'::regclass AND refobjid = own.oid
-        JOIN pg_attribute ON attrelid = own.oid AND attnum = refobjsubid AND attname = 'position'
-        JOIN pg_sequence ON classid = 'pg_class'::regclass AND seqrelid = objid
-      WHERE seqcache > 10000 OR seqincrement < 0 OR seqcycle AND seqmax < 2 ^ 62
+        || ' run ALTER SEQUENCE %1$s INCREMENT 1 CACHE 1 NO CYCLE NO MAXVALUE', (pg_identify_object('pg_class'::regclass, seqrelid, 0)).identity)
+      FROM counter WHERE seqcache > 10000 OR seqincrement < 0 OR seqcycle AND seqmax < 2 ^ 62
+      UNION ALL
+      SELECT 'the owner of the triggers lacks privileges; run ' || string_agg(DISTINCT format('GRANT %s TO %s', missing, proowner::regrole), '; ')
+      FROM own JOIN pg_trigger ON tgrelid = own.oid AND tgname = ANY (?2::text[]::name[])
+        JOIN pg_proc ON pg_proc.oid = tgfoid AND prosecdef, LATERAL (
+          SELECT 'USAGE ON SCHEMA ' || relnamespace::regnamespace WHERE NOT has_schema_privilege(proowner, relnamespace, 'USAGE')
+          UNION ALL
+          SELECT 'SELECT ON ' || name WHERE NOT has_table_privilege(proowner, own.oid, 'SELECT')
+          UNION ALL
+          SELECT 'USAGE, UPDATE ON SEQUENCE ' || (pg_identify_object('pg_class'::regclass, seqrelid, 0)).identity FROM pg_sequence
+          WHERE seqrelid = ANY (ARRAY(
+            SELECT seqrelid FROM counter WHERE target = own.oid
+            UNION ALL
+            SELECT oid FROM pg_class WHERE relname = CAST(own.relname || '_high_water_mark' AS name) AND relnamespace = own.relnamespace))
+          AND NOT (has_sequence_privilege(proowner, seqrelid, 'SELECT, USAGE') AND has_sequence_privilege(proowner, seqrelid, 'UPDATE'))
+        ) AS needed (missing)
+      HAVING count(*) > 0
       UNION ALL
       SELECT format('the collation of %1$s.%2$I treats different IDs as equal;'
         || ' run ALTER TABLE %1$s ALTER %2$I TYPE text COLLATE "C"', name, attname)

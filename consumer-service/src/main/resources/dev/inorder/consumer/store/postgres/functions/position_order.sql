@@ -1,17 +1,17 @@
--- Rolls back effects whose positions are not above all earlier ones, since a subscription may have passed them. position_refresh
--- misses a setval that comes during the insert, or that goes back only to the last row in the transaction's snapshot.
-CREATE OR REPLACE FUNCTION effect_order() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
+-- Rolls back rows whose positions are not above all earlier ones, since a cursor may have passed them. position_refresh misses
+-- a setval that comes during the insert, or that goes back only to the last row that the transaction sees, as after a delete.
+CREATE OR REPLACE FUNCTION position_order() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
 DECLARE
-  mark constant pg_catalog.regclass := format('%I.effect_high_water_mark', TG_TABLE_SCHEMA);
+  mark constant pg_catalog.regclass := format('%I.%I', TG_TABLE_SCHEMA, TG_TABLE_NAME || '_high_water_mark');
   counter pg_catalog.regclass;
   lowest bigint;
   highest bigint;
 BEGIN
   -- Another role's table could make its code run as the owner. The catalog is read only if the schema was renamed.
   IF current_setting('search_path') <> format('%I, pg_temp', TG_TABLE_SCHEMA) AND NOT EXISTS (
-    SELECT FROM pg_proc WHERE oid = to_regproc(format('%I.effect_order', TG_TABLE_SCHEMA)) AND pg_get_userbyid(proowner) = current_user
+    SELECT FROM pg_proc WHERE oid = to_regproc(format('%I.position_order', TG_TABLE_SCHEMA)) AND pg_get_userbyid(proowner) = current_user
   ) THEN
-    RAISE insufficient_privilege USING MESSAGE = 'effect_order is only for Inorder''s own tables';
+    RAISE insufficient_privilege USING MESSAGE = 'position_order is only for Inorder''s own tables';
   END IF;
   SELECT min(position), max(position) INTO lowest, highest FROM added;
   IF lowest <= pg_sequence_last_value(mark) THEN
