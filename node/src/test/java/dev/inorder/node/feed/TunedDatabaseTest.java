@@ -196,6 +196,23 @@ class TunedDatabaseTest extends Network {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void effectsAreRolledBackIfSetvalComesBetweenTheRowsOfOneInsert() throws Exception {
+    try (var session = connect(orders(Engine.POSTGRES))) {
+      var insert =
+          """
+          INSERT INTO inbox.effect (event_id, flow_id, seq, kind, held)
+          SELECT 'A-' || seq, 'A', seq, 'order.noted', setval('inbox.effect_position_seq', 100 / seq)
+          FROM generate_series(1, 2) AS seq\
+          """;
+
+      assertThatExceptionOfType(SQLException.class)
+          .isThrownBy(() -> execute(session, insert))
+          .returns("40001", SQLException::getSQLState);
+    }
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void servicesWithoutPrivilegesOnTheSequencesDoNotFillHolesAfterSetval() throws Exception {
     var orders = orders(Engine.POSTGRES);
     var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);

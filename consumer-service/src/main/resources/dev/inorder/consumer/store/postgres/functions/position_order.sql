@@ -6,6 +6,7 @@ DECLARE
   counter pg_catalog.regclass;
   lowest bigint;
   highest bigint;
+  is_ascending boolean;
 BEGIN
   -- Another role's table could make its code run as the owner. The catalog is read only if the schema was renamed.
   IF current_setting('search_path') <> format('%I, pg_temp', TG_TABLE_SCHEMA) AND NOT EXISTS (
@@ -13,8 +14,10 @@ BEGIN
   ) THEN
     RAISE insufficient_privilege USING MESSAGE = 'position_order is only for Inorder''s own tables';
   END IF;
-  SELECT min(position), max(position) INTO lowest, highest FROM added;
-  IF lowest <= pg_sequence_last_value(mark) THEN
+  -- The rows come in the order of their insertion.
+  SELECT min(position), max(position), bool_and(position > previous) INTO lowest, highest, is_ascending
+  FROM (SELECT position, lag(position) OVER () AS previous FROM added) AS inserted;
+  IF lowest <= pg_sequence_last_value(mark) OR NOT is_ascending THEN
     counter := pg_get_serial_sequence(TG_RELID::regclass::text, 'position');
     BEGIN
       IF currval(counter) IN (SELECT position FROM added) THEN
