@@ -16,6 +16,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes to the tables that the service refuses, each with the statement that undoes it. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -93,12 +95,16 @@ class TuningTest {
     }
   }
 
-  @Test
-  void rowLevelSecurityThatIsForcedOnTheOwnerIsRefusedForAnExemptService() throws SQLException {
+  @ParameterizedTest
+  @ValueSource(strings = {"FORCE ROW LEVEL SECURITY", "OWNER TO CURRENT_USER"})
+  void rowLevelSecurityForTheTriggersOwnerIsRefusedAlthoughTheServiceIsExempt(String change)
+      throws SQLException {
     open().close();
-    execute("ALTER TABLE outbox_log ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
-
     url = superuserUrl.replaceFirst("currentSchema=.*", "currentSchema=" + owner);
+    execute("ALTER TABLE outbox_log ENABLE ROW LEVEL SECURITY");
+    open().close();
+
+    execute("ALTER TABLE outbox_log " + change);
 
     assertThatThrownBy(this::open).hasMessageContaining("row-level security");
   }

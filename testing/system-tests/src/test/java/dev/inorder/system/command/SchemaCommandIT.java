@@ -174,7 +174,7 @@ class SchemaCommandIT extends StackTest {
   }
 
   @Test
-  void serviceThatOwnsNothingRaisesASequenceOrNamesTheGrant() throws IOException {
+  void serviceThatOwnsNothingRaisesASequenceOrLeavesItToTheNextInsert() throws IOException {
     var owner = newDatabase();
     psql(
         owner,
@@ -188,8 +188,8 @@ class SchemaCommandIT extends StackTest {
     psql(
         owner,
         "ALTER SEQUENCE %1$s RESTART; REVOKE UPDATE ON %1$s FROM service".formatted(sequence));
-    assertThatThrownBy(() -> open(service, "outbox", "producer"))
-        .hasMessageContainingAll(sequence, "grant UPDATE");
+    open(service, "outbox", "producer").close();
+    assertThat(psql(owner, "SELECT is_called FROM " + sequence)).isEqualTo("f");
   }
 
   @Test

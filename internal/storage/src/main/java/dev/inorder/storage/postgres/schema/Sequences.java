@@ -2,7 +2,6 @@ package dev.inorder.storage.postgres.schema;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Transaction;
 import java.util.List;
@@ -13,13 +12,14 @@ import java.util.stream.Stream;
  * would then collide with old ones, or get positions that every reader has already passed.
  */
 public final class Sequences {
-  private static final String READABLE =
+  private static final String SETTABLE =
       """
-      SELECT relname, name, has_sequence_privilege(name, 'UPDATE')
+      SELECT relname, name
       FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid,
         pg_get_serial_sequence(attrelid::regclass::text, attname) AS name
       WHERE relnamespace = to_regnamespace(quote_ident(current_schema())) AND CAST(relname AS text) IN (?)
-      AND attname = 'position' AND attidentity <> '' AND has_sequence_privilege(name, 'SELECT, USAGE')\
+      AND attname = 'position' AND attidentity <> ''
+      AND has_sequence_privilege(name, 'SELECT, USAGE') AND has_sequence_privilege(name, 'UPDATE')\
       """;
   private static final String LAST_VALUE =
       "SELECT coalesce(pg_sequence_last_value(CAST(? AS regclass)), 0)";
@@ -27,20 +27,16 @@ public final class Sequences {
 
   private Sequences() {}
 
-  private record Sequence(String table, String name, boolean maySet) {}
+  private record Sequence(String table, String name) {}
 
   /**
    * Raises each sequence that is behind its rows. A sequence that is in use is never behind. One
-   * that the user may not read is left to the trigger of the next insert.
-   *
-   * @throws DatabaseUnusable if the user may not do that
+   * that the user may not set is left to the trigger of the next insert.
    */
   public static void catchUp(Transaction tx, Schema schema) {
     var sequences =
         tx.list(
-            READABLE,
-            row -> new Sequence(row.text(1), row.text(2), row.flag(3)),
-            Requirements.tables(schema));
+            SETTABLE, row -> new Sequence(row.text(1), row.text(2)), Requirements.tables(schema));
     for (var sequence : sequences) {
       long used = highest(tx, sequence.table, schema);
       if (used > lastValue(tx, sequence)) {
@@ -63,11 +59,6 @@ public final class Sequences {
   }
 
   private static void raise(Transaction tx, Sequence sequence, long used) {
-    if (!sequence.maySet) {
-      throw new DatabaseUnusable(
-          "the sequence %s is behind position %d of its table, and the database user may not raise it; grant UPDATE on the sequence"
-              .formatted(sequence.name, used));
-    }
     // Another process may have raised it and used it since.
     tx.lock(sequence.name);
     if (used > lastValue(tx, sequence)) {

@@ -15,7 +15,7 @@ public final class Tuning {
   private static final String FAULT =
       """
       WITH own AS (
-        SELECT pg_class.oid, relname, relnamespace, relowner, relpersistence, relrowsecurity AND relforcerowsecurity AS is_forced,
+        SELECT pg_class.oid, relname, relnamespace, relowner, relpersistence, relrowsecurity, relforcerowsecurity,
           format('%I.%I', nspname, relname) AS name
         FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
         WHERE nspname = current_schema() AND relname = ANY (?1::text[]::name[])
@@ -29,7 +29,10 @@ public final class Tuning {
       FROM own WHERE relpersistence = 'u'
       UNION ALL
       SELECT format('row-level security may hide rows of %1$s; run ALTER TABLE %1$s DISABLE ROW LEVEL SECURITY', name)
-      FROM own WHERE row_security_active(oid) OR is_forced AND (SELECT NOT (rolsuper OR rolbypassrls) FROM pg_roles WHERE oid = relowner)
+      FROM own WHERE row_security_active(oid) OR relrowsecurity AND EXISTS (
+        SELECT FROM pg_trigger JOIN pg_proc ON pg_proc.oid = tgfoid AND prosecdef JOIN pg_roles ON pg_roles.oid = proowner
+        WHERE tgrelid IN (SELECT oid FROM own) AND tgname = ANY (?2::text[]::name[]) AND NOT (rolsuper OR rolbypassrls)
+        AND (relforcerowsecurity OR NOT pg_has_role(proowner, relowner, 'USAGE')))
       UNION ALL
       SELECT format('the trigger %2$I is disabled; run ALTER TABLE %1$s ENABLE TRIGGER %2$I', name, tgname)
       FROM own JOIN pg_trigger ON tgrelid = own.oid WHERE tgenabled IN ('D', 'R') AND tgname = ANY (?2::text[]::name[])
