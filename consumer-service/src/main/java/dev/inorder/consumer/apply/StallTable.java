@@ -39,11 +39,11 @@ public final class StallTable {
       """;
   private static final String REMOVE = "DELETE FROM stall WHERE flow_id IN (?)";
 
-  /** Also when its row is gone. */
+  /** The last row may be gone, and an administrator may have set the sequence back. */
   private static final Sql LAST =
       new Sql(
           "SELECT seq FROM sqlite_sequence WHERE name = 'stall'",
-          "SELECT pg_sequence_last_value(pg_get_serial_sequence('stall', 'position')::regclass)");
+          "SELECT greatest(max(position), pg_sequence_last_value(pg_get_serial_sequence('stall', 'position')::regclass)) FROM stall");
 
   private static final String COUNT_BLOCKED =
       """

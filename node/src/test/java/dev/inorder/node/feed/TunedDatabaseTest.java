@@ -242,10 +242,13 @@ class TunedDatabaseTest extends Network {
       deliver(orders, "A", 2);
       eventually(() -> assertThat(orders.rows("SELECT flow_id FROM inbox.stall")).hasSize(1));
       var cursor = orders.consumer("/progress").path("next").asText();
+      execute(admin, "ALTER SEQUENCE inbox.stall_position_seq RESTART");
+      assertThat(orders.consumer("/progress?after=" + cursor).findValuesAsText("flow_id"))
+          .as("the cursor stays valid")
+          .isEmpty();
       deliver(orders, "A", 1);
       eventually(() -> assertThat(orders.rows("SELECT flow_id FROM inbox.stall")).isEmpty());
 
-      execute(admin, "ALTER SEQUENCE inbox.stall_position_seq RESTART");
       deliver(orders, "B", 2);
 
       eventually(() -> assertThat(orders.rows("SELECT flow_id FROM inbox.stall")).hasSize(1));
