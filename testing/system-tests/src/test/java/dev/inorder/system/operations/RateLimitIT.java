@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.PatientClient;
 import dev.inorder.system.StackTest;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,10 @@ class RateLimitIT extends StackTest {
       client.advance("A" + flow);
     }
     assertThat(client.answers()).contains("429 too_many_requests");
-    await().until(() -> producerTables().count("flow WHERE applied = 3") == FLOWS);
+    // Pairing takes one of the two requests per second, so delivery alone needs about 25 seconds.
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> producerTables().count("flow WHERE applied = 3") == FLOWS);
     assertThat(log)
         .anyMatch(
             line -> line.startsWith("relay") && line.contains("at most 2 requests per second"));
