@@ -35,7 +35,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.release>21</maven.compiler.release>
     <!-- A module that is a program says true, and names its main class. -->
     <program>false</program>
     <program.main />
@@ -44,7 +44,7 @@
     <classes.folder>classes</classes.folder>
     <compile.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR</compile.checks>
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</argLine>
     <!-- Seconds; a test that hangs fails, and does not hold the build for ever. -->
     <surefire.timeout>900</surefire.timeout>
     <failsafe.timeout>900</failsafe.timeout>
@@ -487,8 +487,8 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[25,)</version>
-                      <message>PIT finds no tests unless Maven itself runs in a JDK 25: set JAVA_HOME to one</message>
+                      <version>[21,)</version>
+                      <message>PIT finds no tests unless Maven itself runs in a JDK 21 or newer: set JAVA_HOME to one</message>
                     </requireJavaVersion>
                   </rules>
                 </configuration>
@@ -581,7 +581,7 @@
                 </goals>
                 <configuration>
                   <!-- event-contract has an empty maven.compiler.release, which Javadoc rejects. -->
-                  <release>25</release>
+                  <release>21</release>
                   <doclint>none</doclint>
                   <quiet>true</quiet>
                   <detectOfflineLinks>false</detectOfflineLinks>
@@ -803,12 +803,12 @@
         <executions>
           <execution>
             <!-- Maven prints this id where no such JDK is found, so it says what to do. -->
-            <id>install a JDK 25 or newer, for example Temurin 25, or set JAVA_HOME to one</id>
+            <id>install a JDK 21 or newer, for example Temurin 25, or set JAVA_HOME to one</id>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[25,)</version>
+              <version>[21,)</version>
               <!-- Also where Maven runs in such a JDK: the java on the PATH may be older all the same. -->
               <useJdk>Never</useJdk>
             </configuration>
@@ -837,7 +837,7 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs>
-            <arg>-Xlint:all,-options,-path,-processing,-serial,-requires-automatic,-classfile</arg>
+            <arg>-Xlint:all,-options,-path,-processing,-serial,-try,-requires-automatic,-classfile</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>

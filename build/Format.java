@@ -12,16 +12,17 @@ import java.util.List;
 
 /**
  * Formats every Java file below the working directory, or with {@code check} only says which are
- * not formatted. The formatter parses Java 25 only on a JDK 25, and Maven may run on an older one,
- * so the build starts this file in the JDK that it compiles with.
+ * not formatted. The formatter needs a JDK 21, and Maven may run on an older one, so the build
+ * starts this file in the JDK that it compiles with.
  */
 class Format {
-  void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException {
     boolean check = List.of(arguments).contains("check");
     var unformatted = sources().parallelStream().filter(file -> !isFormatted(file, check)).toList();
-    unformatted.forEach(file -> IO.println((check ? "not formatted: " : "formatted: ") + file));
+    unformatted.forEach(
+        file -> System.out.println((check ? "not formatted: " : "formatted: ") + file));
     if (check && !unformatted.isEmpty()) {
-      IO.println("run `make format`");
+      System.out.println("run `make format`");
       System.exit(1);
     }
   }

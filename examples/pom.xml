@@ -21,7 +21,7 @@
 
   <properties>
     <inorder.version>0.1.0-SNAPSHOT</inorder.version>
-    <!-- Only running the embedded node needs Java 25. -->
+    <!-- Only running the embedded node needs Java 21. -->
     <java.version>17</java.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>

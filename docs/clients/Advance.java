@@ -1,8 +1,14 @@
-import module java.base;
-import module java.net.http;
-
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Completes a flow: java Advance.java FLOW AMOUNT. Safe to rerun. */
 class Advance {
@@ -11,7 +17,7 @@ class Advance {
   static final List<String> KINDS = List.of("reserved", "confirmed", "released");
   static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-  static void main(String[] arguments) throws Exception {
+  public static void main(String[] arguments) throws Exception {
     var flow = arguments[0];
     for (int seq = seq(flow); seq < KINDS.size(); seq = seq(flow)) {
       var kind = KINDS.get(seq);
@@ -22,7 +28,7 @@ class Advance {
               .formatted(flow, kind, seq, kind, arguments[1]);
       var response = send(request(flow + "/advance").POST(BodyPublishers.ofString(body)));
       if (response.statusCode() < 400) {
-        IO.println(kind + " is committed");
+        System.out.println(kind + " is committed");
       } else if (response.statusCode() != 412) {
         // Not retryable.
         System.err.println(response.body());
@@ -31,7 +37,7 @@ class Advance {
       // Stale (412): reread the flow.
     }
     var ledgers = send(request(flow + "?wait=applied:" + KINDS.size())).body();
-    IO.println(
+    System.out.println(
         Stream.of("committed", "accepted", "applied")
             .map(ledger -> ledgers.replaceAll(".*\"" + ledger + "\":(\\d+).*", "$1 " + ledger))
             .collect(Collectors.joining(", ")));

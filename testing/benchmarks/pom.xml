@@ -75,7 +75,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- JMH uses Unsafe; and a test may run beside another JMH, since it measures nothing. -->
-          <argLine>${argLine} --sun-misc-unsafe-memory-access=allow -Djmh.ignoreLock=true</argLine>
+          <argLine>${argLine} -Djmh.ignoreLock=true</argLine>
         </configuration>
       </plugin>
       <plugin>

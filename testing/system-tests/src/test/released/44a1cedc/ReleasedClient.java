@@ -27,7 +27,7 @@ class ReleasedClient {
       NewEvent.of("order:j", "order.placed", "{\"total\":12.50}").withEventId("j1");
 
   /** The arguments are the URLs of the database, the producer and the consumer. */
-  void main(String[] arguments) throws Exception {
+  public static void main(String[] arguments) throws Exception {
     var database = new PGSimpleDataSource();
     database.setUrl(arguments[0]);
     append(database, PLACED);
@@ -42,7 +42,7 @@ class ReleasedClient {
     receive(URI.create(arguments[2]));
   }
 
-  private void append(DataSource database, NewEvent event) throws SQLException {
+  private static void append(DataSource database, NewEvent event) throws SQLException {
     try (var connection = database.getConnection()) {
       connection.setAutoCommit(false);
       print("seq " + new Outbox().append(connection, event));
@@ -53,26 +53,26 @@ class ReleasedClient {
   }
 
   /** The first attempt fails, so that the worker calls fail too. */
-  private void handle(DataSource database) throws InterruptedException {
+  private static void handle(DataSource database) throws InterruptedException {
     var hasFailed = new AtomicBoolean();
     var handled = new CountDownLatch(2);
     var builder =
         Worker.builder(
             database,
             "stock",
-            (_, event) -> {
+            (unused, event) -> {
               if (!hasFailed.getAndSet(true)) {
                 throw new IllegalStateException("out of stock");
               }
               print("handled " + event.eventId() + " " + event.kind() + " " + event.payload());
               handled.countDown();
             });
-    try (var _ = builder.start()) {
+    try (var worker = builder.start()) {
       handled.await();
     }
   }
 
-  private void receive(URI consumer) throws Exception {
+  private static void receive(URI consumer) throws Exception {
     var verified = new CompletableFuture<String>();
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -107,7 +107,7 @@ class ReleasedClient {
     }
   }
 
-  private void print(Object result) {
-    IO.println("> " + result);
+  private static void print(Object result) {
+    System.out.println("> " + result);
   }
 }

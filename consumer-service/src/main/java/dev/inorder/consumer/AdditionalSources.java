@@ -3,6 +3,7 @@ package dev.inorder.consumer;
 import dev.inorder.consumer.source.NamedSourceTable;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Loop;
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.Registration;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class AdditionalSources implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final SourcePipeline first;
+  private final Mutex lock = new Mutex();
   private final Function<Storage, SourcePipeline> opening;
   private final SourceFaults faults;
   private final Map<String, SourcePipeline> pipelines = new ConcurrentSkipListMap<>();
@@ -72,21 +74,23 @@ final class AdditionalSources implements AutoCloseable {
   }
 
   /** Opens those that there are by now: another process may have added one to a shared database. */
-  synchronized void discover() {
-    var known = new HashSet<>(configured);
-    first.engine.database().others().stream().filter(name -> !isNamed(name)).forEach(known::add);
-    var names = new NamedSourceTable(first.engine.database()).list();
-    known.addAll(names);
-    // A restore of the first database may have lost a name, without which take finds no events.
-    pipelines.keySet().stream()
-        .filter(source -> isNamed(source) && !names.contains(source))
-        .forEach(source -> {
-          known.add(source);
-          incomplete.add(source);
-        });
-    incomplete.retainAll(known);
-    known.stream().filter(source -> !pipelines.containsKey(source)).forEach(incomplete::add);
-    incomplete.forEach(source -> faults.attempt(source, () -> open(source)));
+  void discover() {
+    try (var held = lock.hold()) {
+      var known = new HashSet<>(configured);
+      first.engine.database().others().stream().filter(name -> !isNamed(name)).forEach(known::add);
+      var names = new NamedSourceTable(first.engine.database()).list();
+      known.addAll(names);
+      // A restore of the first database may have lost a name, without which take finds no events.
+      pipelines.keySet().stream()
+          .filter(source -> isNamed(source) && !names.contains(source))
+          .forEach(source -> {
+            known.add(source);
+            incomplete.add(source);
+          });
+      incomplete.retainAll(known);
+      known.stream().filter(source -> !pipelines.containsKey(source)).forEach(incomplete::add);
+      incomplete.forEach(source -> faults.attempt(source, () -> open(source)));
+    }
   }
 
   /** The same for background work, which must not wait for a source that is slow to open. */
@@ -96,18 +100,22 @@ final class AdditionalSources implements AutoCloseable {
     }
   }
 
-  synchronized void configure(String source) {
-    configured.add(source);
-    discover();
+  void configure(String source) {
+    try (var held = lock.hold()) {
+      configured.add(source);
+      discover();
+    }
   }
 
   /** Creates the source's database if it has none. */
-  synchronized SourcePipeline open(String source) {
-    openings.incrementAndGet();
-    try {
-      return complete(source);
-    } finally {
-      openings.decrementAndGet();
+  SourcePipeline open(String source) {
+    try (var held = lock.hold()) {
+      openings.incrementAndGet();
+      try {
+        return complete(source);
+      } finally {
+        openings.decrementAndGet();
+      }
     }
   }
 
@@ -133,7 +141,7 @@ final class AdditionalSources implements AutoCloseable {
   }
 
   private void copyTypes(SourceId source, SourcePipeline pipeline) {
-    var _ = pipeline.origin.settle(source);
+    pipeline.origin.settle(source);
     // Also completes a registration that a crash interrupted.
     first.types.list().stream()
         .map(pipeline.types::register)
@@ -147,25 +155,27 @@ final class AdditionalSources implements AutoCloseable {
   /**
    * Changes the flow types of the usable pipelines. The others catch up when they have recovered.
    */
-  synchronized <T> T changeTypes(Function<Collection<SourcePipeline>, T> change) {
-    discover();
-    var usable = new ConcurrentSkipListMap<>(pipelines);
-    usable.keySet().removeIf(AdditionalSources::isNamed);
-    for (var source : faults.current().keySet()) {
-      var pipeline = usable.get(source);
-      if (pipeline != null && !responds(pipeline)) {
-        usable.remove(source);
-        incomplete.add(source);
+  <T> T changeTypes(Function<Collection<SourcePipeline>, T> change) {
+    try (var held = lock.hold()) {
+      discover();
+      var usable = new ConcurrentSkipListMap<>(pipelines);
+      usable.keySet().removeIf(AdditionalSources::isNamed);
+      for (var source : faults.current().keySet()) {
+        var pipeline = usable.get(source);
+        if (pipeline != null && !responds(pipeline)) {
+          usable.remove(source);
+          incomplete.add(source);
+        }
       }
+      return change.apply(usable.values());
     }
-    return change.apply(usable.values());
   }
 
   private static boolean responds(SourcePipeline pipeline) {
     try {
-      var _ = pipeline.types.list();
+      pipeline.types.list();
       return true;
-    } catch (RuntimeException _) {
+    } catch (RuntimeException e) {
       // It is already reported as unusable.
       return false;
     }

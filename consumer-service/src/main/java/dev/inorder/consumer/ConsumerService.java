@@ -62,10 +62,10 @@ public final class ConsumerService implements AutoCloseable {
         settings,
         clock,
         kit,
-        (_, _) -> {
+        (reader, body) -> {
           throw new IllegalStateException("only a node can read an upstream without a URL");
         },
-        _ -> false);
+        ignored -> false);
   }
 
   /**

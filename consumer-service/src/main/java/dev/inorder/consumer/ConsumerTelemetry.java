@@ -54,9 +54,11 @@ final class ConsumerTelemetry {
       received.count(outcome.word());
       switch (outcome) {
         case Accepted(var event) -> accepted(event, contexts);
-        case IdConflict(var event, _) -> refused(event, outcome, contexts);
-        case SequenceConflict(var event, _) -> refused(event, outcome, contexts);
-        case InvalidEvent _, Duplicate _, InboxFull _ -> {}
+        case IdConflict(var event, var difference) -> refused(event, outcome, contexts);
+        case SequenceConflict(var event, var holder) -> refused(event, outcome, contexts);
+        case InvalidEvent ignored -> {}
+        case Duplicate ignored -> {}
+        case InboxFull ignored -> {}
       }
     }
   }

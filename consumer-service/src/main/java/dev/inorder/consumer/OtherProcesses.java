@@ -55,7 +55,7 @@ final class OtherProcesses implements AutoCloseable {
     this.activity = activity;
     this.feed = feed;
     this.applying = applying;
-    activity.database().onReconnect(_ -> isRestarted = true);
+    activity.database().onReconnect(ignored -> isRestarted = true);
     this.loop =
         Loop.start("other processes", this::poll, e -> events.accept(new ApplyEvent.LoopFailed(e)));
   }

@@ -144,7 +144,7 @@ final class SourcePipeline implements AutoCloseable {
             .activity()
             .map(activity ->
                 new OtherProcesses(activity, feed, loop, shared.runners, telemetry::on));
-    var _ = shared.subscriptions.thenRun(deleting::start);
+    var unused = shared.subscriptions.thenRun(deleting::start);
   }
 
   /** Whether it belongs to no source and has never accepted an event. */
@@ -225,7 +225,7 @@ final class SourcePipeline implements AutoCloseable {
         engine.inbox(),
         engine.storage().describe(),
         unhandled(subscriptions)::flows,
-        loop.map(_ -> shortcut));
+        loop.map(ignored -> shortcut));
   }
 
   /** Announces a stored page, and returns when it is applied or after a timeout. */
@@ -266,7 +266,7 @@ final class SourcePipeline implements AutoCloseable {
 
   private void registered(Registration outcome) {
     shared.kit.log().info(outcome.detail());
-    loop.filter(_ -> outcome.isWritten()).ifPresent(ApplyLoop::lookAgain);
+    loop.filter(ignored -> outcome.isWritten()).ifPresent(ApplyLoop::lookAgain);
   }
 
   /** Ends what nobody asks for any more. */

@@ -169,7 +169,7 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
   @Override
   public List<SourceQueue> discoverQueues() {
     // Only another process adds a source without this one knowing.
-    first.engine.activity().ifPresent(_ -> others.discoverUnlessBusy());
+    first.engine.activity().ifPresent(ignored -> others.discoverUnlessBusy());
     return queues();
   }
 
@@ -258,7 +258,8 @@ final class SourcePipelines implements FlowTypes, Sources, AutoCloseable {
    * The results of the first pipeline, whose failure is thrown, and of the others that have one.
    */
   private <T> Stream<T> each(Function<SourcePipeline, T> work) {
-    return all().flatMap(pipeline -> attempt(pipeline.queue, _ -> work.apply(pipeline)).stream());
+    return all()
+        .flatMap(pipeline -> attempt(pipeline.queue, ignored -> work.apply(pipeline)).stream());
   }
 
   /** The pipeline that a request's parameter names. */

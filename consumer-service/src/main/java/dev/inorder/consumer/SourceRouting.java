@@ -24,7 +24,7 @@ record SourceRouting(SourcePipelines pipelines) {
   List<Route> routes(Subscriptions subscriptions) {
     Map<SourceQueue, List<Route>> made = new ConcurrentHashMap<>();
     Function<SourcePipeline, List<Route>> routes =
-        pipeline -> made.computeIfAbsent(pipeline.queue, _ -> pipeline.routes(subscriptions));
+        pipeline -> made.computeIfAbsent(pipeline.queue, ignored -> pipeline.routes(subscriptions));
     return IntStream.range(0, routes.apply(pipelines.first()).size())
         .mapToObj(at -> route(routes, at))
         .toList();

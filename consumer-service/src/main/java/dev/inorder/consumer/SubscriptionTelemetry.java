@@ -59,7 +59,7 @@ final class SubscriptionTelemetry {
     var result = attempt instanceof Attempt.Handled ? "handled" : "failed";
     registry.counter(REQUESTS, LABEL, name, "result", result).increment();
     var event = attempt.event();
-    if (attempt instanceof Attempt.Failed(_, var error, _, _)) {
+    if (attempt instanceof Attempt.Failed(var ignored, var error, var at, var retryAt)) {
       LogMembers.of(event.attempts() == 0 ? log.atWarn() : log.atDebug(), event.flow().value())
           .log(
               "subscription {} failed at seq {} of flow {}{}; will retry: {}",

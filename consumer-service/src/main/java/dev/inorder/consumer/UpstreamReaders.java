@@ -147,13 +147,13 @@ final class UpstreamReaders implements AutoCloseable {
   private void log(String name, UpstreamEvent event) {
     var log = shared.kit().log();
     switch (event) {
-      case UpstreamEvent.Reading _ -> log.info("reading upstream {}", name);
+      case UpstreamEvent.Reading ignored -> log.info("reading upstream {}", name);
       case UpstreamEvent.Failing(var message) -> {
         log.warn("cannot read upstream {}; will retry: {}", name, message);
         // The probe lists the source as unusable if its database is the cause.
-        var _ = pipelines.fault();
+        pipelines.fault();
       }
-      case UpstreamEvent.Rewound _ ->
+      case UpstreamEvent.Rewound ignored ->
           log.warn(
               "reading upstream {} again from an earlier point, because its types were widened or it was restored",
               name);

@@ -68,10 +68,9 @@ class ConsumerMigrationTest {
         var other = open(file.beside(OTHER_SOURCE))) {
       receive(database, steps("A"));
       receive(database, List.of(step("B", 1), step("C", 2)));
-      var _ =
-          database.write(tx ->
-              SqlInboxArchive.ARCHIVE.move(
-                  tx, new Archive.Window(0, Long.MAX_VALUE, CLOCK.instant().plusSeconds(60))));
+      database.write(tx ->
+          SqlInboxArchive.ARCHIVE.move(
+              tx, new Archive.Window(0, Long.MAX_VALUE, CLOCK.instant().plusSeconds(60))));
       receive(other, steps("A"));
       before = rows(database);
     }
@@ -110,7 +109,7 @@ class ConsumerMigrationTest {
     var all = new Archive.Window(0, Long.MAX_VALUE, CLOCK.instant().plusSeconds(3_600));
     List<String> before;
     try (var database = open(file)) {
-      new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, _ -> {})
+      new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, ignored -> {})
           .register(FlowType.parse("type: log".getBytes(UTF_8)));
       receive(database, events.toList());
       before = rows(database);
@@ -118,7 +117,7 @@ class ConsumerMigrationTest {
       int moved = database.write(tx -> archive.move(tx, all) + archive.move(tx, all));
       assertThat(moved).isEqualTo(19);
     }
-    MIGRATION.run(file, server, _ -> {});
+    MIGRATION.run(file, server, ignored -> {});
     try (var database = open(server)) {
       assertThat(rows(database)).isEqualTo(before);
       assertThat(contexts(database, "订单/7")).isNotEmpty().containsOnly(CONTEXT);
@@ -132,21 +131,21 @@ class ConsumerMigrationTest {
     try (var database = open(file)) {
       receive(database, List.of(step("A", 1), step("B", 1)));
     }
-    MIGRATION.run(file, server, _ -> {});
+    MIGRATION.run(file, server, ignored -> {});
     Files.move(folder.resolve("consumer.db.moved"), file.path());
     List<String> now;
     try (var database = open(file)) {
       receive(database, List.of(step("A", 2)));
       now = rows(database);
     }
-    assertThatThrownBy(() -> MIGRATION.run(file, server, _ -> {}))
+    assertThatThrownBy(() -> MIGRATION.run(file, server, ignored -> {}))
         .isInstanceOf(DatabaseUnusable.class)
         .hasMessageContaining("would be lost");
 
     try (var whole = open(server)) {
-      var _ = whole.write(tx -> tx.change("UPDATE identity SET is_whole = 0"));
+      whole.write(tx -> tx.change("UPDATE identity SET is_whole = 0"));
     }
-    MIGRATION.run(file, server, _ -> {});
+    MIGRATION.run(file, server, ignored -> {});
     try (var database = open(server)) {
       assertThat(rows(database)).isEqualTo(now);
     }
@@ -155,20 +154,20 @@ class ConsumerMigrationTest {
   private static Database open(Storage storage) {
     return switch (storage) {
       case Storage.LocalFile(var path) ->
-          SqliteDatabase.open(path, ConsumerSchema.SQLITE, CLOCK, _ -> {});
-      case Storage.Server(var url, _) ->
-          PostgresDatabase.open(url, ConsumerSchema.POSTGRES, CLOCK, _ -> {});
+          SqliteDatabase.open(path, ConsumerSchema.SQLITE, CLOCK, ignored -> {});
+      case Storage.Server(var url, var pools) ->
+          PostgresDatabase.open(url, ConsumerSchema.POSTGRES, CLOCK, ignored -> {});
     };
   }
 
   private static void receive(Database database, List<Event> events) {
     new SqlSchemas(database).supportUndecided(Set.of(1));
-    var contexts = events.stream().collect(toMap(Event::eventId, _ -> CONTEXT));
+    var contexts = events.stream().collect(toMap(Event::eventId, ignored -> CONTEXT));
     SqlStores.inbox(database, InboxLimits.DEFAULT, CLOCK)
         .receive(events, contexts, Provenance.UNKNOWN);
     for (var event : events) {
       var flow = new FlowId(event.flowId().value());
-      new SqlApplier(database, CLOCK, _ -> {}).apply(flow, 3);
+      new SqlApplier(database, CLOCK, ignored -> {}).apply(flow, 3);
     }
   }
 

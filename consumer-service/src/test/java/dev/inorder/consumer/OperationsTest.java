@@ -118,7 +118,7 @@ class OperationsTest {
   private void change(String sql) {
     var file = folder.resolve("consumer.db");
     try (var database =
-        SqliteDatabase.open(file, ConsumerSchema.SQLITE, InstantSource.system(), _ -> {})) {
+        SqliteDatabase.open(file, ConsumerSchema.SQLITE, InstantSource.system(), ignored -> {})) {
       database.write(tx -> tx.change(sql));
     }
   }

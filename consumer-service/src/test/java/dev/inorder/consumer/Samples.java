@@ -62,6 +62,6 @@ public final class Samples {
 
   /** What a flow's history is once these steps are applied. */
   public static History history(List<Event> steps) {
-    return steps.stream().reduce(History.START, History::then, (_, later) -> later);
+    return steps.stream().reduce(History.START, History::then, (ignored, later) -> later);
   }
 }

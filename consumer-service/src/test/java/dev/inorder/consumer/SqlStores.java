@@ -40,7 +40,7 @@ public final class SqlStores {
     var database = database();
     return new Store(
         inbox(database, limits, clock),
-        new SqlApplier(database, clock, _ -> {}),
+        new SqlApplier(database, clock, ignored -> {}),
         new SqlProjections(database),
         new SqlChanges(database),
         new SqlSchemas(database),
@@ -58,8 +58,9 @@ public final class SqlStores {
   public Database database() {
     var clock = InstantSource.system();
     return switch (engine) {
-      case SQLITE -> SqliteDatabase.open(Path.of(place), ConsumerSchema.SQLITE, clock, _ -> {});
-      case POSTGRES -> PostgresDatabase.open(place, ConsumerSchema.POSTGRES, clock, _ -> {});
+      case SQLITE ->
+          SqliteDatabase.open(Path.of(place), ConsumerSchema.SQLITE, clock, ignored -> {});
+      case POSTGRES -> PostgresDatabase.open(place, ConsumerSchema.POSTGRES, clock, ignored -> {});
     };
   }
 }

@@ -21,7 +21,10 @@ public final class Tables {
   }
 
   Tables(Storage storage) {
-    this.url = storage instanceof Storage.Server(var server, _) ? server : "jdbc:sqlite:" + storage;
+    this.url =
+        storage instanceof Storage.Server(var server, var pools)
+            ? server
+            : "jdbc:sqlite:" + storage;
   }
 
   public List<String> inbox() {

@@ -90,6 +90,6 @@ class TwoProcessesTest {
   }
 
   private static Applier applier(Database database) {
-    return new SqlApplier(database, CLOCK, _ -> {});
+    return new SqlApplier(database, CLOCK, ignored -> {});
   }
 }

@@ -69,10 +69,10 @@ class SealTest {
     for (var missing : headers.keySet()) {
       assertThat(
               Seal.read(name ->
-                  Optional.ofNullable(headers.get(name)).filter(_ -> !name.equals(missing))))
+                  Optional.ofNullable(headers.get(name)).filter(ignored -> !name.equals(missing))))
           .isEmpty();
     }
-    assertThat(Seal.read(_ -> Optional.of("99999999999999999999"))).isEmpty();
+    assertThat(Seal.read(ignored -> Optional.of("99999999999999999999"))).isEmpty();
   }
 
   @ParameterizedTest

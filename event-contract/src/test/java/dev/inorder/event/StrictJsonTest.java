@@ -229,12 +229,15 @@ class StrictJsonTest {
   /** How many values were kept, this one and all inside it. */
   private static long values(Json json) {
     return switch (json) {
-      case Json.Members(var members, _, _) ->
+      case Json.Members(var members, var repeated, var size) ->
           1 + members.values().stream().mapToLong(StrictJsonTest::values).sum();
-      case Json.Elements(var elements, _) ->
+      case Json.Elements(var elements, var size) ->
           1 + elements.stream().mapToLong(StrictJsonTest::values).sum();
-      case Json.PassedOver _ -> 0;
-      case Json.Text _, Json.Numeral _, Json.Flag _, Json.Nothing _ -> 1;
+      case Json.PassedOver ignored -> 0;
+      case Json.Text ignored -> 1;
+      case Json.Numeral ignored -> 1;
+      case Json.Flag ignored -> 1;
+      case Json.Nothing ignored -> 1;
     };
   }
 }

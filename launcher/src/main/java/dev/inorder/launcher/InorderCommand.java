@@ -117,7 +117,7 @@ public final class InorderCommand {
     commands.setExpandAtFiles(namesArgumentFile(List.of(arguments)));
     commands.setCaseInsensitiveEnumValuesAllowed(true);
     commands.registerConverter(Path.class, InorderCommand::path);
-    commands.setParameterExceptionHandler((wrong, _) -> {
+    commands.setParameterExceptionHandler((wrong, ignored) -> {
       var asked = wrong.getCommandLine().getCommandSpec().qualifiedName();
       commands
           .getErr()
@@ -127,7 +127,8 @@ public final class InorderCommand {
       return ExitCode.WRONG_USE.code();
     });
     commands.setExecutionStrategy(new CheckedExecution());
-    commands.setExecutionExceptionHandler((failure, asked, _) -> failed(asked, failure).code());
+    commands.setExecutionExceptionHandler(
+        (failure, asked, ignored) -> failed(asked, failure).code());
     return commands;
   }
 
@@ -173,7 +174,8 @@ public final class InorderCommand {
     var exitCode =
         switch (failure) {
           case CommandFailed failed -> failed.exitCode();
-          case DatabaseUnusable _, SettingsInvalid _ -> ExitCode.WRONG_USE;
+          case DatabaseUnusable ignored -> ExitCode.WRONG_USE;
+          case SettingsInvalid ignored -> ExitCode.WRONG_USE;
           default -> ExitCode.BROKEN;
         };
     var line = exitCode == ExitCode.BROKEN ? failure.toString() : failure.getMessage();

@@ -59,7 +59,7 @@ class CommitTest {
             .redirectErrorStream(true)
             .start();
     try (var output = shell.inputReader()) {
-      var lines = output.readAllLines();
+      var lines = output.lines().toList();
       assertThat(shell.waitFor()).as("%s", lines).isZero();
       return lines;
     }

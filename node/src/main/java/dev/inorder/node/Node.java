@@ -28,7 +28,7 @@ public final class Node implements AutoCloseable {
   private final String producerUrl;
   private final String consumerUrl;
   private final String consoleUrl;
-  private volatile Predicate<String> workers = _ -> false;
+  private volatile Predicate<String> workers = ignored -> false;
 
   /**
    * Starts to serve. If that fails, nothing stays open.

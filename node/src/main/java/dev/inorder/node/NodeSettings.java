@@ -36,7 +36,7 @@ public record NodeSettings(
     var variables = file.variables();
     var settings = variables.all();
     // A file that is run on SQLite today may be run on PostgreSQL tomorrow.
-    var _ = file.inboxSchema();
+    file.inboxSchema();
     try {
       var pools = Pools.of(connections(file, settings));
       var producer = ProducerSettings.from(settings, pools);

@@ -73,7 +73,7 @@ class PostgresNodeTest {
   void sagaStaysWithinItsConnectionsAndIdleStatementsAndWakesUp() throws Exception {
     SERVER.query("CREATE EXTENSION pg_stat_statements");
     RunningNode.defineOrders(folder);
-    var ports = SAGA.stream().map(_ -> FreePort.find()).toList();
+    var ports = SAGA.stream().map(ignored -> FreePort.find()).toList();
     for (var name : SAGA) {
       SERVER.query("CREATE DATABASE " + name);
       start(sagaFile(name, ports));

@@ -23,7 +23,7 @@ record AfterCommit(
     telemetry.on(outcomes);
     Set<FlowId> moved = new HashSet<>();
     for (var outcome : outcomes) {
-      if (outcome instanceof AdvanceOutcome.Committed(var event, _, _)) {
+      if (outcome instanceof AdvanceOutcome.Committed(var event, var flow, var trace)) {
         moved.add(event.flowId());
       }
     }

@@ -40,7 +40,7 @@ record ProducerDeletion(Deleting loop, Erasures erasures, InstantSource clock) {
             });
     var telemetry = new DeletionTelemetry(kit);
     var loop = new Deleting(deletions, settings.retention(), clock, telemetry);
-    var _ = telemetry.show(() -> List.of(loop), clock);
+    telemetry.show(() -> List.of(loop), clock);
     return new ProducerDeletion(
         loop, new SqlErasures(database, clock, recovery::isRestored), clock);
   }

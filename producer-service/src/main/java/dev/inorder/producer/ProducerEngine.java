@@ -59,7 +59,7 @@ record ProducerEngine(
             database,
             SqlFlows.onPostgres(database, clock),
             serverClock,
-            (_, lease) -> new SharedDispatch(database, serverClock, lease),
+            (ignored, lease) -> new SharedDispatch(database, serverClock, lease),
             Optional.of(new SharedNumbering(database)),
             Optional.of(new SqlActivity(database)));
       }

@@ -49,7 +49,7 @@ record ProducerGauges(MeterRegistry registry, InstantSource clock) {
         .show(
             "inorder.outbox.backlog.limit",
             "The backlog at which HTTP advances are rejected",
-            _ -> backlog.limit());
+            ignored -> backlog.limit());
   }
 
   void showSlowestReader(Overview overview) {

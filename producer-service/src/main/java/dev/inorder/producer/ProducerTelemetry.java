@@ -44,18 +44,19 @@ final class ProducerTelemetry {
         advances.count(word);
       }
       switch (outcome) {
-        case AdvanceOutcome.Committed(var event, _, var trace) -> {
+        case AdvanceOutcome.Committed(var event, var flow, var trace) -> {
           committed.add(event);
           committed(event, trace);
         }
-        case AdvanceOutcome.Conflict(var event, Difference(var flow, long seq, _)) ->
+        case AdvanceOutcome.Conflict(var event, Difference(var flow, long seq, var member)) ->
             LogMembers.of(log.atWarn(), flow.value(), event.value(), Optional.empty())
                 .addKeyValue("seq", seq)
                 .log(
                     "conflict: an advance reused event_id {} of flow {} for a different event",
                     event,
                     flow);
-        case AdvanceOutcome.Existing _, AdvanceOutcome.Refusal _ -> {}
+        case AdvanceOutcome.Existing ignored -> {}
+        case AdvanceOutcome.Refusal ignored -> {}
       }
     }
     timeline.add(committed, TimelineEntry::committed);

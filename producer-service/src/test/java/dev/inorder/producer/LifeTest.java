@@ -70,7 +70,7 @@ class LifeTest {
   @ParameterizedTest
   @ValueSource(ints = {6, 50})
   void ofManyWhoAskTheSameAtOnceOneCommits(int callers) {
-    var answers = atOnce(callers, _ -> step("A", 1));
+    var answers = atOnce(callers, ignored -> step("A", 1));
     assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(1);
     assertThat(answers).filteredOn(answer -> answer.status() == 200).hasSize(callers - 1);
     assertThat(answers)

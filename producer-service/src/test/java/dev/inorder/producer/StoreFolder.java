@@ -17,7 +17,7 @@ public final class StoreFolder {
   private StoreFolder() {}
 
   public static Database open(Engine engine, Path folder) {
-    return open(engine, folder, _ -> {});
+    return open(engine, folder, ignored -> {});
   }
 
   public static Database open(Engine engine, Path folder, Consumer<DatabaseEvent> events) {

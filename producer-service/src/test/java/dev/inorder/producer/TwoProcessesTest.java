@@ -67,11 +67,10 @@ class TwoProcessesTest {
   void noEventIsBothAcceptedAndRefused() {
     for (int i = 0; i < 200; i++) {
       var event = step("F" + i, 1);
-      var _ =
-          one.write(tx -> {
-            OutboxTable.append(tx, List.of(committed(event)), Instant.EPOCH);
-            return event;
-          });
+      one.write(tx -> {
+        OutboxTable.append(tx, List.of(committed(event)), Instant.EPOCH);
+        return event;
+      });
       var id = event.eventId();
       var accepted = reporting(one, new Receipt.Delivered(id, event.digest()));
       var refused = reporting(other, new Receipt.Quarantine(id, ReceiveWord.SEQUENCE_CONFLICT));
@@ -152,8 +151,8 @@ class TwoProcessesTest {
 
   @Test
   void whatOneGoesOnWithTheOtherDoesNotTakeForLost() {
-    var first = new Recovery(new SqlEpochs(one), CLOCK, _ -> {});
-    var second = new Recovery(new SqlEpochs(other), CLOCK, _ -> {});
+    var first = new Recovery(new SqlEpochs(one), CLOCK, ignored -> {});
+    var second = new Recovery(new SqlEpochs(other), CLOCK, ignored -> {});
     first.compare(Optional.of(new Mark(1, 9, new EventId("lost"))));
     assertThat(first.isRestored()).isTrue();
     long epoch = first.goOn(new Signature("anna", "a test")).orElseThrow().number();
@@ -174,6 +173,6 @@ class TwoProcessesTest {
   }
 
   private Database open() {
-    return PostgresDatabase.open(place, ProducerSchema.POSTGRES, CLOCK, _ -> {});
+    return PostgresDatabase.open(place, ProducerSchema.POSTGRES, CLOCK, ignored -> {});
   }
 }

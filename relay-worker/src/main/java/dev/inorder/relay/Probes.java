@@ -37,9 +37,8 @@ final class Probes {
   private synchronized Map<Peer, CompletableFuture<Void>> start() {
     running.values().removeIf(CompletableFuture::isDone);
     checks.forEach((side, check) -> {
-      var _ =
-          running.computeIfAbsent(
-              side, _ -> CompletableFuture.runAsync(check, Thread::startVirtualThread));
+      running.computeIfAbsent(
+          side, ignored -> CompletableFuture.runAsync(check, Thread::startVirtualThread));
     });
     return new EnumMap<>(running);
   }

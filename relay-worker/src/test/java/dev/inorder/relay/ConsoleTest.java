@@ -35,7 +35,7 @@ class ConsoleTest {
 
   private final CountDownLatch happening = new CountDownLatch(1);
   private final ScriptedServer producer = new ScriptedServer(this::produce);
-  private final ScriptedServer consumer = new ScriptedServer(_ -> Answer.json(200, "{}"));
+  private final ScriptedServer consumer = new ScriptedServer(ignored -> Answer.json(200, "{}"));
   private final Console console =
       new Console(
           new Contact(
@@ -44,7 +44,7 @@ class ConsoleTest {
               Optional.empty(),
               Optional.empty()),
           contact(consumer.url()));
-  private final HttpServer server = HttpServer.start(HOST, 0, console.routes(), _ -> {});
+  private final HttpServer server = HttpServer.start(HOST, 0, console.routes(), ignored -> {});
   private final HttpClient client = HttpClient.newHttpClient();
 
   @AfterEach
@@ -207,7 +207,7 @@ class ConsoleTest {
     woken.next();
     happening.countDown();
     woken.next();
-    var end = CompletableFuture.runAsync(() -> woken.forEachRemaining(_ -> {}));
+    var end = CompletableFuture.runAsync(() -> woken.forEachRemaining(ignored -> {}));
     console.close();
     end.get(5, TimeUnit.SECONDS);
   }

@@ -34,7 +34,7 @@ class RelayCommandTest {
     if (word == RoundResult.IDLE) {
       outbox.waiting.clear();
     }
-    assertThat(once(_ -> answer(word), named)).isEqualTo(word.exitCode());
+    assertThat(once(ignored -> answer(word), named)).isEqualTo(word.exitCode());
     assertThat(out.toString(UTF_8)).isEqualToIgnoringNewLines(word.word());
     boolean hasMoreToSay = word == RoundResult.DEFERRED || word == RoundResult.UNREACHABLE;
     assertThat(err.toString(UTF_8).contains("request to the consumer failed: status"))
@@ -44,7 +44,7 @@ class RelayCommandTest {
   @Test
   void theNextEventIsClaimedDeliveredAndReported() {
     try (var producer = new ScriptedServer(outbox)) {
-      run(producer, _ -> answer(RoundResult.DUPLICATE), "--once");
+      run(producer, ignored -> answer(RoundResult.DUPLICATE), "--once");
       assertThat(producer.asked.getFirst())
           .isEqualTo(new Asked("/outbox/claims", "{\"max\":1,\"wait_ms\":0}"));
       assertThat(outbox.reports).singleElement().asString().startsWith("{\"claim\":\"c\",");
@@ -66,15 +66,16 @@ class RelayCommandTest {
 
   @Test
   void eventIdMayContainSpaces() {
-    assertThat(once(_ -> answer(RoundResult.NOT_FOUND), "--event-id", "invoice 42"))
+    assertThat(once(ignored -> answer(RoundResult.NOT_FOUND), "--event-id", "invoice 42"))
         .isEqualTo(RoundResult.NOT_FOUND.exitCode());
   }
 
   @Test
   void aNamedEventThatIsNotTheOneOfItsDigestIsNotDelivered() {
     var forged = stored(B1).body().replace("\"amount\":3", "\"amount\":4");
-    try (var producer = new ScriptedServer(_ -> Answer.json(200, forged))) {
-      int exitCode = run(producer, _ -> answer(RoundResult.ACCEPTED), "--once", "--event-id", "B1");
+    try (var producer = new ScriptedServer(ignored -> Answer.json(200, forged))) {
+      int exitCode =
+          run(producer, ignored -> answer(RoundResult.ACCEPTED), "--once", "--event-id", "B1");
       assertThat(exitCode).isEqualTo(RoundResult.UNREACHABLE.exitCode());
       assertThat(err.toString(UTF_8))
           .contains("request to the producer failed", "does not match its digest");
@@ -89,7 +90,7 @@ class RelayCommandTest {
                 ? Answer.problem(503, "{}")
                 : outbox.answer(asked);
     try (var producer = new ScriptedServer(forgetful)) {
-      assertThat(run(producer, _ -> answer(RoundResult.ACCEPTED), "--once")).isZero();
+      assertThat(run(producer, ignored -> answer(RoundResult.ACCEPTED), "--once")).isZero();
       assertThat(out.toString(UTF_8)).isEqualToIgnoringNewLines("accepted");
       assertThat(err.toString(UTF_8))
           .startsWith("failed to report the result to the producer: status 503");
@@ -100,7 +101,7 @@ class RelayCommandTest {
   void aProducerThatIsNotThereIsUnreachable() {
     var producer = new ScriptedServer(outbox);
     producer.close();
-    assertThat(run(producer, _ -> answer(RoundResult.ACCEPTED), "--once"))
+    assertThat(run(producer, ignored -> answer(RoundResult.ACCEPTED), "--once"))
         .isEqualTo(RoundResult.UNREACHABLE.exitCode());
     assertThat(err.toString(UTF_8)).startsWith("request to the producer failed: no response from");
   }
@@ -125,9 +126,10 @@ class RelayCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"--once", "--help", "--", "@pom.xml", "a=b"})
   void eventIdThatLooksLikeAnOptionIsLookedUp(String id) {
-    try (var producer = new ScriptedServer(_ -> Answer.problem(404, "{\"code\":\"not_found\"}"))) {
-      run(producer, _ -> answer(RoundResult.ACCEPTED), "--once", "--event-id", id);
-      run(producer, _ -> answer(RoundResult.ACCEPTED), "--event-id=" + id, "--once");
+    try (var producer =
+        new ScriptedServer(ignored -> Answer.problem(404, "{\"code\":\"not_found\"}"))) {
+      run(producer, ignored -> answer(RoundResult.ACCEPTED), "--once", "--event-id", id);
+      run(producer, ignored -> answer(RoundResult.ACCEPTED), "--event-id=" + id, "--once");
     }
     assertThat(out.toString(UTF_8).lines()).containsExactly("not_found", "not_found");
   }
@@ -164,8 +166,8 @@ class RelayCommandTest {
               : outbox.answer(asked);
         };
     try (var producer = new ScriptedServer(holding)) {
-      run(producer, _ -> Answer.problem(503, "{}"), "--once");
-      run(producer, _ -> Answer.json(200, "{\"next\":\"\"}"), "--once");
+      run(producer, ignored -> Answer.problem(503, "{}"), "--once");
+      run(producer, ignored -> Answer.json(200, "{\"next\":\"\"}"), "--once");
       run(
           producer,
           asked ->

@@ -29,7 +29,7 @@ class RelayServiceTest {
   @ValueSource(ints = {404, 410})
   void aConsumerThatIsMisconfiguredIsTheReasonWhyTheRelayIsNotReady(int status) {
     try (var producer = new ScriptedServer(outbox);
-        var consumer = new ScriptedServer(_ -> Answer.problem(status, "{}"));
+        var consumer = new ScriptedServer(ignored -> Answer.problem(status, "{}"));
         var relay = start(producer, consumer)) {
       await()
           .untilAsserted(() ->
@@ -46,7 +46,7 @@ class RelayServiceTest {
         "{\"results\":[{\"result\":\"accepted\",\"event_id\":\"A1\",\"digest\":\"%s\"}]}"
             .formatted(event.digest());
     try (var producer = new ScriptedServer(outbox);
-        var consumer = new ScriptedServer(_ -> Answer.json(200, accepted));
+        var consumer = new ScriptedServer(ignored -> Answer.json(200, accepted));
         var relay = start(producer, consumer)) {
       await()
           .untilAsserted(() ->
@@ -65,7 +65,7 @@ class RelayServiceTest {
     var health = new AtomicReference<>(Answer.json(503, "{\"reason\":\"disk full\"}"));
     try (var producer = new ScriptedServer(outbox);
         var consumer =
-            new ScriptedServer(_ -> {
+            new ScriptedServer(ignored -> {
               thawed.await();
               return health.get();
             });
@@ -84,7 +84,7 @@ class RelayServiceTest {
   @Test
   void deliveryFailureEndsOnceAnotherRelayHasDeliveredTheEvent() {
     try (var producer = new ScriptedServer(outbox);
-        var consumer = new ScriptedServer(_ -> Answer.json(500, "{}"));
+        var consumer = new ScriptedServer(ignored -> Answer.json(500, "{}"));
         var relay = start(producer, consumer)) {
       await().until(() -> get(relay, "health/ready").contains("status 500"));
       outbox.waiting.clear();

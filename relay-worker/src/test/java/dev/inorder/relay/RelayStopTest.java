@@ -37,16 +37,16 @@ class RelayStopTest {
   void itReportsAndEndsWhileWhoeverStopsItStillWaits() throws Exception {
     var routes =
         List.of(
-            Route.post(Role.ANYBODY, "/outbox/claims", _ -> claim()),
-            Route.post(Role.ANYBODY, "/inbox/batch", _ -> hang(delivered)),
-            Route.post(Role.ANYBODY, "/outbox/receipts", _ -> hang(reported)),
+            Route.post(Role.ANYBODY, "/outbox/claims", ignored -> claim()),
+            Route.post(Role.ANYBODY, "/inbox/batch", ignored -> hang(delivered)),
+            Route.post(Role.ANYBODY, "/outbox/receipts", ignored -> hang(reported)),
             Route.get(
                 Role.ANYBODY,
                 "/progress",
                 Set.of("after", "wait_ms"),
-                _ -> hang(new CountDownLatch(0))));
-    try (var sides = HttpServer.start(HOST, 0, routes, _ -> {});
-        AutoCloseable _ = released::countDown) {
+                ignored -> hang(new CountDownLatch(0))));
+    try (var sides = HttpServer.start(HOST, 0, routes, ignored -> {});
+        AutoCloseable ignored = released::countDown) {
       var side = contact(URI.create("http://" + HOST + ":" + sides.port()));
       var relay =
           RelayService.start(

@@ -28,7 +28,7 @@ class RelayTelemetryTest {
   @Test
   void crashingLoopMakesTheRelayNotReady() {
     var telemetry = new RelayTelemetry(new KitTelemetry(() -> {}, Optional.empty()));
-    try (var _ =
+    try (var ignored =
         telemetry.loop(
             "relay",
             () -> {

@@ -59,7 +59,8 @@ public final class ConsumerJson {
         violation.ifPresent(detail -> blocked.put("detail", detail));
         body.set("blocked", blocked);
       }
-      case FlowProgress.Next.Idle _, FlowProgress.Next.Ready _ -> {}
+      case FlowProgress.Next.Idle ignored -> {}
+      case FlowProgress.Next.Ready ignored -> {}
     }
     flow.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
     projection.type().ifPresent(type -> body.put("type", type));
@@ -87,7 +88,7 @@ public final class ConsumerJson {
         .put("seq", effect.seq())
         .put("kind", effect.kind().value())
         .put("held", effect.held());
-    effect.voidedTo().ifPresent(_ -> body.put("voided", true));
+    effect.voidedTo().ifPresent(ignored -> body.put("voided", true));
     effect.at().ifPresent(at -> body.put("at", Timestamp.of(at)));
     return body;
   }
@@ -177,7 +178,9 @@ public final class ConsumerJson {
     switch (run.stopped()) {
       case StepOutcome.Gap(long waitingFor) -> body.put("waiting_for", waitingFor);
       case StepOutcome.Blocked step -> body.set("blocked", blocked(step));
-      case StepOutcome.Erasing _, StepOutcome.Idle _, ApplyRun.Limit _ -> {}
+      case StepOutcome.Erasing ignored -> {}
+      case StepOutcome.Idle ignored -> {}
+      case ApplyRun.Limit ignored -> {}
     }
     return body;
   }

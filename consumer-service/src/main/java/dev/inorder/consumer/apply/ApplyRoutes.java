@@ -42,7 +42,7 @@ public record ApplyRoutes(Applying applying, OperatorActions actions, InstantSou
   }
 
   private Response applyAll(Request request) {
-    var asked = asked(request, MEMBERS, _ -> Optional.empty());
+    var asked = asked(request, MEMBERS, ignored -> Optional.empty());
     return Response.json(200, ConsumerJson.runOverAll(applying.applyAll(asked.most())));
   }
 

@@ -15,10 +15,11 @@ public record ApplyRun(int applied, Stop stopped) {
       permits StepOutcome.Stalled, StepOutcome.Erasing, StepOutcome.Idle, Limit {
     default ApplyWord word() {
       return switch (this) {
-        case StepOutcome.Blocked _ -> ApplyWord.BLOCKED;
-        case StepOutcome.Gap _ -> ApplyWord.GAP;
-        case StepOutcome.Erasing _, StepOutcome.Idle _ -> ApplyWord.IDLE;
-        case Limit _ -> ApplyWord.LIMIT;
+        case StepOutcome.Blocked ignored -> ApplyWord.BLOCKED;
+        case StepOutcome.Gap ignored -> ApplyWord.GAP;
+        case StepOutcome.Erasing ignored -> ApplyWord.IDLE;
+        case StepOutcome.Idle ignored -> ApplyWord.IDLE;
+        case Limit ignored -> ApplyWord.LIMIT;
       };
     }
   }

@@ -86,7 +86,7 @@ public final class EffectTable {
         effect.kind().value(),
         effect.held(),
         now.toEpochMilli(),
-        step.moved().type().map(_ -> step.moved().standing().state()));
+        step.moved().type().map(ignored -> step.moved().standing().state()));
   }
 
   public static List<Effect> listBySeq(Snapshot view, FlowId flow, long afterSeq, int limit) {

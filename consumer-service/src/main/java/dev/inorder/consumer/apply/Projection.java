@@ -109,8 +109,9 @@ public record Projection(
 
   private StepOutcome decide(Event event, FlowType rules) {
     return switch (rules.validate(event.kind(), event.schema(), event.data())) {
-      case FlowType.Validation.UnknownVersion _ -> blocked(event, BlockReason.UNSUPPORTED_SCHEMA);
-      case FlowType.Validation.Invalid _ -> blocked(event, BlockReason.INVALID_PAYLOAD);
+      case FlowType.Validation.UnknownVersion ignored ->
+          blocked(event, BlockReason.UNSUPPORTED_SCHEMA);
+      case FlowType.Validation.Invalid ignored -> blocked(event, BlockReason.INVALID_PAYLOAD);
       case FlowType.Validation.Valid(long amount) -> step(event, rules, amount);
     };
   }

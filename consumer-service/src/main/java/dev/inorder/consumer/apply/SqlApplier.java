@@ -246,13 +246,13 @@ public final class SqlApplier implements Applier {
   }
 
   private static Optional<TraceParent> trace(Transaction tx, StepOutcome.Stalled step) {
-    return step instanceof Blocked(var event, _, _)
+    return step instanceof Blocked(var event, var seq, var reason)
         ? InboxTable.find(tx, event).flatMap(InboxEntry::trace)
         : Optional.empty();
   }
 
   private static void markBlocked(Transaction tx, List<SqlLazyEntry> left, Stop stop) {
-    if (stop instanceof Blocked(_, _, var reason)
+    if (stop instanceof Blocked(var eventId, var seq, var reason)
         && !left.getFirst().header().reason().equals(Optional.of(reason))) {
       InboxTable.markBlocked(tx, left.getFirst().header(), reason);
     }

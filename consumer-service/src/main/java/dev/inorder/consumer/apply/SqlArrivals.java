@@ -53,7 +53,7 @@ public final class SqlArrivals {
       return false;
     }
     moved.put(id, step.moved());
-    events.computeIfAbsent(id, _ -> new ArrayList<>()).add(event);
+    events.computeIfAbsent(id, ignored -> new ArrayList<>()).add(event);
     entries.add(entry);
     steps.add(step);
     return true;

@@ -47,25 +47,22 @@ public record SqlSchemas(Database database) implements Schemas {
   @Override
   public void support(int schema, boolean supported, Optional<Signature> by, Instant now) {
     var what = supported ? What.SUPPORT_SCHEMA : What.END_SCHEMA_SUPPORT;
-    var _ =
-        database.write(tx -> {
-          tx.changeOne(SUPPORT, schema, supported);
-          by.ifPresent(
-              signature -> OperatorActionTable.addDecision(tx, what, schema, signature, now));
-          var signed = by.orElse(NOBODY);
-          var subject = "schema " + schema;
-          AuditTable.add(tx, now, new Entry(what.word(), subject, signed.actor(), signed.reason()));
-          return supported;
-        });
+    database.write(tx -> {
+      tx.changeOne(SUPPORT, schema, supported);
+      by.ifPresent(signature -> OperatorActionTable.addDecision(tx, what, schema, signature, now));
+      var signed = by.orElse(NOBODY);
+      var subject = "schema " + schema;
+      AuditTable.add(tx, now, new Entry(what.word(), subject, signed.actor(), signed.reason()));
+      return supported;
+    });
   }
 
   @Override
   public void supportUndecided(Set<Integer> schemas) {
-    var _ =
-        database.write(tx -> {
-          schemas.forEach(schema -> tx.change(SUPPORT_UNDECIDED, schema));
-          return schemas;
-        });
+    database.write(tx -> {
+      schemas.forEach(schema -> tx.change(SUPPORT_UNDECIDED, schema));
+      return schemas;
+    });
   }
 
   static Set<Integer> supported(Snapshot view) {

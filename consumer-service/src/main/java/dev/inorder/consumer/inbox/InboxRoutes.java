@@ -73,7 +73,8 @@ public record InboxRoutes(Inbox inbox, Received received) {
   private Response receive(Request request) {
     var trace = request.header(TraceParent.NAME).flatMap(TraceParent::parse);
     var time = Optional.ofNullable(request.query().get(COMMITTED_AT)).flatMap(Timestamp::parse);
-    var outcomes = receive(List.of(read(request)), request, _ -> new EventContext(trace, time));
+    var outcomes =
+        receive(List.of(read(request)), request, ignored -> new EventContext(trace, time));
     return ReceiveResponses.single(outcomes.getFirst());
   }
 
@@ -127,7 +128,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
         Optional.ofNullable(request.query().get(MARK))
             .map(text ->
                 Mark.parse(text)
-                    .filter(_ -> source.isPresent())
+                    .filter(ignored -> source.isPresent())
                     .orElseThrow(() ->
                         Request.invalid(MARK, Mark.RULE + " and requires the source parameter")));
     return new Provenance(source, mark, voided);
@@ -151,7 +152,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
     for (var reading : readings) {
       answered.add(
           switch (reading.reading()) {
-            case EventReader.Reading.Read _ -> decided.next();
+            case EventReader.Reading.Read ignored -> decided.next();
             case EventReader.Reading.NotAnEvent(var faults) ->
                 new ReceiveOutcome.InvalidEvent(faults);
           });

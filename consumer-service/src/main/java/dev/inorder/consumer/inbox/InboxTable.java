@@ -128,7 +128,7 @@ public final class InboxTable {
   private InboxTable() {}
 
   public static boolean isEmpty(Snapshot view) {
-    return view.find(ANY, _ -> true).isEmpty();
+    return view.find(ANY, ignored -> true).isEmpty();
   }
 
   public static Optional<InboxEntry> find(Snapshot view, EventId event) {

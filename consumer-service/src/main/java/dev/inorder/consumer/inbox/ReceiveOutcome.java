@@ -13,12 +13,12 @@ import java.util.List;
 public sealed interface ReceiveOutcome {
   default ReceiveWord word() {
     return switch (this) {
-      case InvalidEvent _ -> ReceiveWord.INVALID_EVENT;
-      case Duplicate _ -> ReceiveWord.DUPLICATE;
-      case IdConflict _ -> ReceiveWord.ID_CONFLICT;
-      case SequenceConflict _ -> ReceiveWord.SEQUENCE_CONFLICT;
-      case InboxFull _ -> ReceiveWord.INBOX_FULL;
-      case Accepted _ -> ReceiveWord.ACCEPTED;
+      case InvalidEvent ignored -> ReceiveWord.INVALID_EVENT;
+      case Duplicate ignored -> ReceiveWord.DUPLICATE;
+      case IdConflict ignored -> ReceiveWord.ID_CONFLICT;
+      case SequenceConflict ignored -> ReceiveWord.SEQUENCE_CONFLICT;
+      case InboxFull ignored -> ReceiveWord.INBOX_FULL;
+      case Accepted ignored -> ReceiveWord.ACCEPTED;
     };
   }
 

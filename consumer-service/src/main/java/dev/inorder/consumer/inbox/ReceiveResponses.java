@@ -28,7 +28,8 @@ final class ReceiveResponses {
   /** The one place where an outcome becomes HTTP. */
   static Response single(ReceiveOutcome outcome) {
     return switch (outcome) {
-      case Duplicate _, Accepted _ -> Response.json(status(outcome), result(outcome));
+      case Duplicate ignored -> Response.json(status(outcome), result(outcome));
+      case Accepted ignored -> Response.json(status(outcome), result(outcome));
       case InvalidEvent(var faults) -> notAnEvent(faults).answer();
       case IdConflict(var event, var difference) -> {
         var detail = "event " + event.eventId() + " was already received " + difference.describe();
@@ -65,7 +66,8 @@ final class ReceiveResponses {
       case Duplicate(var event, var digest, var state) -> kept(outcome, event, digest, state);
       case Accepted(var event) ->
           kept(outcome, event.eventId(), event.digest(), InboxState.PENDING);
-      case IdConflict(var event, _) -> word(outcome).put("event_id", event.eventId().value());
+      case IdConflict(var event, var difference) ->
+          word(outcome).put("event_id", event.eventId().value());
       case SequenceConflict(var event, var holder) ->
           word(outcome).put("event_id", event.eventId().value()).put("holder", holder.value());
       case InboxFull(var event) -> word(outcome).put("event_id", event.value());
@@ -91,11 +93,12 @@ final class ReceiveResponses {
 
   private static int status(ReceiveOutcome outcome) {
     return switch (outcome) {
-      case InvalidEvent _ -> 400;
-      case Duplicate _ -> 200;
-      case IdConflict _, SequenceConflict _ -> 409;
-      case InboxFull _ -> 429;
-      case Accepted _ -> 202;
+      case InvalidEvent ignored -> 400;
+      case Duplicate ignored -> 200;
+      case IdConflict ignored -> 409;
+      case SequenceConflict ignored -> 409;
+      case InboxFull ignored -> 429;
+      case Accepted ignored -> 202;
     };
   }
 

@@ -48,7 +48,7 @@ public record SignedRoutes(Optional<Supplier<List<SealingSecret>>> secrets, Inst
       var detail =
           "webhook-signature must be made with a secret in CONSUMER_SECRETS, and webhook-timestamp must be within %d minutes of the consumer's clock"
               .formatted(Seal.WINDOW.toMinutes());
-      var hint = request.header("Content-Encoding").map(_ -> "; sign the uncompressed body");
+      var hint = request.header("Content-Encoding").map(ignored -> "; sign the uncompressed body");
       throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail + hint.orElse("")));
     }
   }

@@ -48,7 +48,7 @@ public record SqlInbox(
         database,
         limits,
         clock,
-        (tx, _) -> SqlUnappliedEvents.waiting(tx),
+        (tx, ignored) -> SqlUnappliedEvents.waiting(tx),
         EvictedTable::keepAfterEvicted);
   }
 

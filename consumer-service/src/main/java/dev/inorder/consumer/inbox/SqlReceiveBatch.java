@@ -58,7 +58,7 @@ final class SqlReceiveBatch {
   private static boolean mayBeKnown(Snapshot view, List<Event> events) {
     return view.find(
             MAY_BE_KNOWN,
-            _ -> true,
+            ignored -> true,
             TextArray.of(events, event -> event.eventId().value()),
             TextArray.of(events, event -> event.flowId().value()),
             events.stream().mapToLong(Event::seq).toArray())

@@ -41,10 +41,10 @@ public record FlowProgress(
   public sealed interface Next {
     default Progress progress() {
       return switch (this) {
-        case Idle _ -> Progress.IDLE;
-        case Ready _ -> Progress.READY;
-        case Gap _ -> Progress.GAP;
-        case Blocked _ -> Progress.BLOCKED;
+        case Idle ignored -> Progress.IDLE;
+        case Ready ignored -> Progress.READY;
+        case Gap ignored -> Progress.GAP;
+        case Blocked ignored -> Progress.BLOCKED;
       };
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 public record OverviewRoutes(Overview overview, InstantSource clock) {
 
   public List<Route> routes() {
-    return List.of(Route.get(Role.READ, "/overview", _ -> look()));
+    return List.of(Route.get(Role.READ, "/overview", ignored -> look()));
   }
 
   private Response look() {

@@ -95,7 +95,7 @@ public final class SqlProjections implements Projections {
     var behind = after.filter(flow -> flow.compareTo(prefix) >= 0);
     var itself =
         Stream.of(prefix)
-            .filter(_ -> behind.isEmpty() && filter.flow().stream().allMatch(prefix::equals));
+            .filter(ignored -> behind.isEmpty() && filter.flow().stream().allMatch(prefix::equals));
     var later = flows(view, filter, behind.or(filter::prefix)).stream();
     return Stream.concat(itself, later.takeWhile(flow -> flow.value().startsWith(prefix.value())))
         .toList();
@@ -158,9 +158,10 @@ public final class SqlProjections implements Projections {
 
   private FlowProgress withDetails(Snapshot view, FlowProgress flow) {
     var projection = flow.projection();
-    var data = projection.type().flatMap(_ -> ProjectionDataTable.find(view, projection.flowId()));
+    var data =
+        projection.type().flatMap(ignored -> ProjectionDataTable.find(view, projection.flowId()));
     var next =
-        flow.next() instanceof Next.Blocked(var step, _)
+        flow.next() instanceof Next.Blocked(var step, var ignored)
             ? new Next.Blocked(step, violation(view, step))
             : flow.next();
     return new FlowProgress(
@@ -195,8 +196,10 @@ public final class SqlProjections implements Projections {
 
   private static Optional<Instant> since(Snapshot view, FlowId flow, Next next) {
     return switch (next) {
-      case Next.Idle _, Next.Ready _ -> Optional.empty();
-      case Next.Gap _, Next.Blocked _ -> StallTable.find(view, flow).map(Stall::since);
+      case Next.Idle ignored -> Optional.empty();
+      case Next.Ready ignored -> Optional.empty();
+      case Next.Gap ignored -> StallTable.find(view, flow).map(Stall::since);
+      case Next.Blocked ignored -> StallTable.find(view, flow).map(Stall::since);
     };
   }
 

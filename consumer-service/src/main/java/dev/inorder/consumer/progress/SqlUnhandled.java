@@ -72,8 +72,8 @@ public record SqlUnhandled(Database database, InstantSource clock) {
     var cause =
         subscription
             .pause()
-            .map(_ -> Cause.PAUSED)
-            .or(() -> subscription.outage().map(_ -> Cause.DOWN))
+            .map(ignored -> Cause.PAUSED)
+            .or(() -> subscription.outage().map(ignored -> Cause.DOWN))
             .orElse(ifActive);
     var condition = subscription.pause().or(subscription::outage).map(Condition::reason);
     var secrets = subscription.definition().secrets();

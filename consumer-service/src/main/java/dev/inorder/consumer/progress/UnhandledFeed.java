@@ -68,7 +68,7 @@ public final class UnhandledFeed {
       try {
         var listed = Listed.of(reading.get());
         cached = new Cached(Optional.of(listed), reuseUntil(start));
-      } catch (RuntimeException _) {
+      } catch (RuntimeException e) {
         // The subscriptions' runners read the same rows and log the failure. Progress goes on.
         cached = new Cached(Optional.empty(), reuseUntil(start));
       }

@@ -75,7 +75,8 @@ public final class EvictedTable {
     if (entry.state() != InboxState.APPLIED || !entry.names(event) || !entry.isDamaged()) {
       return false;
     }
-    boolean isEvicted = tx.find(IS_EVICTED, _ -> true, entry.position(), entry.body()).isPresent();
+    boolean isEvicted =
+        tx.find(IS_EVICTED, ignored -> true, entry.position(), entry.body()).isPresent();
     boolean isSame = SqlAppliedHistory.includes(tx, event).orElse(isEvicted);
     if (isSame && isEvicted) {
       REPLACE.forEach(sql -> tx.change(sql, event.body(), entry.position()));

@@ -49,7 +49,7 @@ public final class SqlInboxInterventions implements InboxInterventions {
           return new Voiding(
               outcome,
               found
-                  .filter(_ -> request.takesEffect(outcome))
+                  .filter(ignored -> request.takesEffect(outcome))
                   .map(entry -> skip(tx, entry, request.by())));
         });
     voiding.round.ifPresent(applier::committed);
@@ -62,7 +62,7 @@ public final class SqlInboxInterventions implements InboxInterventions {
       var found = find(tx, event);
       var outcome = found.map(SqlInboxInterventions::decideEviction).orElseGet(NotFound::new);
       found
-          .filter(_ -> request.takesEffect(outcome))
+          .filter(ignored -> request.takesEffect(outcome))
           .ifPresent(entry -> remove(tx, entry, request.by()));
       return outcome;
     });

@@ -12,11 +12,10 @@ public record SqlOperatorActions(Database database) implements OperatorActions {
 
   @Override
   public void applying(FlowId flow, Signature by, Instant now) {
-    var _ =
-        database.write(tx -> {
-          OperatorActionTable.addApplying(tx, flow, by, now);
-          return flow;
-        });
+    database.write(tx -> {
+      OperatorActionTable.addApplying(tx, flow, by, now);
+      return flow;
+    });
   }
 
   @Override

@@ -90,7 +90,7 @@ public final class BaseTable {
         row.optionalText(2),
         row.integer(3),
         new Standing(row.text(4), row.integer(5)),
-        History.of(row.optionalText(6).filter(_ -> !isErased)),
+        History.of(row.optionalText(6).filter(ignored -> !isErased)),
         isErased);
   }
 }

@@ -162,7 +162,7 @@ public record SqlInboxLedger(
                       erasure.isPresent()),
                   Optional.ofNullable(bases.get(id)),
                   erasure.map(Erasure::seq).orElse(Long.MAX_VALUE),
-                  needsKinds ? _ -> Optional.of(Hold.By.UNKNOWN_TYPE.hold()) : unhandled));
+                  needsKinds ? ignored -> Optional.of(Hold.By.UNKNOWN_TYPE.hold()) : unhandled));
         });
     return prefixes;
   }
@@ -177,12 +177,11 @@ public record SqlInboxLedger(
             .toList();
     long last = erased.isEmpty() ? 0 : tx.one(LAST_POSITION, row -> row.integer(1));
     if (tx.exists(HAS_EVICTED)) {
-      var _ =
-          tx.changeEach(
-              EMPTY_EVICTED,
-              cuts.stream()
-                  .map(cut -> List.of(cut.base().flowId().value(), cut.base().seq()))
-                  .toList());
+      tx.changeEach(
+          EMPTY_EVICTED,
+          cuts.stream()
+              .map(cut -> List.of(cut.base().flowId().value(), cut.base().seq()))
+              .toList());
     }
     tx.changeEach(DELETE_EVENTS, ranges);
     erased.forEach(base -> tx.change(KEEP_POSITION, last, base.flowId().value()));

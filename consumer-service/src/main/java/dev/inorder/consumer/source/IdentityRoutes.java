@@ -33,7 +33,7 @@ public final class IdentityRoutes {
         Route.get(
             Role.READ,
             "/progress/consumer",
-            _ -> Response.json(200, ConsumerJson.object().put(CONSUMER, read())));
+            ignored -> Response.json(200, ConsumerJson.object().put(CONSUMER, read())));
     return Stream.concat(others.map(this::fenced), Stream.of(own)).toList();
   }
 

@@ -17,7 +17,7 @@ public record NamedSourceTable(Database database) {
   }
 
   public void add(String name) {
-    var _ = database.writeReadCommitted(tx -> tx.change(ADD, name));
+    database.writeReadCommitted(tx -> tx.change(ADD, name));
   }
 
   /**

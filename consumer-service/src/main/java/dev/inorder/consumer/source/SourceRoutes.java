@@ -49,7 +49,7 @@ public record SourceRoutes(Supplier<List<Listed>> origins, Consumer<SourceId> ad
 
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.READ, "/sources", _ -> list()),
+        Route.get(Role.READ, "/sources", ignored -> list()),
         Route.put(Role.OPERATE, "/sources/{source}", this::add));
   }
 

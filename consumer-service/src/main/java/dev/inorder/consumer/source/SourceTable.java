@@ -51,7 +51,7 @@ public final class SourceTable {
    * @throws UnknownSource if events cannot be from where the others are from
    */
   public static boolean require(Snapshot view, Provenance from) {
-    var own = from.source().flatMap(_ -> find(view));
+    var own = from.source().flatMap(ignored -> find(view));
     if (own.isPresent() && !own.equals(from.source())) {
       throw new UnknownSource(
           "this inbox does not belong to source " + from.source().orElseThrow());

@@ -26,7 +26,7 @@ public final class SqlConsumerId {
     return () -> {
       long start =
           database
-              .poll(view -> view.find(SERVER_START, row -> row.integer(1)), _ -> false)
+              .poll(view -> view.find(SERVER_START, row -> row.integer(1)), ignored -> false)
               .orElseThrow();
       return of(database, Long.toString(start));
     };

@@ -26,7 +26,7 @@ public final class SqlOrigin implements Origin {
   public SqlOrigin(Database database, InstantSource clock) {
     this.database = database;
     this.clock = clock;
-    database.onReconnect(_ -> known = new AtomicReference<>());
+    database.onReconnect(ignored -> known = new AtomicReference<>());
   }
 
   @Override

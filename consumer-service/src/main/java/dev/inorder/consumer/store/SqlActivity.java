@@ -48,6 +48,6 @@ public record SqlActivity(Database database) {
   /** Of the flows that received events in a range of positions, those whose next event is ready. */
   public List<FlowId> readyFlows(long after, long last) {
     return database.poll(
-        view -> view.list(READY, row -> new FlowId(row.text(1)), after, last), _ -> false);
+        view -> view.list(READY, row -> new FlowId(row.text(1)), after, last), ignored -> false);
   }
 }

@@ -242,16 +242,11 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
   @Override
   public void setOutage(Subscription subscription, Optional<Condition> outage) {
     var since = outage.map(down -> down.since().toEpochMilli());
-    var _ =
-        database.writeReadCommitted(tx ->
-            unlessRedirected(tx, subscription)
-                .map(stored ->
-                    tx.change(
-                        SET_OUTAGE,
-                        since,
-                        outage.map(Condition::reason),
-                        subscription.id(),
-                        stored)));
+    database.writeReadCommitted(tx ->
+        unlessRedirected(tx, subscription)
+            .map(stored ->
+                tx.change(
+                    SET_OUTAGE, since, outage.map(Condition::reason), subscription.id(), stored)));
   }
 
   /** The stored definition, unless another consumer has changed the endpoint meanwhile. */
@@ -301,7 +296,7 @@ public final class SqlSubscriptionStore implements SubscriptionStore {
           // A successor in SQL has no endpoint, whatever its predecessor recorded.
           definition
               .webhook()
-              .flatMap(_ -> row.time(8))
+              .flatMap(ignored -> row.time(8))
               .map(since -> new Condition(since, definition.secrets().hide(row.text(9)))));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);

@@ -32,7 +32,7 @@ public record SqlWorkerRoles(Database database) implements WorkerRoles {
   public void requireExisting(Definition definition) {
     var roles = definition.roles();
     for (var role : roles) {
-      if (database.read(view -> view.find(EXISTS, _ -> true, role)).isEmpty()) {
+      if (database.read(view -> view.find(EXISTS, ignored -> true, role)).isEmpty()) {
         throw new InvalidSubscription(
             definition.name(),
             "/roles/" + roles.indexOf(role),

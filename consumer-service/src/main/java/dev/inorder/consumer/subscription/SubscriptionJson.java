@@ -56,7 +56,10 @@ final class SubscriptionJson {
 
   private static ObjectNode status(Subscription subscription, Backlog backlog) {
     var state =
-        subscription.pause().map(_ -> "paused").or(() -> subscription.outage().map(_ -> "down"));
+        subscription
+            .pause()
+            .map(ignored -> "paused")
+            .or(() -> subscription.outage().map(ignored -> "down"));
     var body =
         ConsumerJson.object().put("name", subscription.name()).put("state", state.orElse("active"));
     subscription.pause().or(subscription::outage).ifPresent(why -> condition(body, why));

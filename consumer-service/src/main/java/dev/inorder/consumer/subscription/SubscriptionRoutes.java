@@ -20,7 +20,7 @@ import java.util.function.BiPredicate;
 public record SubscriptionRoutes(Subscriptions subscriptions) {
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.READ, "/subscriptions", _ -> list()),
+        Route.get(Role.READ, "/subscriptions", ignored -> list()),
         Route.get(Role.READ, "/subscriptions/{name}", this::show),
         Route.put(Role.OPERATE, "/subscriptions/{name}", this::put),
         Route.delete(Role.OPERATE, "/subscriptions/{name}", this::delete),
@@ -64,7 +64,7 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
 
   private Response delete(Request request) {
     var subscription = named(request);
-    var _ = subscriptions.delete(subscription);
+    subscriptions.delete(subscription);
     return result(200, "deleted", subscription.name());
   }
 

@@ -83,7 +83,7 @@ public record Subscriptions(
       definitions.forEach(roles::requireExisting);
       definitions.forEach(each -> roles.allow(each.roles()));
     });
-    var _ = put(Handover.ordered(definitions).stream().map(each -> created(each, true)).toList());
+    put(Handover.ordered(definitions).stream().map(each -> created(each, true)).toList());
   }
 
   public boolean delete(Subscription subscription) {
@@ -136,13 +136,12 @@ public record Subscriptions(
   }
 
   private void forgetFailures(Subscription subscription) {
-    var _ =
-        sources.each(
-            sources.discoverQueues(),
-            queue -> {
-              queue.forgetFailures(subscription);
-              return true;
-            });
+    sources.each(
+        sources.discoverQueues(),
+        queue -> {
+          queue.forgetFailures(subscription);
+          return true;
+        });
   }
 
   /** Queues what is already applied, so that a change of the kinds does not take it away. */

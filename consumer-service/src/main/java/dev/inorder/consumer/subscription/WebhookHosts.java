@@ -51,7 +51,7 @@ public record WebhookHosts(List<String> patterns, Proxies proxies) {
   private void requireUsableProxies(String pattern) {
     var parts = (pattern + " 0").split(" ", -1);
     for (var scheme : List.of("http", "https")) {
-      var _ = proxies.select(scheme, parts[0], Integer.parseInt(parts[1]));
+      proxies.select(scheme, parts[0], Integer.parseInt(parts[1]));
     }
   }
 

@@ -84,7 +84,7 @@ public final class WebhookSecrets {
       var encoded =
           value.matches("(?i)basic .+") ? value.substring(value.indexOf(' ')).strip() : "";
       return Stream.of(new String(Base64.getDecoder().decode(encoded), UTF_8).split(":", 2));
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       return Stream.empty();
     }
   }

@@ -105,7 +105,7 @@ final class FetchJson {
     var isRewound = fields.flag("rewound");
     var hasForgotten = fields.flag("forgotten");
     // A page without its events must not move the cursor.
-    var _ = fields.value("events");
+    fields.value("events");
     var definitions =
         JsonRequests.objects(fields, "definitions", Limits.BATCH_EVENTS, FetchJson::definition);
     var entries = JsonRequests.objects(fields, "events", FeedLimits.PAGE_EVENTS, FetchJson::entry);
@@ -142,13 +142,13 @@ final class FetchJson {
     var type = text(fields, "type");
     var digest = text(fields, "digest");
     return text(fields, "definition")
-        .filter(_ -> fields.faults().isEmpty())
+        .filter(ignored -> fields.faults().isEmpty())
         .map(json -> new Feed.Definition(type.orElseThrow(), digest.orElseThrow(), json));
   }
 
   private static Optional<Feed.Entry> entry(Fields fields) {
     var flow = fields.flowId("flow_id");
-    var seq = fields.whole("seq", "must be an integer", _ -> true);
+    var seq = fields.whole("seq", "must be an integer", ignored -> true);
     var delivered =
         fields.has("damaged")
             ? Optional.<DeliveredEvent>empty()

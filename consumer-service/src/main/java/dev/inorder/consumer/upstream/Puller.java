@@ -280,12 +280,12 @@ public final class Puller implements AutoCloseable {
   private void release() {
     leasedUntil = System.nanoTime();
     try {
-      var _ =
+      var unused =
           target
               .get()
               .inbox()
               .lease(new UpstreamInbox.Lease(owner, Duration.ZERO, /* isForced= */ false), contact);
-    } catch (RuntimeException _) {
+    } catch (RuntimeException e) {
       // The lease expires by itself, and status() reports a database that fails.
     }
   }

@@ -105,7 +105,8 @@ final class SqlIntake {
       if (next <= page.ends().getOrDefault(flow.flow(), 0L)) {
         park(flow.flow(), next, Optional.empty(), Reason.MISSING);
       }
-      if (stopped.computeIfPresent(flow.flow(), (_, again) -> again.after(flow, now)) == null) {
+      if (stopped.computeIfPresent(flow.flow(), (ignored, again) -> again.after(flow, now))
+          == null) {
         caughtUp.add(flow.flow());
       }
     }
@@ -165,7 +166,7 @@ final class SqlIntake {
       }
       var link =
           links.computeIfAbsent(
-              flow, _ -> start(projections.getOrDefault(flow, Projection.unknown(flow))));
+              flow, ignored -> start(projections.getOrDefault(flow, Projection.unknown(flow))));
       link = fold(flow, link, Math.max(entry.seq() - 1, Math.min(entry.seq(), kept)));
       links.put(flow, link);
       if (kept > 0 && entry.seq() <= Math.min(kept, link.seq())) {
@@ -240,11 +241,12 @@ final class SqlIntake {
   private void parkIfRefused(Event event, ReceiveOutcome outcome) {
     Optional<Reason> reason =
         switch (outcome) {
-          case ReceiveOutcome.Accepted _, ReceiveOutcome.Duplicate _ -> Optional.empty();
-          case ReceiveOutcome.IdConflict _ -> Optional.of(Reason.ID_CONFLICT);
-          case ReceiveOutcome.SequenceConflict _ -> Optional.of(Reason.SEQUENCE_CONFLICT);
-          case ReceiveOutcome.InboxFull _ -> Optional.of(Reason.INBOX_FULL);
-          case ReceiveOutcome.InvalidEvent _ -> Optional.of(Reason.DAMAGED);
+          case ReceiveOutcome.Accepted ignored -> Optional.empty();
+          case ReceiveOutcome.Duplicate ignored -> Optional.empty();
+          case ReceiveOutcome.IdConflict ignored -> Optional.of(Reason.ID_CONFLICT);
+          case ReceiveOutcome.SequenceConflict ignored -> Optional.of(Reason.SEQUENCE_CONFLICT);
+          case ReceiveOutcome.InboxFull ignored -> Optional.of(Reason.INBOX_FULL);
+          case ReceiveOutcome.InvalidEvent ignored -> Optional.of(Reason.DAMAGED);
         };
     reason.ifPresent(why -> park(event.flowId(), event.seq(), Optional.of(event.eventId()), why));
   }

@@ -145,7 +145,7 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
 
   @Override
   public State state(Scope scope) {
-    var known = next.filter(_ -> System.nanoTime() - readAt < STATE_TRUSTED.toNanos());
+    var known = next.filter(ignored -> System.nanoTime() - readAt < STATE_TRUSTED.toNanos());
     next = Optional.empty();
     return known.orElseGet(() -> readState(scope));
   }
@@ -204,9 +204,8 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
           }
           if (!state.source().equals(Optional.of(page.source()))) {
             SqlOrigin.settle(tx, page.source(), clock.instant());
-            var _ =
-                SourceTable.require(
-                    tx, new Provenance(Optional.of(page.source()), Optional.empty(), Map.of()));
+            SourceTable.require(
+                tx, new Provenance(Optional.of(page.source()), Optional.empty(), Map.of()));
           }
           var each = new SqlIntake(tx, chains, state.from().orElse(from), clock.instant());
           each.store(request.flows(), page, inbox, taken);
@@ -216,7 +215,7 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
     next =
         intake
             .filter(stored -> stored.isAllApplied(page) && !page.hasForgotten())
-            .flatMap(_ -> state.movedTo(page.cursor()));
+            .flatMap(ignored -> state.movedTo(page.cursor()));
     return intake.map(SqlIntake::kept);
   }
 
@@ -249,18 +248,19 @@ public final class SqlUpstreamInbox implements UpstreamInbox {
                 contact.failure().map(Failure::message),
                 contact.failure().map(failure -> failure.since().toEpochMilli()),
                 contact.at().map(Instant::toEpochMilli),
-                contact.at().map(_ -> contact.lag()))
+                contact.at().map(ignored -> contact.lag()))
             == 1);
   }
 
   @Override
   public boolean isLeased(String owner) {
-    return database.poll(view -> view.exists(IS_LEASED.in(view), owner), _ -> false);
+    return database.poll(view -> view.exists(IS_LEASED.in(view), owner), ignored -> false);
   }
 
   @Override
   public Status status() {
-    return database.poll(view -> view.one(STATUS.in(view), SqlUpstreamInbox::status), _ -> false);
+    return database.poll(
+        view -> view.one(STATUS.in(view), SqlUpstreamInbox::status), ignored -> false);
   }
 
   private static Status status(Row row) {

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** Shows how the reading of each upstream goes. */
 public record UpstreamRoutes(Optional<String> reader, Supplier<List<Puller>> pullers) {
   public List<Route> routes() {
-    return List.of(Route.get(Role.READ, "/upstreams", _ -> list()));
+    return List.of(Route.get(Role.READ, "/upstreams", ignored -> list()));
   }
 
   private Response list() {

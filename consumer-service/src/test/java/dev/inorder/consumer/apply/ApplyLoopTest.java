@@ -233,7 +233,7 @@ class ApplyLoopTest {
     var loop = new AtomicReference<ApplyLoop>();
     var started = new CountDownLatch(1);
     var once = new AtomicBoolean(true);
-    ledger.beforeTurn(_ -> {
+    ledger.beforeTurn(ignored -> {
       if (once.getAndSet(false)) {
         uninterruptibly(started);
         loop.get().lookAgain();
@@ -309,7 +309,7 @@ class ApplyLoopTest {
   private List<String> failedFlows() {
     return events.stream()
         .flatMap(event ->
-            event instanceof ApplyEvent.TurnFailed(var flow, _)
+            event instanceof ApplyEvent.TurnFailed(var flow, var cause)
                 ? Stream.of(flow.value())
                 : Stream.of())
         .toList();

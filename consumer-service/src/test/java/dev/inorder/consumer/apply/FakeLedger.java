@@ -25,7 +25,7 @@ final class FakeLedger implements Applier, Inbox {
   private final List<Turn> turns = new ArrayList<>();
   private final List<String> pages = new ArrayList<>();
   private int attempts;
-  private Consumer<FlowId> beforeTurn = _ -> {};
+  private Consumer<FlowId> beforeTurn = ignored -> {};
   private Runnable beforePage = () -> {};
 
   /** A flow that was looked at, and how many steps it might have done. */

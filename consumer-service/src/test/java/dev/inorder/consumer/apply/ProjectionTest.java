@@ -83,17 +83,23 @@ class ProjectionTest {
   @Test
   void nothingReceivedBeyondTheLastStepIsIdle() {
     assertThat(
-            after(1).decide(Optional.empty(), false, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN)))
+            after(1)
+                .decide(
+                    Optional.empty(), false, SCHEMA_1, ignored -> Optional.of(FlowType.BUILT_IN)))
         .isEqualTo(new Idle());
   }
 
   @Test
   void somethingLaterWithoutTheNextStepIsAGapThatSaysWhatIsMissing() {
     assertThat(
-            after(0).decide(Optional.empty(), true, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN)))
+            after(0)
+                .decide(
+                    Optional.empty(), true, SCHEMA_1, ignored -> Optional.of(FlowType.BUILT_IN)))
         .isEqualTo(new Gap(1));
     assertThat(
-            after(2).decide(Optional.empty(), true, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN)))
+            after(2)
+                .decide(
+                    Optional.empty(), true, SCHEMA_1, ignored -> Optional.of(FlowType.BUILT_IN)))
         .isEqualTo(new Gap(3));
   }
 
@@ -103,7 +109,10 @@ class ProjectionTest {
     var outcome =
         after(1)
             .decide(
-                Optional.of(step("A", 2)), hasLater, SCHEMA_1, _ -> Optional.of(FlowType.BUILT_IN));
+                Optional.of(step("A", 2)),
+                hasLater,
+                SCHEMA_1,
+                ignored -> Optional.of(FlowType.BUILT_IN));
     assertThat(outcome).isInstanceOf(Applied.class);
   }
 
@@ -210,14 +219,17 @@ class ProjectionTest {
   }
 
   private static Applied applied(Projection at, Event next) {
-    var outcome = at.decide(Optional.of(next), false, BOTH, _ -> Optional.of(FlowType.BUILT_IN));
+    var outcome =
+        at.decide(Optional.of(next), false, BOTH, ignored -> Optional.of(FlowType.BUILT_IN));
     assertThat(outcome).isInstanceOf(Applied.class);
     return (Applied) outcome;
   }
 
   private static void assertBlocked(
       Projection at, Event next, Set<Integer> supported, BlockReason reason) {
-    assertThat(at.decide(Optional.of(next), true, supported, _ -> Optional.of(FlowType.BUILT_IN)))
+    assertThat(
+            at.decide(
+                Optional.of(next), true, supported, ignored -> Optional.of(FlowType.BUILT_IN)))
         .as(next.body())
         .isEqualTo(new Blocked(next.eventId(), next.seq(), reason));
   }

@@ -84,7 +84,7 @@ class SqlApplierTest extends ApplierContract {
       SqlStores.inbox(database, InboxLimits.DEFAULT, InstantSource.system())
           .receive(events, Map.of(), Provenance.UNKNOWN);
 
-      new SqlApplier(database, InstantSource.system(), _ -> {})
+      new SqlApplier(database, InstantSource.system(), ignored -> {})
           .apply(List.of(new FlowId("C"), new FlowId("A")), 9);
 
       List<String> states =

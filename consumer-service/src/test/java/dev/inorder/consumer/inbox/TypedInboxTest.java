@@ -71,7 +71,7 @@ class TypedInboxTest {
     database = new SqlStores(engine, folder).database();
     inbox = SqlStores.inbox(database, InboxLimits.DEFAULT, CLOCK);
     applier = new SqlApplier(database, CLOCK, rounds::add);
-    new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, _ -> {}).register(TYPE);
+    new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, ignored -> {}).register(TYPE);
   }
 
   @AfterEach
@@ -121,7 +121,7 @@ class TypedInboxTest {
   void flowsLeftOutOfAFullRoundGoFirstInTheNext() {
     var flows = Stream.of("A", "B", "C", "D", "E").map(FlowId::new).toList();
     flows.forEach(flow -> receive(events(flow, 6, LARGE)));
-    try (var _ = ApplyLoop.start(applier, inbox, CLOCK, _ -> {})) {
+    try (var ignored = ApplyLoop.start(applier, inbox, CLOCK, unused -> {})) {
       await().until(() -> rounds.size() == 3);
     }
     assertThat(rounds)

@@ -111,7 +111,7 @@ class FollowingTest {
       var position = next(consumer.get("/progress"));
       var waiting =
           IntStream.range(0, 20)
-              .mapToObj(_ -> consumer.getting("/progress?after=" + position + WAITING))
+              .mapToObj(ignored -> consumer.getting("/progress?after=" + position + WAITING))
               .toList();
       consumer.get("/health/live");
       long start = System.nanoTime();
@@ -177,7 +177,7 @@ class FollowingTest {
         var clients = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < flows; i++) {
         var flow = "f" + i;
-        var _ =
+        var unused =
             clients.submit(() -> {
               consumer.receive(step(flow, 3));
               consumer.receiveBatch(step(flow, 1).body(), step(flow, 2).body());

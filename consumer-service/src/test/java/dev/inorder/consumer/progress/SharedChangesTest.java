@@ -73,10 +73,9 @@ class SharedChangesTest extends ChangesContract {
       givenApplied(step(flow, 1));
     }
     try (var database = stores.database()) {
-      var _ =
-          database.write(tx ->
-              tx.change(
-                  "UPDATE effect SET transaction = translate(flow_id, 'ABC', '798')::xid8 WHERE flow_id < 'D'"));
+      database.write(tx ->
+          tx.change(
+              "UPDATE effect SET transaction = translate(flow_id, 'ABC', '798')::xid8 WHERE flow_id < 'D'"));
       BiFunction<String, String, ChangePage> after =
           (place, event) ->
               changes()

@@ -88,6 +88,6 @@ class ConsumerSchemaTest {
   }
 
   private void change(String sql) {
-    var _ = database.write(tx -> tx.change(sql));
+    database.write(tx -> tx.change(sql));
   }
 }

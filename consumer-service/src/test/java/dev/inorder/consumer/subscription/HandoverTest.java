@@ -30,7 +30,7 @@ class HandoverTest extends SubscriptionFixture {
   @Test
   void requestInFlightIsNotRepeatedAndTheBacklogOfEachSourceFollows() {
     var release = new CountDownLatch(1);
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       release.await();
       exchange.sendResponseHeaders(204, -1);
     });

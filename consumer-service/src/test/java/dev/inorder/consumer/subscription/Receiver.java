@@ -28,7 +28,8 @@ public final class Receiver implements AutoCloseable {
   private final List<Received> received = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private Optional<HttpServer> server = Optional.empty();
-  private volatile Behaviour behaviour = (_, exchange) -> exchange.sendResponseHeaders(204, -1);
+  private volatile Behaviour behaviour =
+      (ignored, exchange) -> exchange.sendResponseHeaders(204, -1);
 
   public interface Behaviour {
     void respond(Received request, HttpExchange exchange) throws IOException, InterruptedException;
@@ -116,11 +117,11 @@ public final class Receiver implements AutoCloseable {
       var request =
           new Received(
               new String(exchange.getRequestBody().readAllBytes(), UTF_8),
-              HttpHeaders.of(exchange.getRequestHeaders(), (_, _) -> true),
+              HttpHeaders.of(exchange.getRequestHeaders(), (name, value) -> true),
               Instant.now());
       received.add(request);
       behaviour.respond(request, exchange);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }

@@ -161,7 +161,7 @@ public abstract class SubscriptionFixture {
     Awaitility.await()
         // A poll opens a connection, so a long wait polls less often.
         .pollDelay(Duration.ofMillis(20))
-        .pollInterval((polls, _) -> Duration.ofMillis(Math.min(20 + 4 * polls, 100)))
+        .pollInterval((polls, previous) -> Duration.ofMillis(Math.min(20 + 4 * polls, 100)))
         .untilAsserted(assertion);
   }
 }

@@ -60,7 +60,8 @@ class ReporterTest {
         new UpstreamInbox.State(
             "c", "", Optional.empty(), Optional.empty(), "", 0, rest, List.of(), List.of());
 
-    var request = new Reporter().request(state, List.of(), List.of(), _ -> FetchJson.spare(-1));
+    var request =
+        new Reporter().request(state, List.of(), List.of(), ignored -> FetchJson.spare(-1));
 
     assertThat(request.canShrink()).isFalse();
     assertThat(request.report().isComplete()).isFalse();

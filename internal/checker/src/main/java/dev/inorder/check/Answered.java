@@ -28,7 +28,7 @@ public sealed interface Answered {
     Set<EventId> missing = new HashSet<>();
     for (var answered : history) {
       if (deleted > 0
-          && answered instanceof Committed(var event, _)
+          && answered instanceof Committed(var event, var digest)
           && ProducerRows.body(producer, event.value()).isEmpty()) {
         missing.add(event);
       } else {

@@ -137,7 +137,7 @@ public final class Backup {
           copies.stream()
               .filter(copy -> id.isPresent() && Sources.sourceOf(copy).equals(id))
               .findFirst()
-              .or(() -> Optional.of(first).filter(_ -> isPipe));
+              .or(() -> Optional.of(first).filter(ignored -> isPipe));
       var report =
           own.map(copy -> LedgerCheck.compare(before, copy, after))
               .orElseGet(() -> LedgerCheck.checkAlone(after));
@@ -147,7 +147,7 @@ public final class Backup {
         own.filter(copy -> !copy.equals(first))
             .ifPresent(copy -> SubscriptionCheck.run(first, copy, report));
         others.stream()
-            .filter(_ -> !isPipe)
+            .filter(ignored -> !isPipe)
             .forEach(copy -> LedgerCheck.checkLedgers(copy, report));
       }
       return report;

@@ -138,7 +138,7 @@ final class BackupDraft implements AutoCloseable {
   private static boolean tryLock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock() != null;
-    } catch (OverlappingFileLockException _) {
+    } catch (OverlappingFileLockException e) {
       return false;
     }
   }

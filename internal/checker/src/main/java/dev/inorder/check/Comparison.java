@@ -62,7 +62,7 @@ final class Comparison {
     this.report = report;
     this.hasProducer = after.isPresent();
     this.reading = consumer.filter(Reading::isReader).map(source -> Reading.of(after, source));
-    var relayed = before.filter(_ -> reading.isEmpty());
+    var relayed = before.filter(ignored -> reading.isEmpty());
     this.producerTypes = types(after, report);
     this.consumerTypes = types(consumer, report);
     this.flows = Ledger.of(after, ProducerRows::flows);
@@ -73,16 +73,17 @@ final class Comparison {
     this.acknowledged = Ledger.of(after, ProducerRows::acknowledged);
     this.numbered =
         Ledger.of(
-            after.filter(_ -> reading.map(Reading::cursor).orElse(0L) > 0), FeedCheck::numbered);
+            after.filter(ignored -> reading.map(Reading::cursor).orElse(0L) > 0),
+            FeedCheck::numbered);
     this.consumer = consumer;
     this.producerBases = Ledger.of(after, BaseRow::ofProducer);
     this.consumerBases = Ledger.of(consumer, BaseRow::ofConsumer);
     this.inbox = Ledger.of(consumer, ConsumerRows::inbox);
     this.effects = Ledger.of(consumer, ConsumerRows::effects);
     this.projections = Ledger.of(consumer, ConsumerRows::projections);
-    after.ifPresent(_ -> report.cover(Report.Side.PRODUCER));
-    relayed.ifPresent(_ -> report.cover(Report.Side.RELAY));
-    consumer.ifPresent(_ -> report.cover(Report.Side.CONSUMER));
+    after.ifPresent(ignored -> report.cover(Report.Side.PRODUCER));
+    relayed.ifPresent(ignored -> report.cover(Report.Side.RELAY));
+    consumer.ifPresent(ignored -> report.cover(Report.Side.CONSUMER));
   }
 
   private static StoredTypes types(Optional<FrozenDatabase> database, Report report) {
@@ -184,14 +185,14 @@ final class Comparison {
         isAcknowledged || reading.filter(each -> each.isAcknowledged(place)).isPresent();
     numbered
         .take(place)
-        .filter(_ -> received.isEmpty() && !isDeleted(place, applied))
+        .filter(ignored -> received.isEmpty() && !isDeleted(place, applied))
         .ifPresent(this::requireNotDue);
     earlier
         .take(place)
         .filter(OutboxRow::accepted)
         .ifPresent(marked -> requireReceived(marked, received, applied));
     received
-        .filter(_ -> hasProducer && !isKept && !isVoided)
+        .filter(ignored -> hasProducer && !isKept && !isVoided)
         .ifPresent(row -> requireCommitted(row, written, committed));
     setAside.take(place).ifPresent(this::requireNotAccepted);
     if (isKept && received.filter(row -> StoredBody.parse(row.body()).isEmpty()).isPresent()) {

@@ -53,7 +53,7 @@ final class ConsumerFlow {
       // An erasure leaves the database's newest effect until its own follows.
       received
           .map(InboxRow::event)
-          .or(() -> effect.filter(_ -> place.seq() < baseSeq).map(EffectRow::event))
+          .or(() -> effect.filter(ignored -> place.seq() < baseSeq).map(EffectRow::event))
           .ifPresent(id ->
               report.add(
                   Kind.BELOW_BASE,
@@ -128,11 +128,11 @@ final class ConsumerFlow {
     }
     lastPosition = effect.position();
     voidedTo = effect.voidedTo();
-    voidedTo.ifPresent(_ -> report.count(Count.VOIDED));
+    voidedTo.ifPresent(ignored -> report.count(Count.VOIDED));
     fold = event.flatMap(step -> before.flatMap(stands -> after(stands, step)));
     if (isNext && event.isPresent()) {
       requireEffectLikeEvent(place, event.get(), effect);
-      event.filter(_ -> voidedTo.isEmpty()).ifPresent(this::merge);
+      event.filter(ignored -> voidedTo.isEmpty()).ifPresent(this::merge);
     }
   }
 
@@ -151,7 +151,7 @@ final class ConsumerFlow {
 
   private void merge(Event event) {
     if (merged.isEmpty()) {
-      merged = types.of(event.kind()).filter(FlowType::merges).map(_ -> new MergedData("{}"));
+      merged = types.of(event.kind()).filter(FlowType::merges).map(ignored -> new MergedData("{}"));
     }
     merged.ifPresent(data -> data.add(event));
   }

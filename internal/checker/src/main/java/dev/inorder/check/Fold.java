@@ -29,7 +29,7 @@ record Fold(long seq, Standing standing, History history, Optional<String> type)
   /** A base event stands in for all events up to its seq, so those may be missing. */
   Optional<Fold> jump(Base base) {
     return Optional.of(new Fold(base.seq(), base.standing(), base.history(), base.type()))
-        .filter(_ -> base.seq() > seq);
+        .filter(ignored -> base.seq() > seq);
   }
 
   /**
@@ -65,7 +65,7 @@ record Fold(long seq, Standing standing, History history, Optional<String> type)
   private Optional<Fold> after(Event event, FlowType rules, long amount) {
     return rules
         .step(type, standing, event, amount)
-        .filter(_ -> event.seq() == seq + 1)
+        .filter(ignored -> event.seq() == seq + 1)
         .map(next -> new Fold(seq + 1, next, history.then(event), event.kind().type()));
   }
 
@@ -76,7 +76,7 @@ record Fold(long seq, Standing standing, History history, Optional<String> type)
     return Stream.of(rules.skip(from, event.kind()), from)
         .filter(next -> next.state().equals(state) || FlowType.UNKNOWN_STATE.state().equals(state))
         .findFirst()
-        .filter(_ -> event.seq() == seq + 1)
+        .filter(ignored -> event.seq() == seq + 1)
         .map(next ->
             new Fold(seq + 1, next, history.then(event), seq == 0 ? event.kind().type() : type));
   }

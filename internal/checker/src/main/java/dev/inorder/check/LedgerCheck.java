@@ -120,7 +120,7 @@ public final class LedgerCheck {
   static FrozenDatabase freeze(Storage storage, int service, Map<String, String> largeColumns) {
     return switch (storage) {
       case Storage.LocalFile(var file) -> FrozenFile.open(file, service);
-      case Storage.Server(var url, _) -> FrozenSchema.open(url, service, largeColumns);
+      case Storage.Server(var url, var pools) -> FrozenSchema.open(url, service, largeColumns);
     };
   }
 

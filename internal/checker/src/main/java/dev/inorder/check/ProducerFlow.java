@@ -68,7 +68,7 @@ final class ProducerFlow {
       // A refill stores the base as an event.
       event
           .filter(step -> !step.kind().isBase())
-          .ifPresent(_ ->
+          .ifPresent(ignored ->
               report.add(
                   Kind.BELOW_BASE,
                   row.place().toString(),

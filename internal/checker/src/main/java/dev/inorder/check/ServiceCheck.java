@@ -57,7 +57,7 @@ public final class ServiceCheck {
           && !Reading.isReader(first)
           && !(producer.hasColumn("reader", "name")
               && Sources.text(producer, HAS_ONLY_READERS).isPresent());
-    } catch (DatabaseUnusable _) {
+    } catch (DatabaseUnusable e) {
       // The comparison reports the damage.
       return true;
     }
@@ -70,10 +70,12 @@ public final class ServiceCheck {
         new ArrayList<>(
             consumerDb.map(ServiceCheck::sources).orElse(List.of()).stream()
                 .map(source ->
-                    check(producerDb.filter(_ -> id.isPresent() && id.equals(source.id)), source))
+                    check(
+                        producerDb.filter(ignored -> id.isPresent() && id.equals(source.id)),
+                        source))
                 .toList());
     producerDb
-        .filter(_ -> parts.stream().allMatch(part -> part.producer.isEmpty()))
+        .filter(ignored -> parts.stream().allMatch(part -> part.producer.isEmpty()))
         .ifPresent(alone ->
             parts.addFirst(
                 new Part(producerDb, Optional.empty(), Optional.empty(), checkAlone(alone))));

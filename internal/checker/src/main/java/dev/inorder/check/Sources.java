@@ -53,7 +53,8 @@ public final class Sources {
     keys.addAll(
         switch (firstDb) {
           case Storage.LocalFile(var file) -> filesBeside(file);
-          case Storage.Server _ -> texts(first, IDS_BESIDE).stream().filter(Sources::isId).toList();
+          case Storage.Server ignored ->
+              texts(first, IDS_BESIDE).stream().filter(Sources::isId).toList();
         });
     return List.copyOf(keys);
   }
@@ -83,7 +84,7 @@ public final class Sources {
   }
 
   static Storage storage(Storage firstDb, FrozenDatabase first, String key) {
-    if (firstDb instanceof Storage.Server(var url, _)) {
+    if (firstDb instanceof Storage.Server(var url, var pools)) {
       var schema =
           URLEncoder.encode(
               text(first, "SELECT quote_ident(current_schema())").orElseThrow(), UTF_8);
@@ -122,7 +123,7 @@ public final class Sources {
       return first.hasColumn("named_source", "name")
           ? texts(first, "SELECT name FROM named_source")
           : List.of();
-    } catch (DatabaseUnusable _) {
+    } catch (DatabaseUnusable e) {
       // The check reports the damage.
       return List.of();
     }
@@ -139,7 +140,7 @@ public final class Sources {
   private static <T> Optional<T> inspect(Storage storage, Function<FrozenDatabase, T> read) {
     try (var database = LedgerCheck.freeze(storage, ConsumerRows.APPLICATION_ID, Map.of())) {
       return Optional.of(read.apply(database));
-    } catch (DatabaseUnusable _) {
+    } catch (DatabaseUnusable e) {
       return Optional.empty();
     }
   }
@@ -178,7 +179,7 @@ public final class Sources {
   private static Optional<SourceId> id(FrozenDatabase database, String sql) {
     try {
       return text(database, sql).flatMap(SourceId::parse);
-    } catch (DatabaseUnusable _) {
+    } catch (DatabaseUnusable e) {
       return Optional.empty();
     }
   }

@@ -27,7 +27,7 @@ final class StoredEvent {
           case NotAnEvent(var faults) ->
               "is not a valid event: "
                   + (faults.getFirst().pointer() + " " + faults.getFirst().detail()).strip();
-          case Read _ -> "does not match its row, or is not in canonical form: " + body;
+          case Read ignored -> "does not match its row, or is not in canonical form: " + body;
         };
     report.add(Kind.OTHER_BODY, place.toString(), id + " " + what);
     return Optional.empty();

@@ -71,7 +71,7 @@ record StoredSubscription(
   private static JsonNode parse(String text) {
     try {
       return JSON.readTree(text);
-    } catch (JsonProcessingException _) {
+    } catch (JsonProcessingException e) {
       return MissingNode.getInstance();
     }
   }

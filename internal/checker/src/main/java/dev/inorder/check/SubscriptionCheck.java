@@ -118,13 +118,13 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
         switch (storage) {
           case Storage.LocalFile(var file) ->
               new Storage.LocalFile(Path.of(file.toString().replaceFirst("\\." + key + "$", "")));
-          case Storage.Server(var url, _) ->
+          case Storage.Server(var url, var pools) ->
               new Storage.Server(url.replaceFirst("(currentSchema=[^&]*)_" + key, "$1"));
         };
     return Optional.of(first)
         .filter(other -> !other.equals(storage))
-        .filter(_ -> source.hasColumn("subscription_feed", "position"))
-        .filter(_ -> text(source, "SELECT subscription FROM subscription_feed").isPresent());
+        .filter(ignored -> source.hasColumn("subscription_feed", "position"))
+        .filter(ignored -> text(source, "SELECT subscription FROM subscription_feed").isPresent());
   }
 
   private void run() {

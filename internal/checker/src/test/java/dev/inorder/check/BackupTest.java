@@ -33,10 +33,16 @@ class BackupTest {
   @BeforeEach
   void write() throws IOException {
     SqliteDatabase.open(
-            folder.resolve("producer.db"), ProducerSchema.SQLITE, InstantSource.system(), _ -> {})
+            folder.resolve("producer.db"),
+            ProducerSchema.SQLITE,
+            InstantSource.system(),
+            ignored -> {})
         .close();
     SqliteDatabase.open(
-            folder.resolve("consumer.db"), ConsumerSchema.SQLITE, InstantSource.system(), _ -> {})
+            folder.resolve("consumer.db"),
+            ConsumerSchema.SQLITE,
+            InstantSource.system(),
+            ignored -> {})
         .close();
     to = Files.createDirectory(folder.resolve("backup"));
   }
@@ -103,7 +109,7 @@ class BackupTest {
 
   @Test
   void secondBackupIntoTheSameFolderIsRefused() {
-    try (var _ = BackupDraft.begin(to)) {
+    try (var ignored = BackupDraft.begin(to)) {
       assertThatThrownBy(this::make).hasMessageContaining("another backup is being written");
     }
   }
@@ -129,6 +135,6 @@ class BackupTest {
   }
 
   private void make() {
-    var _ = new Backup(to).make(folder.resolve("producer.db"), folder.resolve("consumer.db"));
+    new Backup(to).make(folder.resolve("producer.db"), folder.resolve("consumer.db"));
   }
 }

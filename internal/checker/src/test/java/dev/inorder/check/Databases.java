@@ -88,7 +88,7 @@ record Databases(Path producer, Path consumer) {
   }
 
   static Database open(Path file, Schema schema) {
-    return SqliteDatabase.open(file, schema, InstantSource.system(), _ -> {});
+    return SqliteDatabase.open(file, schema, InstantSource.system(), ignored -> {});
   }
 
   /** A step of a flow: A1, A2, A3. */
@@ -125,7 +125,7 @@ record Databases(Path producer, Path consumer) {
   }
 
   static void apply(Database consumer, String flow, int most) {
-    new SqlApplier(consumer, InstantSource.system(), _ -> {}).apply(new FlowId(flow), most);
+    new SqlApplier(consumer, InstantSource.system(), ignored -> {}).apply(new FlowId(flow), most);
   }
 
   /** Changes a database behind the back of its program. */

@@ -132,11 +132,10 @@ class LedgerCheckTest {
     try (var database = Databases.open(databases.consumer(), ConsumerSchema.SQLITE)) {
       for (var subject : List.of("schema 1", "schema 2", "flow A")) {
         var entry = new AuditTable.Entry("support_schema", subject, "anna", "it is time");
-        var _ =
-            database.write(tx -> {
-              AuditTable.add(tx, Instant.EPOCH, entry);
-              return entry;
-            });
+        database.write(tx -> {
+          AuditTable.add(tx, Instant.EPOCH, entry);
+          return entry;
+        });
       }
     }
     assertThat(databases.check().isInOrder()).isTrue();

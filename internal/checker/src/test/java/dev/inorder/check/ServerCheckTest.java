@@ -51,8 +51,8 @@ class ServerCheckTest {
   @Test
   void whatIsArchivedOnAServerIsCheckedAsWell() {
     var flows = List.of("A");
-    var _ = producer.write(tx -> SqlOutboxArchive.ARCHIVE.rules().getFirst().move(tx, flows));
-    var _ = consumer.write(tx -> SqlInboxArchive.ARCHIVE.rules().getFirst().move(tx, flows));
+    producer.write(tx -> SqlOutboxArchive.ARCHIVE.rules().getFirst().move(tx, flows));
+    consumer.write(tx -> SqlInboxArchive.ARCHIVE.rules().getFirst().move(tx, flows));
     var report = check(producerUrl, consumerUrl);
     assertThat(report.faults()).isEmpty();
     assertThat(report.counted(Count.APPLIED)).isEqualTo(4);
@@ -60,7 +60,7 @@ class ServerCheckTest {
 
   @Test
   void whatIsNotInOrderOnAServerIsFound() {
-    var _ = consumer.write(tx -> tx.change("DELETE FROM effect WHERE event_id = 'A2'"));
+    consumer.write(tx -> tx.change("DELETE FROM effect WHERE event_id = 'A2'"));
     assertThat(check(producerUrl, consumerUrl).faults()).isNotEmpty();
   }
 
@@ -90,6 +90,6 @@ class ServerCheckTest {
   }
 
   private static Database open(String url, Schema schema) {
-    return PostgresDatabase.open(url, schema, InstantSource.system(), _ -> {});
+    return PostgresDatabase.open(url, schema, InstantSource.system(), ignored -> {});
   }
 }

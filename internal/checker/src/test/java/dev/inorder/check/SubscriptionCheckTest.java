@@ -174,11 +174,10 @@ class SubscriptionCheckTest {
 
     private void audit(String action, String name) {
       var entry = new AuditTable.Entry(action, "subscription " + name, "", "");
-      var _ =
-          first.consumer.write(tx -> {
-            AuditTable.add(tx, Instant.EPOCH, entry);
-            return entry;
-          });
+      first.consumer.write(tx -> {
+        AuditTable.add(tx, Instant.EPOCH, entry);
+        return entry;
+      });
     }
 
     final Storage newStorage() {
@@ -192,8 +191,8 @@ class SubscriptionCheckTest {
       opened.add(
           switch (storage) {
             case Storage.LocalFile(var file) -> Databases.open(file, ofFile);
-            case Storage.Server(var url, _) ->
-                PostgresDatabase.open(url, ofServer, InstantSource.system(), _ -> {});
+            case Storage.Server(var url, var pools) ->
+                PostgresDatabase.open(url, ofServer, InstantSource.system(), ignored -> {});
           });
       return opened.getLast();
     }
@@ -201,7 +200,7 @@ class SubscriptionCheckTest {
     static void change(Database database, String statements) {
       for (var sql : statements.split(";", -1)) {
         if (!sql.isBlank()) {
-          var _ = database.write(tx -> tx.change(sql));
+          database.write(tx -> tx.change(sql));
         }
       }
     }

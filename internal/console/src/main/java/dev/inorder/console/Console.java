@@ -42,7 +42,7 @@ public final class Console implements AutoCloseable {
     return Route.join(
         // First, since the files are asked for under any name.
         List.of(Route.get(Role.READ, "/console/events", wakeups::answer)),
-        List.of(Route.get(Role.READ, "/console/api/host", _ -> host())),
+        List.of(Route.get(Role.READ, "/console/api/host", ignored -> host())),
         new PageFiles(Role.READ, "/dev/inorder/console", POLICY).routes(),
         Forwarding.toProducer(producer),
         Forwarding.toConsumer(consumer));

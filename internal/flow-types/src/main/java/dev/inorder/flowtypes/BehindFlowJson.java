@@ -34,7 +34,7 @@ public final class BehindFlowJson {
             text -> text.length() <= FeedLimits.DETAIL_CHARACTERS);
     return Optional.of(fields)
         .filter(all -> all.faults().isEmpty())
-        .map(_ ->
+        .map(ignored ->
             new BehindFlow(
                 flow.orElseThrow(),
                 seq.orElseThrow(),

@@ -95,7 +95,7 @@ public final class FlowFiles {
       if (fault.isPresent() && !keepUnmerged(file, types)) {
         throw new SettingsInvalid(fault.get());
       }
-      fault.ifPresent(_ ->
+      fault.ifPresent(ignored ->
           warnings.accept(
               file.path()
                   + ": << is read as a name, as in the stored definition, so what it merges is not validated; put it in quotes, and add a schema version that uses the merge key"));

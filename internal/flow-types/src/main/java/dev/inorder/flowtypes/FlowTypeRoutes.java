@@ -21,7 +21,7 @@ public record FlowTypeRoutes(FlowTypes types) {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.READ, "/flow-types", _ -> list()),
+        Route.get(Role.READ, "/flow-types", ignored -> list()),
         Route.get(Role.READ, "/flow-types/{type}", this::show),
         Route.put(Role.OPERATE, "/flow-types/{type}", this::register));
   }

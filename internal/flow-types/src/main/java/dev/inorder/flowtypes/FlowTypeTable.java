@@ -129,7 +129,7 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
 
     public Optional<FlowType> of(Kind kind) {
       return FlowType.named(
-          kind.type(), name -> types.computeIfAbsent(kind, _ -> read(kind, name)));
+          kind.type(), name -> types.computeIfAbsent(kind, ignored -> read(kind, name)));
     }
 
     /** Records that a kind that was looked up has an event, so that its type may only grow. */

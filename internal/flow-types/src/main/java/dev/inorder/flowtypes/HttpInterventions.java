@@ -53,7 +53,7 @@ public final class HttpInterventions {
   public static Response answer(
       Intervention request, Intervention.Outcome outcome, Supplier<Response> notFound) {
     return switch (outcome) {
-      case Intervention.NotFound _ -> notFound.get();
+      case Intervention.NotFound ignored -> notFound.get();
       case Intervention.NotApplicable(var code, var detail) ->
           new Problem(409, code, "The action does not apply to this event", detail).answer();
       case Intervention.Done(var result, var event, var detail) ->

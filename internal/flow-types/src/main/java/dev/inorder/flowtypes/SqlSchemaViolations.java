@@ -87,7 +87,7 @@ record SqlSchemaViolations(Database database, String ledger) {
         .filter(event -> event.kind().type().equals(Optional.of(next.name())))
         .flatMap(event ->
             fault(next, event)
-                .filter(_ -> fault(stored, event).isEmpty())
+                .filter(ignored -> fault(stored, event).isEmpty())
                 .map(fault ->
                     new Violation(
                         event.kind(),

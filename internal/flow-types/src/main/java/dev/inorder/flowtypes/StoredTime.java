@@ -11,7 +11,7 @@ public final class StoredTime {
   public static Instant parse(String text) {
     try {
       return Instant.parse(text);
-    } catch (DateTimeParseException _) {
+    } catch (DateTimeParseException e) {
       return Instant.EPOCH;
     }
   }

@@ -45,7 +45,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   public static ConfigValue read(Path file, Settings settings) {
     try (var in = Files.newInputStream(file)) {
       return of(file, in.readNBytes(FlowType.DEFINITION_BYTES + 1), settings);
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException e) {
       throw new SettingsInvalid(file + ": no such file");
     } catch (IOException e) {
       throw new SettingsInvalid(file + ": cannot be read: " + e);

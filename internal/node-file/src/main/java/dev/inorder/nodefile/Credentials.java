@@ -40,7 +40,8 @@ public final class Credentials {
 
   /** Reads a file as if a variable named it. */
   private static <T> T read(ConfigValue file, Function<Settings, Optional<T>> read) {
-    var settings = new Settings(Map.of(FILE_VARIABLE, file.existingPath().toString()), _ -> {});
+    var settings =
+        new Settings(Map.of(FILE_VARIABLE, file.existingPath().toString()), ignored -> {});
     try {
       return read.apply(settings).orElseThrow();
     } catch (SettingsInvalid e) {

@@ -69,7 +69,7 @@ record NodeDatabase(NodeFile file, Settings environment) {
         value
             .findPath()
             .filter(path -> !Files.isRegularFile(path))
-            .filter(_ -> !text.matches("(?is).*([:@=]|\\.(db|sqlite3?)$).*"))
+            .filter(ignored -> !text.matches("(?is).*([:@=]|\\.(db|sqlite3?)$).*"))
             .filter(path -> !DatabaseVariable.isMistake(text) || Files.exists(path))
             .orElseThrow(() -> notADatabase(value));
     return Files.exists(folder) ? folder : respelled(value).orElse(folder);
@@ -81,7 +81,8 @@ record NodeDatabase(NodeFile file, Settings environment) {
     return ExactNumber.parse(text)
         .map(Object::toString)
         .or(() ->
-            Optional.of(text.toLowerCase(Locale.ROOT)).filter(_ -> text.matches("(?i)true|false")))
+            Optional.of(text.toLowerCase(Locale.ROOT))
+                .filter(ignored -> text.matches("(?i)true|false")))
         .map(value.file()::resolveSibling)
         .filter(folder -> Files.exists(folder.resolve("producer.db")));
   }

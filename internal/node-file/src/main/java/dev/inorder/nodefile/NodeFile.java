@@ -70,7 +70,7 @@ public final class NodeFile {
   public static Optional<NodeFile> find(Settings environment) {
     return environment
         .find(VARIABLE)
-        .map(_ -> environment.file(VARIABLE, ""))
+        .map(ignored -> environment.file(VARIABLE, ""))
         .or(() -> inFolder(Path.of("")))
         .map(file -> read(file, environment));
   }

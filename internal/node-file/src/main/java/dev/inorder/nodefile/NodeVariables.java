@@ -33,7 +33,7 @@ public final class NodeVariables {
     this.file = file;
     this.environment = environment;
     for (var service : List.of("PRODUCER", "CONSUMER")) {
-      add(service + "_NAME", file.get("name"), _ -> file.name());
+      add(service + "_NAME", file.get("name"), ignored -> file.name());
       always(service + "_RETENTION", "retention", file::retention);
     }
     var database = new NodeDatabase(file, environment);
@@ -51,11 +51,11 @@ public final class NodeVariables {
     always(prefix + "_PORT", "ports", () -> Optional.of(Integer.toString(file.port(port))));
     add(prefix + "_HOST", file.get("host"), ConfigValue::text);
     add(prefix + "_GUARDED", file.get("guarded"), ConfigValue::text);
-    add(prefix + "_TOKENS", file.get("tokens"), _ -> file.tokens().variable());
+    add(prefix + "_TOKENS", file.get("tokens"), ignored -> file.tokens().variable());
     add(prefix + "_TOKENS_FILE", file.get("tokens_file"), NodeVariables::existing);
     var tls = file.get("tls");
     Function<String, Supplier<Optional<String>>> part =
-        key -> () -> tls.optional().map(_ -> existing(tls.get(key)));
+        key -> () -> tls.optional().map(ignored -> existing(tls.get(key)));
     entries.put(
         prefix + "_TLS_CERTIFICATE", new Entry(tls.get("certificate"), part.apply("certificate")));
     entries.put(prefix + "_TLS_KEY", new Entry(tls.get("key"), part.apply("key")));
@@ -93,7 +93,7 @@ public final class NodeVariables {
   private Optional<Entry> entry(String variable) {
     var base = variable.replaceFirst("_FILE$", "");
     return Optional.ofNullable(entries.get(variable))
-        .filter(_ -> !environment.has(base) && !environment.has(base + "_FILE"));
+        .filter(ignored -> !environment.has(base) && !environment.has(base + "_FILE"));
   }
 
   /** Where a command on the node's machine reaches the {@code PRODUCER} or the {@code CONSUMER}. */

@@ -22,7 +22,7 @@ public record ProxyRoute(ForwardProxy proxy) {
     return client
         .proxy(proxy.address())
         // OkHttp asks before each CONNECT, and after any 407, even one from inside the tunnel.
-        .proxyAuthenticator((_, response) ->
+        .proxyAuthenticator((ignored, response) ->
             response.request().method().equals("CONNECT")
                     && response.request().header("Proxy-Authorization") == null
                     && proxy.login().isPresent()
@@ -49,7 +49,7 @@ public record ProxyRoute(ForwardProxy proxy) {
     var status =
         tunnel.matches()
             ? Optional.of(Integer.parseInt(tunnel.group(1)))
-            : Optional.of(LOGIN_REQUIRED).filter(_ -> message.equals(LOGIN_FAILED));
+            : Optional.of(LOGIN_REQUIRED).filter(ignored -> message.equals(LOGIN_FAILED));
     return status.map(proxy::refusal).orElse("through " + proxy + ": " + message);
   }
 

@@ -20,7 +20,7 @@ class ServiceClientTest {
 
   @Test
   void aSideWithAnHttpsUrlIsSpokenToInTls() throws Exception {
-    try (var listener = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+    try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         var side =
             new ServiceClient(
                 contact(URI.create("https://127.0.0.1:" + listener.getLocalPort())))) {

@@ -8,10 +8,10 @@ import java.util.function.IntConsumer;
 public record Call(String sql, List<Object> arguments, Consumer<Row> rows, IntConsumer count) {
   /** A statement whose result is ignored. */
   public static Call of(String sql, Object... arguments) {
-    return query(sql, _ -> {}, arguments);
+    return query(sql, ignored -> {}, arguments);
   }
 
   public static Call query(String sql, Consumer<Row> rows, Object... arguments) {
-    return new Call(sql, List.of(arguments), rows, _ -> {});
+    return new Call(sql, List.of(arguments), rows, ignored -> {});
   }
 }

@@ -117,7 +117,7 @@ public final class GroupCommit<Q, A> {
 
   private void fail(List<Member<Q, A>> group, Throwable failure) {
     switch (failure) {
-      case RowsLocked _ -> goAlone(group);
+      case RowsLocked ignored -> goAlone(group);
       case StorageUnavailable e -> {
         // Those who wait would each wait as long again, to learn the same.
         group.addAll(next(Integer.MAX_VALUE));
@@ -144,7 +144,7 @@ public final class GroupCommit<Q, A> {
       while (awaitTurn(deadline)) {
         try {
           return together.apply(List.of(wish)).getFirst();
-        } catch (RowsLocked _) {
+        } catch (RowsLocked e) {
           // The next waiter's turn.
         } finally {
           lockWaiters.release();
@@ -158,7 +158,7 @@ public final class GroupCommit<Q, A> {
     long left = deadline - System.nanoTime();
     try {
       return left > 0 && lockWaiters.tryAcquire(left, TimeUnit.NANOSECONDS);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }

@@ -48,7 +48,7 @@ public interface Snapshot {
 
   /** Whether a query has a row. */
   default boolean exists(String sql, Object... arguments) {
-    return find(sql, _ -> true, arguments).isPresent();
+    return find(sql, ignored -> true, arguments).isPresent();
   }
 
   /** A key and a value from every row of a query. Of rows with equal keys the last one counts. */

@@ -248,10 +248,11 @@ public final class Statements implements Transaction {
       case Long number -> statement.setLong(index, number);
       case Integer number -> statement.setInt(index, number);
       case Boolean flag -> statement.setInt(index, flag ? 1 : 0);
-      case String[] _, long[] _ -> statement.setObject(index, argument);
+      case String[] ignored -> statement.setObject(index, argument);
+      case long[] ignored -> statement.setObject(index, argument);
       case TextArray(var texts) -> statement.setObject(index, texts.toArray(String[]::new));
       case Optional<?> value when value.isPresent() -> bind(statement, index, value.get());
-      case Optional<?> _ -> statement.setNull(index, Types.NULL);
+      case Optional<?> ignored -> statement.setNull(index, Types.NULL);
       case Collection<?> values -> statement.setString(index, JSON.valueToTree(values).toString());
       default -> throw new IllegalArgumentException("cannot bind " + argument.getClass());
     }

@@ -60,7 +60,7 @@ public interface Transaction extends Snapshot {
    */
   default void changeEach(Sql sql, List<? extends List<?>> rows) {
     if (dialect() == Dialect.SQLITE) {
-      var _ = changeEach(sql.sqlite(), rows);
+      changeEach(sql.sqlite(), rows);
     } else {
       deferAll(sql.postgres(), rows);
     }

@@ -34,7 +34,7 @@ class GroupCommitTest {
 
   @Test
   void whatComesWhileATransactionIsUnderWayIsDoneByTheNextOne() {
-    commitAll(_ -> {});
+    commitAll(ignored -> {});
     assertThat(groups).hasSize(2).first().isEqualTo(List.of(0));
     assertThat(groups.getLast()).containsExactlyInAnyOrderElementsOf(BUT_THE_FIRST);
     ALL.forEach(wish -> assertThat(answers).containsEntry(wish, "together " + wish));
@@ -72,7 +72,7 @@ class GroupCommitTest {
     var locked = new RowsLocked(new SqlFailure("", new SQLException()));
     var group =
         new GroupCommit<Integer, String>(
-            _ -> {
+            ignored -> {
               throw locked;
             },
             Duration.ofMillis(10));
@@ -88,7 +88,7 @@ class GroupCommitTest {
   @ParameterizedTest
   @MethodSource("failuresOfTheStorage")
   void whereTheStorageFailsNobodyTriesAgain(RuntimeException failure) {
-    commitAll(_ -> {
+    commitAll(ignored -> {
       throw failure;
     });
     assertThat(groups).hasSize(2);

@@ -39,7 +39,7 @@ public final class Client {
   private final Consumer<HttpURLConnection> configure;
 
   public Client(URI url) {
-    this(url, Optional.empty(), MAPPER, _ -> {});
+    this(url, Optional.empty(), MAPPER, ignored -> {});
   }
 
   /** A client that reads with this mapper, and lets the caller configure each connection. */

@@ -37,7 +37,7 @@ public final class ReaderOption {
   public Set<String> names() {
     for (var name : urls.keySet()) {
       // A faulty option is a usage error, and not an unreachable reader.
-      var _ = given(name);
+      given(name);
     }
     return urls.keySet();
   }
@@ -62,7 +62,7 @@ public final class ReaderOption {
         given(name)
             .or(() ->
                 Optional.of(servers)
-                    .filter(_ ->
+                    .filter(ignored ->
                         name.equals(feed.response().path("name").asText())
                             && servers.knowsConsumer())
                     .map(Servers::consumer))
@@ -108,7 +108,7 @@ public final class ReaderOption {
 
   /** Whoever fetches chooses this URL, so it gets no token. */
   private static Optional<Server> reported(JsonNode reader) {
-    return new Setting("url", reader.path("url").asText(), _ -> {})
+    return new Setting("url", reader.path("url").asText(), ignored -> {})
         .url()
         .map(url -> consumer(Servers.base(url), Optional.empty()));
   }

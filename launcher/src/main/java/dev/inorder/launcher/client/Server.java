@@ -226,7 +226,7 @@ public final class Server {
                 + " or only this one with ./inorder up %1$s, or set the address with --%1$s URL";
     var failure =
         proxy
-            .filter(_ -> cause instanceof ConnectException)
+            .filter(ignored -> cause instanceof ConnectException)
             .map(via -> unreachable("through %s: %s".formatted(via, cause.getMessage())))
             .orElseGet(() ->
                 new CommandFailed(

@@ -66,7 +66,7 @@ public final class Servers {
             .map(given -> settings.option("--" + service.word(), given))
             .or(() -> settings.find(service.prefix() + "URL"));
     // The file's token is for the file's address alone.
-    var own = node.file().filter(_ -> named.isEmpty()).map(NodeFile::variables);
+    var own = node.file().filter(ignored -> named.isEmpty()).map(NodeFile::variables);
     var address =
         named
             .or(() -> own.map(file -> settings.option("the node's file", file.url(service.name()))))
@@ -98,7 +98,7 @@ public final class Servers {
   public String consumerOptions() {
     return node.given().map(path -> " --node " + Printable.shellQuoted(path.toString())).orElse("")
         + consumer
-            .map(_ -> " --consumer " + Printable.shellQuoted(consumer().url().toString()))
+            .map(ignored -> " --consumer " + Printable.shellQuoted(consumer().url().toString()))
             .orElse("");
   }
 
@@ -156,7 +156,7 @@ public final class Servers {
 
     try {
       return !feed().hasRelay();
-    } catch (CommandFailed _) {
+    } catch (CommandFailed e) {
       // A consumer can be used without a producer.
       return false;
     }
@@ -233,7 +233,7 @@ public final class Servers {
 
   /** The URL that {@code --producer} gives, as opposed to a variable or the default. */
   public Optional<URI> producerOption() {
-    return producer.map(_ -> producer().url());
+    return producer.map(ignored -> producer().url());
   }
 
   public boolean namesProducer() {
@@ -265,7 +265,7 @@ public final class Servers {
   private Optional<String> findProducerSource() {
     try {
       return Optional.of(producerSource());
-    } catch (CommandFailed _) {
+    } catch (CommandFailed e) {
       // The consumer's only source can be used without its producer.
       return Optional.empty();
     }

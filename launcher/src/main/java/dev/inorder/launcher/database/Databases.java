@@ -107,7 +107,7 @@ final class Databases {
   static Path file(Storage storage) {
     return switch (storage) {
       case LocalFile(var path) -> path;
-      case Server _ ->
+      case Server ignored ->
           throw wrongUse(
               storage
                   + " is a PostgreSQL database; use PostgreSQL's own backup tools (see docs/postgresql.md)");
@@ -123,7 +123,7 @@ final class Databases {
     var variable = service.prefix() + "DB";
     var settings =
         node.file()
-            .filter(_ -> option.isEmpty())
+            .filter(ignored -> option.isEmpty())
             .map(file -> file.variables().only(List.of(variable)))
             .orElseGet(() -> new Settings(System.getenv()));
     return Storage.of(

@@ -68,7 +68,7 @@ public @Command(
     var producer = file(Service.PRODUCER);
     var consumer = file(Service.CONSUMER);
     // Fails before anything is moved.
-    var _ = List.of(service(producer), service(consumer));
+    var unused = List.of(service(producer), service(consumer));
     int code =
         migrate(
             producer,
@@ -88,7 +88,7 @@ public @Command(
 
   private Storage.Server target() {
     // The service prints the warnings.
-    return to.map(url -> Storage.of(new Setting("--to", url, _ -> {})))
+    return to.map(url -> Storage.of(new Setting("--to", url, ignored -> {})))
         .or(() -> ofNode(Service.PRODUCER))
         .filter(Storage.Server.class::isInstance)
         .map(Storage.Server.class::cast)

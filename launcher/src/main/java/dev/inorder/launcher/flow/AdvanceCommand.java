@@ -137,7 +137,7 @@ public @Command(
             Hint.of("warning: flow %s is stalled. %s See ./inorder explain %s")
                 .formatted(flow, explanation.path("why").asText(), Printable.shellQuoted(flow)));
       }
-    } catch (CommandFailed _) {
+    } catch (CommandFailed e) {
       // The step is committed, and this request must not change the result.
     }
   }

@@ -53,7 +53,7 @@ final class DataOption {
     try (var in =
         isStdin ? System.in : Files.newInputStream(InorderCommand.path(option.substring(1)))) {
       return in.readNBytes(MAX_BYTES + 1);
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException e) {
       throw invalid(option + ": no such file");
     } catch (IOException | TypeConversionException e) {
       throw invalid(option + " cannot be read: " + e.getMessage());

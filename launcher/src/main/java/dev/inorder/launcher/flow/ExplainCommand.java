@@ -66,7 +66,7 @@ public @Command(
       output.print(new NetworkText(output.terminal()).ofFlow(readers.get()));
     }
     // A consumer that is down is often what needs explaining, so it does not fail this command.
-    var _ = addConsumersView(answer, flow, servers, output);
+    addConsumersView(answer, flow, servers, output);
     output.print(answer, List::of);
     return ExitCode.DONE.code();
   }
@@ -163,7 +163,7 @@ public @Command(
     var action = explanation.path("moved_by").asText();
     return servers
         .producerOption()
-        .filter(_ -> action.endsWith("--reason TEXT") && mayHaveSeveralSources(servers))
+        .filter(ignored -> action.endsWith("--reason TEXT") && mayHaveSeveralSources(servers))
         .map(url -> action + " --producer " + Printable.shellQuoted(url.toString()))
         .orElse(action);
   }
@@ -171,7 +171,7 @@ public @Command(
   private static boolean mayHaveSeveralSources(Servers servers) {
     try {
       return !servers.knowsConsumer() || servers.sources().size() > 1;
-    } catch (CommandFailed _) {
+    } catch (CommandFailed e) {
       return true;
     }
   }

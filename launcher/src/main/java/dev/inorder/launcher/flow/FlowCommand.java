@@ -157,7 +157,7 @@ public @Command(
   private List<JsonNode> upstreams() {
     try {
       return servers.upstreams();
-    } catch (CommandFailed _) {
+    } catch (CommandFailed e) {
       // A service may run a producer alone.
       return List.of();
     }
@@ -183,7 +183,7 @@ public @Command(
             Column.number("seq").at("/event/seq"),
             Column.text("kind").of(EventTable::kind),
             Column.id("event").at("/event/event_id"),
-            Column.word("committed").of(_ -> "yes"),
+            Column.word("committed").of(ignored -> "yes"),
             Column.word("accepted")
                 .of(entry -> hasRelay ? accepted(entry) : atReaders(entry, found, "accepted")),
             Column.word("applied")

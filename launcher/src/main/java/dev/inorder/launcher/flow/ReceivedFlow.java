@@ -46,7 +46,7 @@ public record ReceivedFlow(Servers servers, String source, String flow, ObjectNo
     try {
       sources =
           servers.knowsConsumer() ? servers.independentSources().orElse(List.of()) : List.of();
-    } catch (CommandFailed _) {
+    } catch (CommandFailed e) {
       // A producer can be used without a consumer.
       return List.of();
     }

@@ -93,7 +93,7 @@ public final class ReadersCommand extends ClientCommand {
   }
 
   private void delete(Query query) {
-    var _ = feed();
+    feed();
     var response = servers.producer().delete(query, actor.request(reason.orElseThrow()));
     output.print(
         response,

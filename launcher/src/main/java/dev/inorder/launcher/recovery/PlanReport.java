@@ -118,7 +118,7 @@ final class PlanReport {
     List<String> lines = new ArrayList<>();
     byType(events)
         .forEach((type, ofType) -> {
-          var flows = flows(ofType, _ -> true);
+          var flows = flows(ofType, ignored -> true);
           lines.add(
               "  %s, %s: %d events in %d flows: %s"
                   .formatted(heading, type, count(ofType), flows.size(), some(flows, id -> id)));
@@ -140,7 +140,7 @@ final class PlanReport {
     var types = json.putObject("types");
     byType(events)
         .forEach((type, ofType) -> {
-          var flows = flows(ofType, _ -> true);
+          var flows = flows(ofType, ignored -> true);
           var erased = flows(ofType, Lost::isErasure);
           var item =
               types

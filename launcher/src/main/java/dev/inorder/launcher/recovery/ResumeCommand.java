@@ -203,7 +203,7 @@ public @Command(
   private boolean readsFeeds() {
     try {
       return servers.nodeFile().isPresent() && !servers.upstreams().isEmpty();
-    } catch (CommandFailed _) {
+    } catch (CommandFailed e) {
       // The producer has resumed, which a failure here must not hide.
       return true;
     }

@@ -39,7 +39,7 @@ final class TypeCopy {
     var list = new Query("/flow-types");
     var own = definitions(producer, list);
     return definitions(
-            holder.consumer(), list.with("source", holder.reader().map(_ -> holder.source())))
+            holder.consumer(), list.with("source", holder.reader().map(ignored -> holder.source())))
         .entrySet()
         .stream()
         .filter(copy -> !copy.getValue().equals(own.get(copy.getKey())))
@@ -65,7 +65,7 @@ final class TypeCopy {
       // A reader has definitions per source. A released consumer rejects the parameter.
       holder
           .consumer()
-          .find(query.with("source", holder.reader().map(_ -> holder.source())))
+          .find(query.with("source", holder.reader().map(ignored -> holder.source())))
           .ifPresent(definition -> {
             producer.find(query).ifPresent(own -> keepTimeouts(type, own, definition));
             register(type, query, definition);
@@ -73,7 +73,7 @@ final class TypeCopy {
       producer
           .find(query)
           .filter(own -> own.path("states").valueStream().anyMatch(state -> state.has(AFTER)))
-          .ifPresent(_ -> timed.add(type));
+          .ifPresent(ignored -> timed.add(type));
     }
   }
 

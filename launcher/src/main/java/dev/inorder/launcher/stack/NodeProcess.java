@@ -63,7 +63,7 @@ public final class NodeProcess implements AutoCloseable {
    * @throws IllegalStateException if it ends before, or takes too long
    */
   public void awaitStart() {
-    var _ = process().url();
+    process().url();
   }
 
   public RunningService process() {

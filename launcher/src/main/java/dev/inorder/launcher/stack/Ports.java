@@ -24,9 +24,9 @@ final class Ports {
   static int next() {
     for (int attempt = 0; attempt < COUNT; attempt++) {
       int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
-      try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      try (var ignored = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         return port;
-      } catch (IOException _) {
+      } catch (IOException e) {
         // It is taken.
       }
     }

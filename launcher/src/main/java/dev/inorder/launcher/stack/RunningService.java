@@ -50,7 +50,7 @@ public final class RunningService implements AutoCloseable {
     this.reading =
         CompletableFuture.runAsync(
                 () -> read(log), Thread.ofPlatform().daemon().name(program.name + " log")::start)
-            .handle((_, failure) ->
+            .handle((ignored, failure) ->
                 url.completeExceptionally(
                     new IllegalStateException("the process exited", failure)));
   }
@@ -187,7 +187,7 @@ public final class RunningService implements AutoCloseable {
         ? List.of(
             "-XX:SharedArchiveFile=" + archive,
             "-XX:+VerifySharedSpaces",
-            "-Xlog:cds*=off,aot*=off")
+            Runtime.version().feature() < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off")
         : List.of();
   }
 }

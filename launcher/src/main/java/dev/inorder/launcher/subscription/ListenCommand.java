@@ -100,7 +100,7 @@ public final class ListenCommand extends ClientCommand {
       throw refused(
           "the consumer has no source %s; add it with PUT /sources/%<s".formatted(given.get()));
     }
-    selected = given.or(() -> servers.producerOption().flatMap(_ -> servers.source()));
+    selected = given.or(() -> servers.producerOption().flatMap(ignored -> servers.source()));
     showsSource = selected.isEmpty() && all.size() > 1;
   }
 
@@ -110,7 +110,7 @@ public final class ListenCommand extends ClientCommand {
       return;
     }
     try {
-      var _ = consumer.put(subscription, definition(receiver));
+      consumer.put(subscription, definition(receiver));
       mayExist = true;
     } catch (CommandFailed e) {
       mayExist = e.getCause() != null && !(e.getCause() instanceof ConnectException);
@@ -216,7 +216,7 @@ public final class ListenCommand extends ClientCommand {
     try {
       if (mayExist) {
         mayExist = false;
-        var _ = consumer.delete(subscription);
+        consumer.delete(subscription);
       }
     } catch (CommandFailed e) {
       if (!e.isNotFound()) {

@@ -30,7 +30,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
         source,
         source
             .filter(key -> SourceId.parse(key).isEmpty())
-            .map(_ -> servers.consumerOptions())
+            .map(ignored -> servers.consumerOptions())
             .orElse(""));
   }
 

@@ -8,7 +8,6 @@ import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.launcher.client.ExactJson;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -35,7 +34,7 @@ final class WebhookReceiver implements AutoCloseable {
    */
   WebhookReceiver(Predicate<JsonNode> handler) throws IOException {
     this.handler = handler;
-    this.server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), 0), 0);
+    this.server = HttpServer.create(new InetSocketAddress(HOST, 0), 0);
     server.setExecutor(Thread::startVirtualThread);
     server.createContext("/", this::receive);
     server.start();

@@ -50,7 +50,7 @@ public final class CheckedExecution implements CommandLine.IExecutionStrategy {
     try {
       int mode = (Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode");
       return PIPE_OR_SOCKET.contains(mode & FILE_TYPE);
-    } catch (IOException _) {
+    } catch (IOException e) {
       return false;
     }
   }

@@ -67,7 +67,7 @@ public final class Progress {
         print(share.getAsDouble(), what);
         Thread.sleep(BETWEEN_LOOKS);
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       clear();
     }
   }

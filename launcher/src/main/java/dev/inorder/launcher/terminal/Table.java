@@ -16,7 +16,7 @@ public final class Table {
 
   private final List<Column> columns;
   private final List<Row> rows = new ArrayList<>();
-  private Function<JsonNode, String> note = _ -> "";
+  private Function<JsonNode, String> note = ignored -> "";
 
   public Table(Column... columns) {
     this.columns = List.of(columns);

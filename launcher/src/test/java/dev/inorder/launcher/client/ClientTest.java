@@ -36,7 +36,7 @@ class ClientTest {
 
   @Test
   void putSucceedsAfterTheServerHasClosedAKeptConnection() throws IOException {
-    try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var client = new Client(URI.create("http://127.0.0.1:" + server.getLocalPort()));
       for (int i = 0; i < 2; i++) {
         respondOnce(server, "200 OK\r\nContent-Length: 2\r\n\r\n{}");
@@ -46,7 +46,7 @@ class ClientTest {
   }
 
   private static Client.Reply postAndRespond(String response) throws IOException {
-    try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       respondOnce(server, response);
       return new Client(URI.create("http://127.0.0.1:" + server.getLocalPort())).post("/", "{}");
     }

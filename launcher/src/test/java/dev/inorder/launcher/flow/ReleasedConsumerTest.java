@@ -44,21 +44,21 @@ class ReleasedConsumerTest {
   void releasedConsumerGetsTheTypeWithoutTimeouts() throws IOException {
     var released = serve(body -> body.contains("\"after\""));
 
-    register(JOB.formatted(", after: {1h: ran}"), serve(_ -> false), released);
+    register(JOB.formatted(", after: {1h: ran}"), serve(ignored -> false), released);
 
     assertThat(stored).containsExactly(TIMED, UNTIMED);
   }
 
   @Test
   void onlyTheProducerIsToldOfOff() throws IOException {
-    register(JOB.formatted(", after: off"), serve(_ -> false), serve(_ -> false));
+    register(JOB.formatted(", after: off"), serve(ignored -> false), serve(ignored -> false));
 
     assertThat(stored).containsExactly(TIMED.replace("{\"1h\":\"ran\"}", "\"off\""), UNTIMED);
   }
 
   @Test
   void consumerGetsTheTimeoutThatTheProducerKept() throws IOException {
-    register(JOB.formatted(""), serve(_ -> false, "subset"), serve(_ -> false));
+    register(JOB.formatted(""), serve(ignored -> false, "subset"), serve(ignored -> false));
 
     assertThat(stored).containsExactly(UNTIMED, TIMED);
   }

@@ -29,7 +29,7 @@ class LeftoversTest {
   @Test
   void aProgramWithoutItsFolderIsNotStarted() {
     var in = Surroundings.closed(folder, folder.resolve("none"));
-    assertThatThrownBy(() -> RunningService.start(Service.RELAY, in, _ -> {}))
+    assertThatThrownBy(() -> RunningService.start(Service.RELAY, in, ignored -> {}))
         .isInstanceOf(UncheckedIOException.class)
         .hasMessageContaining("failed to start the ");
   }

@@ -23,7 +23,7 @@ class CheckedExecutionTest {
 
   @BeforeEach
   void serveEmptyLists() throws IOException {
-    producer = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    producer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     producer.createContext(
         "/",
         exchange -> {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * versions of Jetty, Jackson and Logback never meet. It calls {@code dev.inorder.node.GuestNode}.
  */
 public final class IsolatedNode implements AutoCloseable {
-  private static final int JAVA_VERSION = 25;
+  private static final int JAVA_VERSION = 21;
   private static final String CLASS = "dev.inorder.node.GuestNode";
 
   private final Object node;

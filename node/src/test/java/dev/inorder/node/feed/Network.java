@@ -106,12 +106,12 @@ abstract class Network {
         .run(
             new Storage.LocalFile(data.resolve("producer.db")),
             new Storage.Server(url + "&currentSchema=outbox"),
-            _ -> {});
+            ignored -> {});
     new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES)
         .run(
             new Storage.LocalFile(data.resolve("consumer.db")),
             new Storage.Server(url + "&currentSchema=inbox"),
-            _ -> {});
+            ignored -> {});
     node.useDatabase(url);
   }
 

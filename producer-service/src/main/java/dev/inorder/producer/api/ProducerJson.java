@@ -52,7 +52,8 @@ public final class ProducerJson {
     deleted.base().ifPresent(base -> body.set("base", RetentionRoutes.json(base)));
     deleted
         .erasure()
-        .ifPresent(_ -> body.put("erasure", deleted.holds().isEmpty() ? "erased" : "erasing"));
+        .ifPresent(
+            ignored -> body.put("erasure", deleted.holds().isEmpty() ? "erased" : "erasing"));
     deleted
         .holds()
         .forEach(hold -> body.withArrayProperty("erasure_held_by").add(RetentionRoutes.json(hold)));
@@ -135,7 +136,7 @@ public final class ProducerJson {
     switch (stall) {
       case Stall.Gap gap ->
           body.put("waiting_for", gap.seq()).put("cause", report.causeOf(gap).word());
-      case Stall.Blocked(long seq, _, var event, var reason) ->
+      case Stall.Blocked(long seq, var since, var event, var reason) ->
           body.putObject("blocked")
               .put("event_id", event.value())
               .put("seq", seq)

@@ -17,24 +17,24 @@ import java.util.Optional;
 public sealed interface AdvanceOutcome {
   default Word word() {
     return switch (this) {
-      case Existing _ -> AdvanceWord.EXISTING;
-      case Conflict _ -> AdvanceWord.CONFLICT;
-      case Damaged _ -> () -> "damaged_event";
-      case Restored _ -> AdvanceWord.RESTORED;
-      case BacklogFull _ -> AdvanceWord.BACKLOG_FULL;
-      case Stale _ -> AdvanceWord.STALE;
-      case Invalid _ -> () -> "invalid_request";
-      case InvalidTransition _ -> AdvanceWord.INVALID_TRANSITION;
-      case Committed _ -> AdvanceWord.COMMITTED;
+      case Existing ignored -> AdvanceWord.EXISTING;
+      case Conflict ignored -> AdvanceWord.CONFLICT;
+      case Damaged ignored -> () -> "damaged_event";
+      case Restored ignored -> AdvanceWord.RESTORED;
+      case BacklogFull ignored -> AdvanceWord.BACKLOG_FULL;
+      case Stale ignored -> AdvanceWord.STALE;
+      case Invalid ignored -> () -> "invalid_request";
+      case InvalidTransition ignored -> AdvanceWord.INVALID_TRANSITION;
+      case Committed ignored -> AdvanceWord.COMMITTED;
     };
   }
 
   /** The event that is committed, by this request or before; nothing where none is. */
   default Optional<Event> onDisk() {
     return switch (this) {
-      case Existing(var event, _) -> Optional.of(event);
-      case Committed(var event, _, _) -> Optional.of(event);
-      case Refusal _ -> Optional.empty();
+      case Existing(var event, var flow) -> Optional.of(event);
+      case Committed(var event, var flow, var trace) -> Optional.of(event);
+      case Refusal ignored -> Optional.empty();
     };
   }
 

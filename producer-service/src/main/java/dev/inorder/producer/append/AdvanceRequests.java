@@ -61,7 +61,7 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
         .eventId()
         .filter(
             said -> !new EventFields(fields, "kind").checkId(said.where(), said.value().value()))
-        .ifPresent(_ -> JsonRequests.requireNone(fields.faults()));
+        .ifPresent(ignored -> JsonRequests.requireNone(fields.faults()));
     var advance = advance(Optional.of(flow), beside, fields);
     JsonRequests.requireNone(BuiltInFlow.faultsWithHint(fields));
     return advance.orElseThrow();

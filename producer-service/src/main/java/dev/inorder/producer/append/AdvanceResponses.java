@@ -48,7 +48,7 @@ final class AdvanceResponses {
       case Refusal refusal -> problem(request, refusal).answer();
       case Existing(var event, var flow) ->
           HttpSeqTag.on(done(200, body(outcome, event, flow), reached), flow.seq());
-      case Committed(var event, var flow, _) ->
+      case Committed(var event, var flow, var trace) ->
           HttpSeqTag.on(done(201, body(outcome, event, flow), reached), flow.seq())
               .with("Location", "/outbox/" + event.eventId().encoded());
     };
@@ -59,7 +59,8 @@ final class AdvanceResponses {
     return switch (outcome) {
       case Refusal refusal -> problem(request, refusal).document();
       case Existing(var event, var flow) -> body(outcome, event, flow).put("status", 200);
-      case Committed(var event, var flow, _) -> body(outcome, event, flow).put("status", 201);
+      case Committed(var event, var flow, var trace) ->
+          body(outcome, event, flow).put("status", 201);
     };
   }
 
@@ -103,13 +104,13 @@ final class AdvanceResponses {
               "The committed event is damaged",
               "%s is committed, but its stored body is damaged and cannot be compared; restore it with ./inorder repair"
                   .formatted(event));
-      case Restored _ -> {
+      case Restored ignored -> {
         var detail =
             "the producer was restored to an older state and rejects new events until you run"
                 + " ./inorder resume";
         yield new Problem(503, word, "The producer was restored", detail);
       }
-      case BacklogFull _ -> {
+      case BacklogFull ignored -> {
         var detail =
             "too many events are waiting to be accepted (PRODUCER_BACKLOG_LIMIT); nothing was written";
         yield new Problem(429, word, "The backlog is full", detail);
@@ -122,7 +123,7 @@ final class AdvanceResponses {
               "flow %s is at seq %d, and its events up to seq %d were deleted, so this request cannot be compared with the committed one; nothing was written"
                   .formatted(request.event().flowId(), current, base),
               ProducerJson.object().put("current_seq", current).put("base_seq", base));
-      case Stale(long current, _) -> {
+      case Stale(long current, var baseSeq) -> {
         var members = ProducerJson.object().put("current_seq", current);
         var detail =
             "expected_seq is %d, but flow %s is at seq %d; nothing was written"

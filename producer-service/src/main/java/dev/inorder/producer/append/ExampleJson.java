@@ -27,8 +27,8 @@ record ExampleJson(Supplier<ObjectNode> example) {
   static ExampleJson forSingle(HttpAdvanceFields beside, InstantSource clock) {
     return new ExampleJson(() -> {
       var advance = firstAdvance(newId(clock));
-      beside.eventId().ifPresent(_ -> advance.remove("event_id"));
-      beside.expectedSeq().ifPresent(_ -> advance.remove("expected_seq"));
+      beside.eventId().ifPresent(ignored -> advance.remove("event_id"));
+      beside.expectedSeq().ifPresent(ignored -> advance.remove("expected_seq"));
       return advance;
     });
   }

@@ -125,7 +125,8 @@ public final class FlowTable {
       var flow = step.flow();
       rows.compute(
           flow.id().value(),
-          (_, earlier) -> row(flow, earlier == null ? flow.seq() - 1 : (Long) earlier.getLast()));
+          (ignored, earlier) ->
+              row(flow, earlier == null ? flow.seq() - 1 : (Long) earlier.getLast()));
     }
     tx.changeOneEach(MOVE, List.copyOf(rows.values()));
   }

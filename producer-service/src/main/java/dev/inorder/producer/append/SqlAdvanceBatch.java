@@ -59,7 +59,7 @@ final class SqlAdvanceBatch {
     var found =
         tx.list(
             PREFETCH,
-            row -> row.optionalText(1).map(_ -> FlowTable.flow(row)),
+            row -> row.optionalText(1).map(ignored -> FlowTable.flow(row)),
             TextArray.of(flowIds, FlowId::value),
             TextArray.of(eventIds, EventId::value));
     found.forEach(each -> each.ifPresent(flow -> flows.put(flow.id(), flow)));

@@ -107,7 +107,7 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
         type.map(FlowType::shape).orElse(FlowShape.STREAM),
         type.flatMap(report.flow()::timeoutIn),
         next.map(Situation.NextStep::of),
-        next.filter(_ -> report.progress() == Progress.BLOCKED)
+        next.filter(ignored -> report.progress() == Progress.BLOCKED)
             .flatMap(OutboxEntry::intact)
             .flatMap(event -> type.flatMap(rules -> Violations.of(event, rules))),
         UnhandledTable.find(view, report.flow().id()));
@@ -119,8 +119,8 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
         stored.withDueAt(
             stored
                 .dueAt()
-                .filter(
-                    _ -> types.find(view, stored.type()).flatMap(stored::timeoutIn).isPresent()));
+                .filter(ignored ->
+                    types.find(view, stored.type()).flatMap(stored::timeoutIn).isPresent()));
     long accepted =
         OutboxTable.firstToSend(view, flow.id()).map(first -> first - 1).orElse(flow.seq());
     long ahead = AheadTable.applied(view, flow.id());

@@ -61,8 +61,9 @@ public record SqlRecordedEvent(
 
   /** The event with the requested id, unless it is an archived one of another built-in flow. */
   public static Optional<SqlRecordedEvent> find(Snapshot view, Event requested) {
-    return view.find(MAY_EXIST, _ -> true, requested.eventId().value(), requested.flowId().value())
-        .flatMap(_ -> load(view, requested, requested.bytes() + SEQ_DIGITS));
+    return view.find(
+            MAY_EXIST, ignored -> true, requested.eventId().value(), requested.flowId().value())
+        .flatMap(ignored -> load(view, requested, requested.bytes() + SEQ_DIGITS));
   }
 
   private static Optional<SqlRecordedEvent> load(Snapshot view, Event requested, long bytes) {

@@ -42,13 +42,13 @@ public record TimeoutRule(FlowType type) {
   private Optional<Instant> dueAt(Flow before, Committed step, Supplier<Instant> committedAt) {
     var event = step.event();
     var after = step.flow();
-    var timeout = after.timeoutIn(type).filter(_ -> !event.kind().isErasure());
+    var timeout = after.timeoutIn(type).filter(ignored -> !event.kind().isErasure());
     if (event.kind().isBase()) {
       // The deleted events may include a timeout that kept the state.
       timeout =
           timeout.filter(own -> !type.skip(after.standing(), own.kind()).equals(after.standing()));
     } else if (before.seq() > 0 && before.standing().equals(after.standing())) {
-      return before.dueAt().filter(_ -> !isTimeout(before, event));
+      return before.dueAt().filter(ignored -> !isTimeout(before, event));
     }
     return timeout.map(own -> committedAt.get().plus(own.after()));
   }

@@ -51,10 +51,11 @@ public record FlowReceipts(
       ends.put(
           receipt.eventId(),
           switch (receipt) {
-            case Receipt.Delivered _ -> DeliveryOutcome.DELIVERED;
-            case Receipt.Sent _ -> DeliveryOutcome.SENT;
-            case Receipt.Returned _, Receipt.Quarantine _ -> DeliveryOutcome.RETURNED;
-            case Receipt.Deferred _ -> DeliveryOutcome.DEFERRED;
+            case Receipt.Delivered ignored -> DeliveryOutcome.DELIVERED;
+            case Receipt.Sent ignored -> DeliveryOutcome.SENT;
+            case Receipt.Returned ignored -> DeliveryOutcome.RETURNED;
+            case Receipt.Quarantine ignored -> DeliveryOutcome.RETURNED;
+            case Receipt.Deferred ignored -> DeliveryOutcome.DEFERRED;
           });
     }
     kept.leftOut().forEach(receipt -> ends.put(receipt.eventId(), DeliveryOutcome.DEFERRED));
@@ -63,7 +64,7 @@ public record FlowReceipts(
 
   private static FlowReceipts in(Map<FlowId, FlowReceipts> flows, FlowId flow) {
     return flows.computeIfAbsent(
-        flow, _ -> new FlowReceipts(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+        flow, ignored -> new FlowReceipts(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
   }
 
   boolean hasProgress() {

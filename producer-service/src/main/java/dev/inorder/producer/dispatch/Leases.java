@@ -34,7 +34,8 @@ public class Leases {
   private record Lease(String claim, Instant until, Map<Key, Leased> events) {}
 
   public void add(String claim, Instant until, Leased event) {
-    var lease = byClaim.computeIfAbsent(claim, _ -> new Lease(claim, until, new LinkedHashMap<>()));
+    var lease =
+        byClaim.computeIfAbsent(claim, ignored -> new Lease(claim, until, new LinkedHashMap<>()));
     lease.events.put(new Key(event.flow, event.seq), event);
     byFlow.put(event.flow, lease);
   }
@@ -59,7 +60,8 @@ public class Leases {
     for (var entry : entries) {
       var lease = byFlow.get(entry.flowId());
       var key = new Key(entry.flowId(), entry.seq());
-      if (lease != null && lease.events.computeIfPresent(key, (_, e) -> e.with(result)) != null) {
+      if (lease != null
+          && lease.events.computeIfPresent(key, (ignored, e) -> e.with(result)) != null) {
         claims.add(lease.claim);
       }
     }

@@ -115,7 +115,7 @@ public record Pairing(List<Candidate> candidates) {
     }
     var taken = with(promoted).confirmed();
     return paired()
-        .filter(_ -> candidate.status == Status.REFUSED)
+        .filter(ignored -> candidate.status == Status.REFUSED)
         .map(old ->
             taken.with(new Candidate(old.id, old.address, Status.DISPLACED, Duration.ZERO, now)))
         .orElse(taken);

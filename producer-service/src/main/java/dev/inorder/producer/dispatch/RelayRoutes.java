@@ -67,7 +67,7 @@ public record RelayRoutes(
         ProblemCode.FORBIDDEN.problem(
             "this producer serves only readers, because it is a node or PRODUCER_RELAY is off");
     return route.role() == Role.RELAY
-        ? route.onlyAfter(_ -> {
+        ? route.onlyAfter(ignored -> {
           throw new Refused(off);
         })
         : route;
@@ -135,7 +135,7 @@ public record RelayRoutes(
       var rule =
           "must be %s, this producer's source ID; reports for other producers are rejected"
               .formatted(source);
-      var _ = fields.spelled("source", rule, text -> SourceId.parse(text).filter(source::equals));
+      fields.spelled("source", rule, text -> SourceId.parse(text).filter(source::equals));
     }
   }
 
@@ -157,7 +157,7 @@ public record RelayRoutes(
     var id = fields.eventId("event_id");
     var word = fields.word("result", RelayWord.class);
     Optional<Digest> digest =
-        word.filter(RelayWord::isDelivered).flatMap(_ -> fields.digest("digest"));
+        word.filter(RelayWord::isDelivered).flatMap(ignored -> fields.digest("digest"));
     JsonRequests.requireNone(fields.faults().stream().map(fault -> fault.within(pointer)).toList());
     var event = id.orElseThrow();
     return switch (word.orElseThrow()) {

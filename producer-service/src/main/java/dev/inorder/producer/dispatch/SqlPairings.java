@@ -23,7 +23,7 @@ public record SqlPairings(Database database, InstantSource clock) implements Pai
 
   @Override
   public Pairing current() {
-    return database.poll(SqlPairings::read, _ -> false);
+    return database.poll(SqlPairings::read, ignored -> false);
   }
 
   @Override

@@ -37,7 +37,7 @@ public record UpgradeHold(Dispatch dispatch, BooleanSupplier isOver) {
       }
     }
     if (!deferred.isEmpty()) {
-      var _ = dispatch.report(new Report(Optional.of(claim.id()), deferred, Optional.empty()));
+      dispatch.report(new Report(Optional.of(claim.id()), deferred, Optional.empty()));
       sent.clear();
     }
     return new Claim(claim.id(), claim.lease(), sent, claim.goesOn(), claim.late());

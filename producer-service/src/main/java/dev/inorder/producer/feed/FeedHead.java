@@ -109,7 +109,7 @@ public final class FeedHead implements AutoCloseable {
     if (!isClosed && grown.last() == seen) {
       waiting.incrementAndGet();
       try {
-        loop.filter(_ -> hasNews.get()).ifPresent(Loop::wake);
+        loop.filter(ignored -> hasNews.get()).ifPresent(Loop::wake);
         grown.awaitAfter(seen, longest);
       } finally {
         waiting.decrementAndGet();

@@ -71,13 +71,13 @@ public record FeedRoutes(Fetching fetching) {
                       + " restore the first database. To start over, which handles all events again, run"
                       + " ./inorder readers delete %1$s at the producer")
                   .formatted(known.name(), known.consumer(), request.caller().consumer()));
-      case FetchOutcome.TooManyReaders _ ->
+      case FetchOutcome.TooManyReaders ignored ->
           conflict(
               "too_many_readers",
               "Too many readers",
               "this producer has %d readers, which is the limit; delete one that is no longer needed"
                   .formatted(FeedLimits.READERS));
-      case FetchOutcome.Restored _ ->
+      case FetchOutcome.Restored ignored ->
           new Problem(
                   503,
                   "restored",

@@ -143,7 +143,7 @@ final class FetchRequests {
         new ReaderReport.Part(
             each.has("after") ? each.flowId("after") : Optional.empty(),
             each.has("through") ? each.flowId("through") : Optional.empty(),
-            JsonRequests.optionalText(each, "receipt", "must be a receipt", _ -> true)
+            JsonRequests.optionalText(each, "receipt", "must be a receipt", ignored -> true)
                 .flatMap(Receipt::parse),
             each.has("all_new") && each.flag("all_new").orElse(false),
             JsonRequests.objects(
@@ -159,7 +159,7 @@ final class FetchRequests {
     var seq = each.seq("seq");
     var digest = each.digest("digest");
     return Signature.read(each)
-        .filter(_ -> each.faults().isEmpty())
+        .filter(ignored -> each.faults().isEmpty())
         .map(by ->
             new ReaderReport.Decision(
                 act.orElseThrow(),

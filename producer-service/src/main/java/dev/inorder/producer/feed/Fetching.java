@@ -162,7 +162,7 @@ public record Fetching(
     if (head.await(seen, delay)) {
       return true;
     }
-    var _ = record(contact);
+    record(contact);
     return head.await(seen, longest.minus(delay));
   }
 

@@ -47,7 +47,7 @@ public record SqlFeed(Database database) implements Feed {
 
   @Override
   public Place locate(Fetch request) {
-    return database.poll(view -> locate(view, request), _ -> false);
+    return database.poll(view -> locate(view, request), ignored -> false);
   }
 
   private Place locate(Snapshot view, Fetch request) {
@@ -69,7 +69,7 @@ public record SqlFeed(Database database) implements Feed {
     // is news to it.
     long start =
         given
-            .filter(_ -> reader.isEmpty())
+            .filter(ignored -> reader.isEmpty())
             .map(cursor ->
                 FeedRunTable.lastCommittedBy(
                     view, cursor.start().at(), Math.min(cursor.start().number(), state.head)))
@@ -96,8 +96,9 @@ public record SqlFeed(Database database) implements Feed {
                         cursor.furthest(),
                         known.start(),
                         request.filter())))
-            .filter(_ -> request.flows().isEmpty() && missingTypes.isEmpty())
-            .map(_ -> new Page(cursor.text(state.key), 0, false, List.of(), List.of(), Map.of()));
+            .filter(ignored -> request.flows().isEmpty() && missingTypes.isEmpty())
+            .map(ignored ->
+                new Page(cursor.text(state.key), 0, false, List.of(), List.of(), Map.of()));
     return new Place(
         reader,
         Optional.of(cursor),

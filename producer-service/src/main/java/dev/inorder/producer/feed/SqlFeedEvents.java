@@ -81,7 +81,7 @@ final class SqlFeedEvents {
   private long bytes;
 
   SqlFeedEvents(Snapshot view, Fetch request) {
-    this.anyVoid = view.listLater(ANY_VOID, _ -> true);
+    this.anyVoid = view.listLater(ANY_VOID, ignored -> true);
     this.view = view;
     this.request = request;
   }
@@ -196,7 +196,7 @@ final class SqlFeedEvents {
               last)
           .stream()
           .sorted(comparingLong(Stored::seq))
-          .takeWhile(_ -> !isFull())
+          .takeWhile(ignored -> !isFull())
           .forEachOrdered(this::add);
     }
   }

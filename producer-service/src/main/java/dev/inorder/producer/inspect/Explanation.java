@@ -109,7 +109,7 @@ public record Explanation(
             .orElseGet(() -> upToApplied(situation, delivery, restored));
     var ofRelay = situation.unhandled().map(upToApplied::with).orElse(upToApplied);
     boolean isDelivered = ofRelay.holder == Holder.CALLER || ofRelay.holder == Holder.NOBODY;
-    return ReaderExplanation.of(report, restored).filter(_ -> isDelivered).orElse(ofRelay);
+    return ReaderExplanation.of(report, restored).filter(ignored -> isDelivered).orElse(ofRelay);
   }
 
   /** If a later event is waiting too, its explanation comes first. */

@@ -201,8 +201,8 @@ public record FlowReport(
     return stall
         .map(what ->
             switch (what) {
-              case Stall.Gap _ -> Progress.GAP;
-              case Stall.Blocked _ -> Progress.BLOCKED;
+              case Stall.Gap ignored -> Progress.GAP;
+              case Stall.Blocked ignored -> Progress.BLOCKED;
             })
         .orElse(applied < accepted ? Progress.READY : Progress.IDLE);
   }

@@ -38,10 +38,10 @@ final class ForeignExplanation {
 
   private static String foreign(Stall stall) {
     return switch (stall) {
-      case Stall.Gap(long seq, _, _) ->
+      case Stall.Gap(long seq, var since, var isLost) ->
           "The consumer has events after seq %d, which is not committed. They did not come from this producer."
               .formatted(seq);
-      case Stall.Blocked(long seq, _, var event, var reason) ->
+      case Stall.Blocked(long seq, var since, var event, var reason) ->
           "The consumer has seq %d (%s), which did not come from this producer, and cannot apply it: %s."
               .formatted(seq, event, reason);
     };

@@ -51,7 +51,7 @@ public record ReadersOnly(Flows flows, Overview overview, Supplier<List<Readers.
               report -> !report.readers().isEmpty() && report.accepted() < report.flow().seq());
       case TO_APPLY -> among(selection, Show.ALL, report -> report.applied() < report.accepted());
       case ALL, ATTENTION, GAP, BLOCKED, QUARANTINED, UNHANDLED ->
-          among(selection, selection.show(), _ -> true);
+          among(selection, selection.show(), ignored -> true);
     };
   }
 
@@ -88,7 +88,7 @@ public record ReadersOnly(Flows flows, Overview overview, Supplier<List<Readers.
   }
 
   private static FlowReport atAll(FlowReport report) {
-    return report.atReaders(_ -> true).with(report.deleted().withoutRelay());
+    return report.atReaders(ignored -> true).with(report.deleted().withoutRelay());
   }
 
   private static Situation atAll(Situation situation) {

@@ -76,7 +76,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
               Action.EVICT,
               blocked.eventId(),
               "Find out who sent it. To skip the event, void it; to free its seq for this producer");
-      case Stall.Gap _ ->
+      case Stall.Gap ignored ->
           new Remedy(
               Action.EVICT,
               Optional.empty(),

@@ -102,9 +102,9 @@ public record TimelineEntry(
    */
   public static TimelineEntry stalled(Map.Entry<FlowId, Stall> flow, Set<FlowId> lost) {
     return switch (flow.getValue()) {
-      case Stall.Gap(long seq, _, _) ->
+      case Stall.Gap(long seq, var since, var isLost) ->
           of(lost.contains(flow.getKey()) ? What.LOST : What.GAP, flow.getKey(), seq);
-      case Stall.Blocked(long seq, _, var event, var reason) ->
+      case Stall.Blocked(long seq, var since, var event, var reason) ->
           of(What.BLOCKED, flow.getKey(), seq, event).because(reason);
     };
   }

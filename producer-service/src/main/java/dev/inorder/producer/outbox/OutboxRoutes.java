@@ -68,7 +68,7 @@ public record OutboxRoutes(
     var entry =
         watches.await(
             flow,
-            _ -> outbox.find(event).orElseThrow(),
+            ignored -> outbox.find(event).orElseThrow(),
             OutboxEntry::isSettled,
             request.beginWait(PATIENCE, Role.OPERATE, 0));
     return Response.json(entry.isSettled() ? 200 : 202, ProducerJson.entry(entry));

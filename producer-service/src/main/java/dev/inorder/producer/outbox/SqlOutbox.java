@@ -135,7 +135,7 @@ public record SqlOutbox(Database database) implements Outbox {
     for (var receipt : receipts) {
       var entry = committed.get(receipt.eventId());
       switch (receipt) {
-        case Receipt.Delivered(_, var digest)
+        case Receipt.Delivered(var eventId, var digest)
             when entry != null && digest.equals(OutboxTable.digest(tx, entry)) ->
             delivered.add(entry);
         case Receipt.Quarantine(var event, var reason)
@@ -147,8 +147,11 @@ public record SqlOutbox(Database database) implements Outbox {
           VoidedTable.removeRivals(tx, entry.flowId(), entry.seq());
           refused.add(new Refused(entry, reason));
         }
-        case Receipt.Delivered _, Receipt.Quarantine _ -> leftOut.add(receipt);
-        case Receipt.Deferred _, Receipt.Returned _, Receipt.Sent _ -> {}
+        case Receipt.Delivered ignored -> leftOut.add(receipt);
+        case Receipt.Quarantine ignored -> leftOut.add(receipt);
+        case Receipt.Deferred ignored -> {}
+        case Receipt.Returned ignored -> {}
+        case Receipt.Sent ignored -> {}
       }
     }
     QuarantineTable.remove(tx, delivered.stream().map(OutboxEntry::eventId).toList());

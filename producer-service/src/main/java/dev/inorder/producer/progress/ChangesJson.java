@@ -86,7 +86,7 @@ final class ChangesJson {
         latest,
         capabilities.contains(new Json.Text("typed_events")),
         intervened,
-        unhandled.map(_ -> unhandledFlows),
+        unhandled.map(ignored -> unhandledFlows),
         capabilities.contains(new Json.Text("deletion")) && relayCapabilities.contains("deletion"));
   }
 
@@ -105,7 +105,7 @@ final class ChangesJson {
     var by = Signature.read(fields);
     return fields
         .flag("stalled")
-        .filter(_ -> fields.faults().isEmpty())
+        .filter(ignored -> fields.faults().isEmpty())
         .map(isStalled ->
             new Changes.Intervened(
                 action,

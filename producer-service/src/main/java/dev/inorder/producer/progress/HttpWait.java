@@ -79,7 +79,7 @@ public final class HttpWait {
     }
     long seq = Long.parseLong(parts[1]);
     return Word.parse(Ledger.class, parts[0])
-        .filter(_ -> seq <= Limits.LARGEST_INTEGER)
+        .filter(ignored -> seq <= Limits.LARGEST_INTEGER)
         .map(ledger -> new Target(ledger, seq));
   }
 }

@@ -29,7 +29,7 @@ public record ProgressRoutes(
 
   public List<Route> routes(PairingRoutes pairing) {
     return List.of(
-        Route.get(Role.READ, "/progress", _ -> position()),
+        Route.get(Role.READ, "/progress", ignored -> position()),
         pairing.fenced(Route.post(Role.RELAY, "/progress", Set.of("after"), this::keep)));
   }
 

@@ -127,7 +127,7 @@ public record SqlAppliedLedger(Database database) implements AppliedLedger {
    * and the inbox recognises the duplicate.
    */
   private static Stall resendIfLost(SqlRefill refill, FlowId flow, Stall stall) {
-    return stall instanceof Stall.Gap(long seq, var since, _)
+    return stall instanceof Stall.Gap(long seq, var since, var isLost)
         ? new Stall.Gap(seq, since, refill.fillGap(flow, seq))
         : stall;
   }

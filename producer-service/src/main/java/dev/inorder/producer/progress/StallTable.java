@@ -39,9 +39,9 @@ public final class StallTable {
   static void keep(Transaction tx, FlowId flow, Stall stall) {
     var since = stall.since().toString();
     switch (stall) {
-      case Stall.Gap(long seq, _, boolean isLost) ->
+      case Stall.Gap(long seq, var ignored, boolean isLost) ->
           tx.changeOne(KEEP, flow.value(), seq, since, isLost, Optional.empty(), Optional.empty());
-      case Stall.Blocked(long seq, _, var event, var reason) ->
+      case Stall.Blocked(long seq, var ignored, var event, var reason) ->
           tx.changeOne(KEEP, flow.value(), seq, since, false, event.value(), reason);
     }
   }

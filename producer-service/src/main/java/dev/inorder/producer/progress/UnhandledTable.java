@@ -41,7 +41,7 @@ public final class UnhandledTable {
             event.subscription(),
             event.cause().word(),
             event.since().toString(),
-            event.reason().filter(_ -> !erasures.containsKey(flow))));
+            event.reason().filter(ignored -> !erasures.containsKey(flow))));
   }
 
   private static Unhandled unhandled(Row row) {

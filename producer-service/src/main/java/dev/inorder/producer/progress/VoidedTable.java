@@ -53,7 +53,7 @@ public final class VoidedTable {
 
   /** Like {@link #find(Snapshot, List)}, but opens no transaction while nothing is voided. */
   public static Map<Digest, Signature> find(Database database, List<OutboxEntry> entries) {
-    return entries.isEmpty() || database.peek(ANY, _ -> true).isEmpty()
+    return entries.isEmpty() || database.peek(ANY, ignored -> true).isEmpty()
         ? Map.of()
         : database.poll(view -> byDigest(view, entries), found -> !found.isEmpty());
   }

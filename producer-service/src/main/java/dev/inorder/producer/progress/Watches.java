@@ -2,6 +2,7 @@ package dev.inorder.producer.progress;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Ledger;
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.producer.append.Flow;
 import dev.inorder.producer.append.Flows;
@@ -145,13 +146,14 @@ public final class Watches implements AutoCloseable {
     @Override
     public void close() {
       watched.computeIfPresent(
-          watch.flow, (_, present) -> --present.watchers == 0 ? null : present);
+          watch.flow, (ignored, present) -> --present.watchers == 0 ? null : present);
     }
   }
 
   /** A flow that somebody watches, as it was last read. */
   private final class Watched {
     private final FlowId flow;
+    private final Mutex lock = new Mutex();
     private final Signal changes = new Signal();
 
     private int watchers;
@@ -163,12 +165,14 @@ public final class Watches implements AutoCloseable {
       this.report = FlowReport.of(Flow.unknown(flow));
     }
 
-    synchronized FlowReport read(long change) {
-      if (readAt < change) {
-        report = find(flow);
-        readAt = change;
+    FlowReport read(long change) {
+      try (var held = lock.hold()) {
+        if (readAt < change) {
+          report = find(flow);
+          readAt = change;
+        }
+        return report;
       }
-      return report;
     }
   }
 }

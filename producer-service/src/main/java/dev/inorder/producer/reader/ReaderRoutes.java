@@ -39,7 +39,7 @@ public record ReaderRoutes(
 
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.READ, "/readers", _ -> list()),
+        Route.get(Role.READ, "/readers", ignored -> list()),
         Route.get(Role.READ, "/readers/{name}", this::show),
         Route.delete(Role.OPERATE, "/readers/{name}", this::delete));
   }

@@ -35,9 +35,10 @@ public record Receipt(long fetched, long proven, long round, Instant seenAt) {
   static Receipt of(Reader.Progress stored, Readers.Contact contact, ReaderReport.Part part) {
     long fetched = contact.fetched();
     boolean isBack = fetched < stored.fetched();
-    var last = part.receipt().filter(_ -> contact.isContinued() && !isBack);
+    var last = part.receipt().filter(ignored -> contact.isContinued() && !isBack);
     // Whatever held up to this number now holds up to the cursor.
-    long bridged = last.filter(_ -> part.hasAllNew()).map(Receipt::fetched).orElse(Long.MAX_VALUE);
+    long bridged =
+        last.filter(ignored -> part.hasAllNew()).map(Receipt::fetched).orElse(Long.MAX_VALUE);
     long round =
         part.after().isEmpty()
             ? fetched

@@ -67,6 +67,6 @@ public final class SqlReaderProgress {
   }
 
   private long numberOf(long seq) {
-    return numbers.computeIfAbsent(seq, _ -> FeedRunTable.numberOf(view, flow.id(), seq));
+    return numbers.computeIfAbsent(seq, ignored -> FeedRunTable.numberOf(view, flow.id(), seq));
   }
 }

@@ -69,7 +69,7 @@ public record SqlReaders(Database database, FeedHead head) implements Readers {
   @Override
   public void compared(
       String name, Optional<String> url, Reader.Comparison comparison, Instant now) {
-    var _ = database.write(tx -> ReaderTable.compared(tx, name, url, comparison, now));
+    database.write(tx -> ReaderTable.compared(tx, name, url, comparison, now));
   }
 
   @Override

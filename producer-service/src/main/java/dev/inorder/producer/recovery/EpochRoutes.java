@@ -17,7 +17,7 @@ import java.util.List;
 public record EpochRoutes(Recovery recovery, SourceId source, Runnable resumed) {
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.READ, "/epoch", _ -> answer(recovery.epoch())),
+        Route.get(Role.READ, "/epoch", ignored -> answer(recovery.epoch())),
         Route.post(Role.OPERATE, "/epoch", this::goOn));
   }
 

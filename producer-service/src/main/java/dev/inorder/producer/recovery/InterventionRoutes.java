@@ -46,7 +46,7 @@ public record InterventionRoutes(OutboxInterventions outbox) {
     return switch (EventReader.read(given.orElseThrow())) {
       case EventReader.Reading.Read(var event) when event.eventId().equals(id) ->
           HttpInterventions.answer(id, intervention, outbox.repair(event, intervention));
-      case EventReader.Reading.Read _ ->
+      case EventReader.Reading.Read ignored ->
           throw Request.invalid("event_id", "must be the same in the path and in the event");
       case EventReader.Reading.NotAnEvent(var faults) ->
           JsonRequests.invalid(faults.stream().map(fault -> fault.within("/event")).toList())

@@ -2,6 +2,7 @@ package dev.inorder.producer.recovery;
 
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
+import dev.inorder.kit.service.Mutex;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
  */
 public final class Recovery {
   private final Epochs epochs;
+  private final Mutex lock = new Mutex();
   private final InstantSource clock;
   private final Consumer<Epoch> news;
   private volatile Epoch epoch;
@@ -36,7 +38,7 @@ public final class Recovery {
     epochs.onReconnect(clock, this::reconnected);
   }
 
-  /** Not synchronized: whoever holds the lock may be waiting for this reconnect. */
+  /** This method takes no lock, because its holder may be waiting for this reconnect. */
   private void reconnected(Epoch found) {
     compared = false;
     takeUp(found);
@@ -66,42 +68,50 @@ public final class Recovery {
   }
 
   /** Takes up what another process did or found. */
-  public synchronized void lookAgain() {
-    takeUp(epochs.latest());
+  public void lookAgain() {
+    try (var held = lock.hold()) {
+      takeUp(epochs.latest());
+    }
   }
 
   /** Compares with the latest mark that the consumer has of this outbox, if it has one. */
-  public synchronized void compare(Optional<Mark> latest) {
+  public void compare(Optional<Mark> latest) {
+    try (var held = lock.hold()) {
 
-    latestEpoch = latest.map(Mark::epoch).orElse(latestEpoch);
-    if (epoch.awaitsConfirmation()) {
-      takeUp(
-          latest
-              .filter(this::isBeyond)
-              .map(mark -> epochs.restored(epoch, why(mark), clock.instant()))
-              .orElseGet(() -> epochs.confirm(clock.instant())));
-    } else if (!isRestored() && latest.filter(this::isBeyond).isPresent()) {
-      // Another process may have gone on in a new epoch, which the mark is from.
-      lookAgain();
-      if (!isRestored() && isBeyond(latest.get())) {
-        epoch = epochs.restored(epoch, why(latest.get()), clock.instant());
-        news.accept(epoch);
+      latestEpoch = latest.map(Mark::epoch).orElse(latestEpoch);
+      if (epoch.awaitsConfirmation()) {
+        takeUp(
+            latest
+                .filter(this::isBeyond)
+                .map(mark -> epochs.restored(epoch, why(mark), clock.instant()))
+                .orElseGet(() -> epochs.confirm(clock.instant())));
+      } else if (!isRestored() && latest.filter(this::isBeyond).isPresent()) {
+        // Another process may have gone on in a new epoch, which the mark is from.
+        lookAgain();
+        if (!isRestored() && isBeyond(latest.get())) {
+          epoch = epochs.restored(epoch, why(latest.get()), clock.instant());
+          news.accept(epoch);
+        }
       }
+      compared = true;
     }
-    compared = true;
   }
 
   /**
    * Notes that a reader has a cursor that this database issued in some epoch, and whose event is
    * not here.
    */
-  public synchronized void lost(long inEpoch, String reader) {
-    lookAgain();
-    latestEpoch = Math.max(latestEpoch, inEpoch);
-    if (inEpoch >= epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
-      takeUp(
-          epochs.restored(
-              epoch, reader + " has read events that are no longer in the feed", clock.instant()));
+  public void lost(long inEpoch, String reader) {
+    try (var held = lock.hold()) {
+      lookAgain();
+      latestEpoch = Math.max(latestEpoch, inEpoch);
+      if (inEpoch >= epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
+        takeUp(
+            epochs.restored(
+                epoch,
+                reader + " has read events that are no longer in the feed",
+                clock.instant()));
+      }
     }
   }
 
@@ -111,15 +121,17 @@ public final class Recovery {
    *
    * @return nothing where it was not restored
    */
-  public synchronized Optional<Epoch> goOn(Signature by) {
-    if (!isRestored()) {
-      return Optional.empty();
+  public Optional<Epoch> goOn(Signature by) {
+    try (var held = lock.hold()) {
+      if (!isRestored()) {
+        return Optional.empty();
+      }
+      long next =
+          Math.max(Math.max(epoch.number(), latestEpoch) + 1, clock.instant().getEpochSecond());
+      epoch = epochs.open(next, by, clock.instant());
+      news.accept(epoch);
+      return Optional.of(epoch);
     }
-    long next =
-        Math.max(Math.max(epoch.number(), latestEpoch) + 1, clock.instant().getEpochSecond());
-    epoch = epochs.open(next, by, clock.instant());
-    news.accept(epoch);
-    return Optional.of(epoch);
   }
 
   private static String why(Mark mark) {

@@ -133,7 +133,7 @@ public record SqlEpochs(Database database) implements Epochs {
   public Epoch latest() {
     // Maintenance may have rewritten or recreated the table.
     return database
-        .poll(view -> view.find(PRESENT_IF_STAMPED.in(view), SqlEpochs::epoch), _ -> false)
+        .poll(view -> view.find(PRESENT_IF_STAMPED.in(view), SqlEpochs::epoch), ignored -> false)
         .orElseGet(() -> database.write(SqlEpochs::stamp));
   }
 

@@ -57,7 +57,7 @@ public final class SqlRefill {
   public boolean fillGap(FlowId flow, long seq) {
     boolean isLost = resend(flow, seq, seq);
     if (isLost) {
-      var _ = resendWithinBudget(flow, seq + 1, seq + EVENTS_PER_GAP - 1);
+      resendWithinBudget(flow, seq + 1, seq + EVENTS_PER_GAP - 1);
     }
     return isLost;
   }
@@ -106,7 +106,7 @@ public final class SqlRefill {
       last = taken.getLast().seq();
     }
     examined += taken.size();
-    var _ = resend(flow, from, last);
+    resend(flow, from, last);
     return last + 1;
   }
 

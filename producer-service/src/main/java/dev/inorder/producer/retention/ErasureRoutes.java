@@ -36,9 +36,9 @@ public record ErasureRoutes(
     var intervention =
         HttpInterventions.read(JsonRequests.fields(request, HttpInterventions.members()));
     return switch (erasures.erase(flow, intervention)) {
-      case Erasures.NotFound _ ->
+      case Erasures.NotFound ignored ->
           ProblemCode.NOT_FOUND.problem("flow " + flow + " has no committed events").answer();
-      case Erasures.BuiltIn _ ->
+      case Erasures.BuiltIn ignored ->
           new Problem(
                   409,
                   "built_in_flow",
@@ -46,7 +46,7 @@ public record ErasureRoutes(
                   "flow %s has the built-in type, whose payloads are only amounts; it cannot be erased"
                       .formatted(flow))
               .answer();
-      case Erasures.Restored _ ->
+      case Erasures.Restored ignored ->
           new Problem(
                   503,
                   "restored",

@@ -161,7 +161,7 @@ public final class FlowBaseTable {
 
   private static Stored stored(Row row) {
     boolean isErased = row.integer(9) > 0;
-    var history = History.of(row.optionalText(8).filter(_ -> !isErased));
+    var history = History.of(row.optionalText(8).filter(ignored -> !isErased));
     return new Stored(
         new Base(
             new FlowId(row.text(1)),

@@ -67,7 +67,7 @@ public record SqlErasures(Database database, InstantSource clock, BooleanSupplie
   public Outcome erase(FlowId flow, Intervention request) {
     var outcome = database.writeReadCommitted(tx -> erase(tx, flow, request));
     audit(database);
-    return outcome instanceof Ordered(long seq, _, _, var appended)
+    return outcome instanceof Ordered(long seq, var events, var bytes, var appended)
         ? database.read(view ->
             view.one(
                 STORED,
@@ -79,8 +79,8 @@ public record SqlErasures(Database database, InstantSource clock, BooleanSupplie
 
   /** Writes the audit entries of the erasures that were appended in SQL, or recovered. */
   static void audit(Database database) {
-    while (database.peek(UNAUDITED, _ -> true).isPresent()) {
-      var _ = database.write(SqlErasures::auditSome);
+    while (database.peek(UNAUDITED, ignored -> true).isPresent()) {
+      database.write(SqlErasures::auditSome);
     }
   }
 

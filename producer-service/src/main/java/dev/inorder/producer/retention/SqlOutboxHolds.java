@@ -76,7 +76,7 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
                           List.of(step.flow().value(), reader.name()), Long.MAX_VALUE))
           .findFirst()
           .map(reader -> new Hold(Hold.By.READER, reader.name()))
-          .or(() -> Optional.of(Hold.By.PRODUCER.hold()).filter(_ -> number == 0));
+          .or(() -> Optional.of(Hold.By.PRODUCER.hold()).filter(ignored -> number == 0));
     }
   }
 

@@ -189,10 +189,9 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
 
   @Override
   public void finish(FlowId flow) {
-    var _ =
-        database.write(tx -> {
-          ErasureTable.finish(tx, flow, clock.instant());
-          return true;
-        });
+    database.write(tx -> {
+      ErasureTable.finish(tx, flow, clock.instant());
+      return true;
+    });
   }
 }

@@ -86,7 +86,7 @@ public final class SqlTimeouts implements Timeouts {
 
   @Override
   public boolean areDefined() {
-    return database.peek(DEFINED, _ -> true).isPresent();
+    return database.peek(DEFINED, ignored -> true).isPresent();
   }
 
   @Override
@@ -105,7 +105,7 @@ public final class SqlTimeouts implements Timeouts {
         }
         return new Batch(due.size(), fired);
       });
-    } catch (RestoredMeanwhile _) {
+    } catch (RestoredMeanwhile e) {
       return Batch.NONE;
     }
   }

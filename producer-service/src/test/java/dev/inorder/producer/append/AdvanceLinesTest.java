@@ -139,7 +139,7 @@ class AdvanceLinesTest {
     private final Iterator<String> results;
 
     Client(int port) throws IOException {
-      this.socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port);
+      this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
       var head =
           """
           POST /flows/advance HTTP/1.1\r

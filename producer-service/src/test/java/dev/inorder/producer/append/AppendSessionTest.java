@@ -189,7 +189,7 @@ class AppendSessionTest {
     var current = ProducerSchema.POSTGRES;
     var released =
         new Schema(current.applicationId(), current.owner(), current.scripts().subList(0, 9));
-    PostgresDatabase.open(url, released, InstantSource.system(), _ -> {}).close();
+    PostgresDatabase.open(url, released, InstantSource.system(), ignored -> {}).close();
     var old =
         fixture.begin(url + "&allowEncodingChanges=true", Connection.TRANSACTION_READ_COMMITTED);
     column(
@@ -201,7 +201,7 @@ class AppendSessionTest {
         INSERT INTO diverged SELECT flow_id, seq, 0 FROM flow; COMMIT\
         """);
 
-    PostgresDatabase.open(url, current, InstantSource.system(), _ -> {}).close();
+    PostgresDatabase.open(url, current, InstantSource.system(), ignored -> {}).close();
 
     var bodies = column(old, "SELECT body FROM outbox WHERE flow_id = 'ü' ORDER BY seq");
     var first = Digest.of(bodies.getFirst()).value();

@@ -107,7 +107,7 @@ class AppendTransactionTest {
       writers.add(threads.submit(() -> appendUntil(isOver, on, app)));
     }
     Callable<List<String>> http =
-        () -> IntStream.range(0, 15).mapToObj(_ -> on.byHttp(LINE)).toList();
+        () -> IntStream.range(0, 15).mapToObj(ignored -> on.byHttp(LINE)).toList();
     writers.addAll(threads.invokeAll(List.of(http, http)));
     isOver.set(true);
     List<String> seqs = new ArrayList<>();

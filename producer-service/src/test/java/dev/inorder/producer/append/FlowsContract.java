@@ -216,7 +216,7 @@ public abstract class FlowsContract {
   @ParameterizedTest
   @ValueSource(ints = {6, 50})
   protected void ofManyWhoAskTheSameAtOnceOneCommits(int callers) {
-    var outcomes = atOnce(callers, _ -> step("A", 1));
+    var outcomes = atOnce(callers, ignored -> step("A", 1));
     assertThat(outcomes).filteredOn(Committed.class::isInstance).hasSize(1);
     assertThat(outcomes).filteredOn(Existing.class::isInstance).hasSize(callers - 1);
     assertThat(outbox().list(ALL, 0, 10)).hasSize(1);

@@ -142,7 +142,7 @@ public abstract class BacklogDispatchContract {
   }
 
   public void run(String sql, Object... arguments) {
-    var _ = database.write(tx -> tx.change(sql, arguments));
+    database.write(tx -> tx.change(sql, arguments));
   }
 
   private Claim claim(int limit) throws InterruptedException {

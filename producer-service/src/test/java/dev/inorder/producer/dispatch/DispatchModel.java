@@ -71,7 +71,7 @@ final class DispatchModel {
   }
 
   void reported(Report report) {
-    var _ = outbox.keep(report.receipts(), clock.instant());
+    outbox.keep(report.receipts(), clock.instant());
     for (var receipt : report.receipts()) {
       var flow = outbox.find(receipt.eventId()).orElseThrow().flowId();
       var lease = leases.get(flow);
@@ -95,7 +95,7 @@ final class DispatchModel {
 
   void redelivered(OutboxEntry entry, Signature by, boolean isDispatchNotified) {
     var flow = entry.flowId();
-    var _ = outbox.redeliver(entry.eventId(), by, clock.instant());
+    outbox.redeliver(entry.eventId(), by, clock.instant());
     delay(flow);
     var lease = leases.get(flow);
     if (lease == null && isDispatchNotified) {
@@ -173,7 +173,7 @@ final class DispatchModel {
   /** The flow may be sent again without waiting for what is in flight, but a claim keeps it. */
   private void delay(FlowId flow) {
     delayed.add(flow);
-    leases.computeIfPresent(flow, (_, lease) -> lease.owner.equals(IN_FLIGHT) ? null : lease);
+    leases.computeIfPresent(flow, (ignored, lease) -> lease.owner.equals(IN_FLIGHT) ? null : lease);
   }
 
   private boolean isLive(Lease lease) {

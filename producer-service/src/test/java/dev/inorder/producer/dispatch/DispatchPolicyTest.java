@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DispatchPolicyTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
-  private static final DispatchPolicy SHORTEST = drawing((origin, _) -> origin);
-  private static final DispatchPolicy LONGEST = drawing((_, bound) -> bound - 1);
+  private static final DispatchPolicy SHORTEST = drawing((origin, ignored) -> origin);
+  private static final DispatchPolicy LONGEST = drawing((ignored, bound) -> bound - 1);
 
   /** Three attempts, of which one failed and the last expired. */
   private static final Retries BEFORE = new Retries(3, 1, 1);

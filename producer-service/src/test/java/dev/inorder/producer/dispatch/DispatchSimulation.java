@@ -138,7 +138,7 @@ final class DispatchSimulation {
     fixture.failAfter(random.nextInt(2));
     try {
       claim(limit());
-    } catch (StorageUnavailable _) {
+    } catch (StorageUnavailable e) {
       trace.add("claim fails");
       model.claimFailed();
     } finally {
@@ -216,7 +216,7 @@ final class DispatchSimulation {
   private void redeliver(OutboxEntry entry) {
     boolean notifies = !fixture.isShared() || random.nextBoolean();
     trace.add("redeliver " + entry.eventId() + (notifies ? "" : " without sendAgain"));
-    var _ = fixture.outbox().redeliver(entry.eventId(), OPERATOR, clock.instant());
+    fixture.outbox().redeliver(entry.eventId(), OPERATOR, clock.instant());
     if (notifies) {
       instance().sendAgain(Set.of(entry.flowId()));
     }
@@ -279,7 +279,8 @@ final class DispatchSimulation {
   }
 
   private void violated(String property, Object detail) {
-    violations.computeIfAbsent(property, _ -> describe("Violated: " + property + ": " + detail));
+    violations.computeIfAbsent(
+        property, ignored -> describe("Violated: " + property + ": " + detail));
   }
 
   private String describe(String failure) {

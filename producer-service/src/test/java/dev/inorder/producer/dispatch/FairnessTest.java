@@ -81,7 +81,7 @@ class FairnessTest {
     }
     write(flows);
     // Ten claims to pass the long flow, each with its share of it, and three for the small ones.
-    carry(13, _ -> "accepted");
+    carry(13, ignored -> "accepted");
     assertThat(
             producer.column("SELECT count(*) FROM outbox WHERE accepted = 0 AND flow_id <> 'hot'"))
         .containsExactly("0");

@@ -135,7 +135,7 @@ public final class MemoryOutbox implements Outbox {
         leftOut.add(receipt);
       } else if (receipt instanceof Receipt.Delivered) {
         delivered.add(entry.orElseThrow());
-      } else if (receipt instanceof Receipt.Quarantine(_, var reason)) {
+      } else if (receipt instanceof Receipt.Quarantine(var eventId, var reason)) {
         refused.add(new Refused(entry.orElseThrow(), reason));
       }
     }
@@ -184,7 +184,9 @@ public final class MemoryOutbox implements Outbox {
               .filter(entry -> !entry.accepted())
               .map(entry -> replace(entry, false, Optional.of(since(entry, reason.word(), now))))
               .isPresent();
-      case Receipt.Deferred _, Receipt.Returned _, Receipt.Sent _ -> true;
+      case Receipt.Deferred ignored -> true;
+      case Receipt.Returned ignored -> true;
+      case Receipt.Sent ignored -> true;
     };
   }
 

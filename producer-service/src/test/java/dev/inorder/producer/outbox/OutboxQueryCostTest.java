@@ -68,7 +68,7 @@ class OutboxQueryCostTest {
         engine == Engine.SQLITE
             ? StoreFolder.open(engine, folder)
             : PostgresDatabase.open(
-                place, ProducerSchema.POSTGRES, InstantSource.system(), _ -> {});
+                place, ProducerSchema.POSTGRES, InstantSource.system(), ignored -> {});
     migrated.close();
     cost = new QueryCost(engine, place);
     tx = new Statements(cost.connection(), Dialect.valueOf(engine.name()));

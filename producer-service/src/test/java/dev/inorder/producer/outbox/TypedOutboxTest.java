@@ -76,7 +76,8 @@ class TypedOutboxTest {
     database = StoreFolder.open(engine, folder);
     outbox = new SqlOutbox(database);
     flows = StoreFolder.flows(database, CLOCK);
-    new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, _ -> {}).register(TYPE);
+    new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, ignored -> {})
+        .register(TYPE);
   }
 
   @AfterEach
@@ -129,7 +130,7 @@ class TypedOutboxTest {
     deliver(events, 20);
     List<DatabaseEvent> moves = new CopyOnWriteArrayList<>();
     var later = InstantSource.offset(CLOCK, Duration.ofDays(2));
-    try (var _ =
+    try (var ignored =
         new Archiving(database, SqlOutboxArchive.ARCHIVE, Duration.ofDays(1), later, moves::add)) {
       await().until(() -> moves.size() == 2);
     }
@@ -256,8 +257,9 @@ class TypedOutboxTest {
         FlowType.parse(
             "{type: job, initial: a, states: {a: {on: {ran: a}, after: {1h: ran}}}}"
                 .getBytes(UTF_8));
-    var producer = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, _ -> {});
-    var consumer = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, _ -> {});
+    var producer =
+        new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, ignored -> {});
+    var consumer = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, ignored -> {});
     producer.register(timed);
     database.write(
         tx -> tx.change("INSERT INTO flow_type_event (kind, type) VALUES ('job.ran', 'job')"));
@@ -269,7 +271,7 @@ class TypedOutboxTest {
 
   @Test
   void addedPropertyIsCheckedAgainstLargeAndArchivedEvents() {
-    var types = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, _ -> {});
+    var types = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, ignored -> {});
     var open =
         TYPE.json().replaceFirst("\\{", "{\"events\":{\"line\":{\"1\":{\"properties\":{%s}}}},");
     types.register(FlowType.parse(open.formatted("").getBytes(UTF_8)));

@@ -124,7 +124,7 @@ class WaitingTest {
   void thousandsMayWaitForTheSameFlow() {
     var waiting =
         IntStream.range(0, MANY)
-            .mapToObj(_ -> getting("/flows/A?wait=applied:1&timeout_ms=30000"))
+            .mapToObj(ignored -> getting("/flows/A?wait=applied:1&timeout_ms=30000"))
             .toList();
     producer.commit("A", 1);
     accept();

@@ -217,7 +217,7 @@ class RestoredProducerTest {
                   throw new CancellationException();
                 }
               });
-        } catch (CancellationException _) {
+        } catch (CancellationException e) {
           // Run it again.
         }
       }

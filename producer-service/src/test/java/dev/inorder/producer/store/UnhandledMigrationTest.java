@@ -27,13 +27,12 @@ class UnhandledMigrationTest {
             current.owner(),
             current.scripts().subList(0, RELEASED_VERSION));
     var file = folder.resolve("producer.db");
-    try (var database = SqliteDatabase.open(file, released, InstantSource.system(), _ -> {})) {
-      var _ =
-          database.write(
-              tx -> tx.change("UPDATE consumer_position SET position = ?", STEPS + digest));
+    try (var database =
+        SqliteDatabase.open(file, released, InstantSource.system(), ignored -> {})) {
+      database.write(tx -> tx.change("UPDATE consumer_position SET position = ?", STEPS + digest));
     }
 
-    try (var database = SqliteDatabase.open(file, current, InstantSource.system(), _ -> {})) {
+    try (var database = SqliteDatabase.open(file, current, InstantSource.system(), ignored -> {})) {
       assertThat(database.read(ConsumerPositionTable::position)).isEqualTo(STEPS);
     }
   }

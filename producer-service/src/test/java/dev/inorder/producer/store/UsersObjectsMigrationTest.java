@@ -93,7 +93,7 @@ class UsersObjectsMigrationTest {
   }
 
   private Database open(Schema schema) {
-    return PostgresDatabase.open(place, schema, InstantSource.system(), _ -> {});
+    return PostgresDatabase.open(place, schema, InstantSource.system(), ignored -> {});
   }
 
   /** Returns the first value of a query. */

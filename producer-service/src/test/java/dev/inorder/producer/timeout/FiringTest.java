@@ -22,7 +22,7 @@ class FiringTest implements Timeouts {
   private Instant comparedAt = start;
   private Runnable inTransaction = () -> {};
   private final Firing firing =
-      new Firing(this, clock, backlog, since -> comparedAt.isAfter(since), _ -> {});
+      new Firing(this, clock, backlog, since -> comparedAt.isAfter(since), ignored -> {});
 
   @Test
   void waitsUntilTheNextIsDueAndRarelyPollsWithoutTimeouts() {

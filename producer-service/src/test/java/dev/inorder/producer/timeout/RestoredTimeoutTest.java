@@ -101,7 +101,9 @@ class RestoredTimeoutTest {
     producer.running.restart(() -> {
       new Migration(ProducerSchema.SQLITE, ProducerSchema.POSTGRES)
           .run(
-              new Storage.LocalFile(producer.running.database()), new Storage.Server(url), _ -> {});
+              new Storage.LocalFile(producer.running.database()),
+              new Storage.Server(url),
+              ignored -> {});
       producer.variables.put("PRODUCER_DB", url);
     });
 

@@ -65,7 +65,7 @@ class SharedTimeoutTest {
 
   @Test
   void twoReplicasFireEachTimeoutOnce() {
-    try (var _ = RunningProducer.in(folder, producer.variables)) {
+    try (var ignored = RunningProducer.in(folder, producer.variables)) {
       producer.running.column(
           "SELECT append('F' || i, kind) FROM generate_series(1, 700) AS i, unnest('{order.placed,order.paid}'::text[]) AS kind ORDER BY i, kind DESC");
 

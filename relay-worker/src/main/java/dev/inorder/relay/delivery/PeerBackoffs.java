@@ -56,6 +56,6 @@ public final class PeerBackoffs {
   }
 
   private Backoff of(Peer side) {
-    return backoffs.computeIfAbsent(side, _ -> new Backoff(random));
+    return backoffs.computeIfAbsent(side, ignored -> new Backoff(random));
   }
 }

@@ -128,7 +128,7 @@ class RelayTest {
       assertThat(reports.getLast().failure()).contains("no answer");
       assertThat(events)
           .anyMatch(event ->
-              event instanceof RelayEvent.Settled(var receipts, _)
+              event instanceof RelayEvent.Settled(var receipts, var took)
                   && receipts.equals(reports.getLast().receipts()));
     }
     assertThat(deliveries).startsWith(2, 1, 1).endsWith(1, 1);
@@ -273,7 +273,7 @@ class RelayTest {
 
   private void fail(PeerFailed failure) {
     consumer =
-        _ -> {
+        ignored -> {
           throw failure;
         };
   }

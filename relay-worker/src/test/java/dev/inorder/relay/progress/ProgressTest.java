@@ -40,7 +40,7 @@ class ProgressTest {
             producerStatus, "{\"position\":\"%s\",\"awaited\":%s}".formatted(kept, isAwaited));
       });
   private final ScriptedServer consumer =
-      new ScriptedServer(_ -> Answer.json(consumerStatus, changes()));
+      new ScriptedServer(ignored -> Answer.json(consumerStatus, changes()));
   private final HttpProgressFeed feed =
       new HttpProgressFeed(contact(producer.url()), contact(consumer.url()), Optional::empty);
   private final ProgressForwarder carrier = new ProgressForwarder(feed, new Random(1), events::add);
@@ -174,7 +174,7 @@ class ProgressTest {
     var asked = new CountDownLatch(1);
     var answer = new CountDownLatch(1);
     try (var waiting =
-        new ScriptedServer(_ -> {
+        new ScriptedServer(ignored -> {
           asked.countDown();
           answer.await();
           return Answer.json(200, "{}");

@@ -35,7 +35,7 @@ class TransportReaderTest {
   private final List<String> story = new ArrayList<>();
   private final List<List<ClaimedEvent>> deliveries = new ArrayList<>();
   private final List<Report> reports = new ArrayList<>();
-  private Function<ClaimedEvent, RelayWord> consumer = _ -> RelayWord.ACCEPTED;
+  private Function<ClaimedEvent, RelayWord> consumer = ignored -> RelayWord.ACCEPTED;
   private Optional<PeerFailed> together = Optional.empty();
   private Optional<PeerFailed> producerFailure = Optional.empty();
 
@@ -115,7 +115,7 @@ class TransportReaderTest {
           transport,
           new Deliverer(inbox, () -> 0),
           outbox,
-          new PeerBackoffs(new Random(1), _ -> {}),
+          new PeerBackoffs(new Random(1), ignored -> {}),
           () -> nanoTime);
 
   @Test

@@ -101,7 +101,7 @@ public final class BenchCommand {
     if (!(scale >= 0.001 && scale <= 10)) {
       throw wrongUse("--scale must be 0.001 to 10, but is " + scale);
     }
-    Predicate<String> isSelected = only.map(Pattern::asPredicate).orElse(_ -> true);
+    Predicate<String> isSelected = only.map(Pattern::asPredicate).orElse(ignored -> true);
     if (contenders.isPresent() && !suite.equals(Optional.of("peers"))) {
       throw wrongUse("--contenders applies only to peers");
     }
@@ -118,7 +118,7 @@ public final class BenchCommand {
         case "timeouts" -> new TimeoutCosts(checkout, scale, System.out).run(isSelected);
         case "peers" ->
             new PeerComparison(PeerBuild.of(home, baseline), scale, System.out)
-                .run(isSelected, contenders.map(Pattern::asPredicate).orElse(_ -> true));
+                .run(isSelected, contenders.map(Pattern::asPredicate).orElse(ignored -> true));
         default ->
             throw wrongUse(
                 "SUITE must be postgres, subscriptions, network, retention, timeouts or peers, but is "

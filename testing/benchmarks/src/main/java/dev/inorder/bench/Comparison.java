@@ -40,7 +40,7 @@ final class Comparison {
       var rounds =
           new Rounds<>(both, ROUNDS, each -> each.eventsPerSecond(TURN_EVENTS * scale), out);
       // The baseline's databases may have a schema that this build's checker does not read.
-      var _ = ours.finish();
+      ours.finish();
       out.println(rounds.ratio(current, baseline));
     }
   }

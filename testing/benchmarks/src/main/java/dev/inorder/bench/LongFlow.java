@@ -48,7 +48,7 @@ final class LongFlow {
     TypedWorkloads.register(stand);
     stand.stop(Service.CONSUMER);
     stand.start(Service.CONSUMER, MANUAL);
-    var _ = new LongFlow(stand, "f0", 100_000 * scale).run(); // warm-up
+    new LongFlow(stand, "f0", 100_000 * scale).run(); // warm-up
     var shorter = new LongFlow(stand, "f1", 100_000 * scale).run();
     var longer = new LongFlow(stand, "f2", 1_000_000 * scale).run();
     var figures = new Figures();

@@ -38,7 +38,7 @@ final class Starts {
         stand.start(service);
         awaitReady(stand, service);
         double took = (System.nanoTime() - begin) / 1e9;
-        seconds.computeIfAbsent(service, _ -> new ArrayList<>()).add(took);
+        seconds.computeIfAbsent(service, ignored -> new ArrayList<>()).add(took);
       }
     }
   }

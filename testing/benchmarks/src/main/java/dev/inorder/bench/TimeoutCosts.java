@@ -81,7 +81,7 @@ record TimeoutCosts(Path checkout, double scale, PrintStream out) {
     int count = (int) (TIMEOUTS * scale);
     place(stand, FlowIds.ordered("mass"), count);
     try (var load = new FixedRate(stand.url(Service.PRODUCER), FlowIds.ordered("p"))) {
-      var _ = load.run(APPENDS_PER_SECOND, 12); // also outlasts the wait of timeouts after a start
+      load.run(APPENDS_PER_SECOND, 12); // also outlasts the wait of timeouts after a start
       // Far enough ahead for the update to end, and for the appends before it to be measured.
       long leadMillis = (long) (3_000 + 15_000 * scale);
       long dueNanos = System.nanoTime() + leadMillis * 1_000_000;

@@ -104,7 +104,7 @@ final class TypedWorkloads {
         false,
         (stand, scale) -> {
           var clients = clients(stand, 64, bytes);
-          var _ = advance(stand, clients, events * scale); // warm-up
+          advance(stand, clients, events * scale); // warm-up
           return advance(stand, clients, events * scale);
         });
   }

@@ -136,7 +136,7 @@ record Workload(String name, boolean isQuick, BiFunction<Stand, Double, Figures>
         steps == 10_000,
         (stand, scale) -> {
           warmUp(stand, scale);
-          var _ = drain(stand, flows(100_000, scale), "v"); // warms up delivery in full batches
+          drain(stand, flows(100_000, scale), "v"); // warms up delivery in full batches
           return drain(stand, flows(steps, Math.max(scale, 10_000.0 / steps)), "d");
         });
   }

@@ -71,7 +71,7 @@ public final class Crowd implements AutoCloseable {
   }
 
   private static String setting(Storage storage) {
-    return storage instanceof Storage.Server(var url, _) ? url : storage.toString();
+    return storage instanceof Storage.Server(var url, var pools) ? url : storage.toString();
   }
 
   private static void printIfError(String line) {

@@ -1,5 +1,6 @@
 package dev.inorder.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -41,7 +42,7 @@ public record PemFiles(Path certificate, Path key) {
                     store.toString()))
             .redirectErrorStream(true)
             .start();
-    var output = made.inputReader().readAllAsString();
+    var output = new String(made.getInputStream().readAllBytes(), UTF_8);
     assertThat(made.waitFor()).as(output).isZero();
     return write(folder, name, KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()));
   }

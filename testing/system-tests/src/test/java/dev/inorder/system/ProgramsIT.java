@@ -199,7 +199,7 @@ class ProgramsIT extends StackTest {
     List<Socket> connections = new ArrayList<>();
     try {
       for (int i = 0; i < 1_000; i++) {
-        var connection = new Socket(InetAddress.ofLiteral("127.0.0.1"), service.url().getPort());
+        var connection = new Socket(InetAddress.getLoopbackAddress(), service.url().getPort());
         connections.add(connection);
         connection.setSoTimeout(20_000);
         connection.getOutputStream().write(requests.getBytes(US_ASCII));
@@ -285,7 +285,7 @@ class ProgramsIT extends StackTest {
     try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
       var statuses =
           IntStream.range(0, 10)
-              .mapToObj(_ -> clients.submit(() -> postBatch(consumer, largest)))
+              .mapToObj(ignored -> clients.submit(() -> postBatch(consumer, largest)))
               .toList();
       assertThat(consumer.post("/inbox", Step.of("A", AMOUNT).getFirst().event()).status())
           .isEqualTo(202);
@@ -299,7 +299,7 @@ class ProgramsIT extends StackTest {
   private static int postBatch(Client consumer, String batch) {
     try {
       return consumer.post("/inbox/batch", batch).status();
-    } catch (UncheckedIOException _) {
+    } catch (UncheckedIOException e) {
       // Whoever is refused while still sending may see no more than the end of the connection.
       return 503;
     }

@@ -33,7 +33,7 @@ public abstract class StackTest implements Services {
 
   @TempDir public Path folder;
   public final List<String> log = Collections.synchronizedList(new ArrayList<>());
-  public Stack stack = new Stack(Surroundings.closed(HOME, Path.of("")), (_, _) -> {});
+  public Stack stack = new Stack(Surroundings.closed(HOME, Path.of("")), (service, line) -> {});
 
   @BeforeEach
   public void prepare() {

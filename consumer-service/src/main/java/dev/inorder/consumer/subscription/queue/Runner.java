@@ -75,7 +75,7 @@ public final class Runner implements AutoCloseable {
   Runner(Subscription subscription, Context context) {
     this.context = context;
     this.subscription = subscription;
-    this.sender = subscription.definition().webhook().map(_ -> context.senders.apply(this));
+    this.sender = subscription.definition().webhook().map(ignored -> context.senders.apply(this));
     this.loop =
         Loop.start(
             "subscription " + subscription.name(),
@@ -89,7 +89,10 @@ public final class Runner implements AutoCloseable {
 
   /** Reads a source's next events, or none if the source is unusable. */
   public List<QueuedEvent> next(SourceQueue queue, SourceQueue.Wanted wanted) {
-    return context.sources.attempt(queue, _ -> queue.next(subscription, wanted)).orElse(List.of());
+    return context
+        .sources
+        .attempt(queue, ignored -> queue.next(subscription, wanted))
+        .orElse(List.of());
   }
 
   /** Whether a request may start now. It may not while a change, such as a pause, is unread. */
@@ -134,7 +137,7 @@ public final class Runner implements AutoCloseable {
       sender.ifPresent(webhook -> {
         webhook.close();
         if (holdsLease()) {
-          var _ = context.sources.each(context.sources.queues(), this::advance);
+          context.sources.each(context.sources.queues(), this::advance);
           context.leases.release(subscription);
         }
       });
@@ -186,22 +189,20 @@ public final class Runner implements AutoCloseable {
   private void tick() {
     var queues = context.sources.discoverQueues();
     if (sender.isEmpty() || holdsLease()) {
-      var _ =
-          context.sources.each(
-              queues,
-              queue -> {
-                queue.endFutureBackoffs(subscription);
-                return true;
-              });
+      context.sources.each(
+          queues,
+          queue -> {
+            queue.endFutureBackoffs(subscription);
+            return true;
+          });
     }
     if (sender.isEmpty()) {
-      var _ =
-          context.sources.each(
-              queues,
-              queue -> {
-                queue.countRollbacks(subscription);
-                return true;
-              });
+      context.sources.each(
+          queues,
+          queue -> {
+            queue.countRollbacks(subscription);
+            return true;
+          });
       return;
     }
     // Once the refusal is recorded, a replica whose settings allow the URL can take over.

@@ -23,7 +23,7 @@ public final class Runners implements AutoCloseable {
   private final Map<Long, Runner> runners = new ConcurrentHashMap<>();
   private volatile Optional<Loop> loop = Optional.empty();
   private volatile Optional<Sources> started = Optional.empty();
-  private volatile Consumer<String> workers = _ -> {};
+  private volatile Consumer<String> workers = ignored -> {};
 
   /**
    * Starts the background work. Until then, notifications are ignored.
@@ -95,7 +95,8 @@ public final class Runners implements AutoCloseable {
         return Duration.ZERO;
       }
     }
-    stored.forEach(each -> runners.computeIfAbsent(each.id(), _ -> new Runner(each, context)));
+    stored.forEach(
+        each -> runners.computeIfAbsent(each.id(), ignored -> new Runner(each, context)));
     context.events().accept(new SubscriptionEvent.Loaded(stored));
     var wait = IDLE;
     for (var source : used) {

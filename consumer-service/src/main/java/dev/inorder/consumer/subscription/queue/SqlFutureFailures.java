@@ -36,11 +36,11 @@ record SqlFutureFailures(Database database, InstantSource clock) {
       """;
 
   void makeDue(Subscription subscription) {
-    Optional<Long> now = subscription.definition().webhook().map(_ -> clock.millis());
+    Optional<Long> now = subscription.definition().webhook().map(ignored -> clock.millis());
     Object[] arguments = {subscription.id(), now, SLACK.toMillis()};
-    if (database.poll(view -> view.exists(ANY.formatted(NOW.in(view)), arguments), _ -> false)) {
-      var _ =
-          database.writeReadCommitted(tx -> tx.change(MAKE_DUE.formatted(NOW.in(tx)), arguments));
+    if (database.poll(
+        view -> view.exists(ANY.formatted(NOW.in(view)), arguments), ignored -> false)) {
+      database.writeReadCommitted(tx -> tx.change(MAKE_DUE.formatted(NOW.in(tx)), arguments));
     }
   }
 }

@@ -224,7 +224,7 @@ public final class SqlSourceQueue implements SourceQueue {
       What what,
       BiPredicate<Transaction, Failure> change) {
     return database.writeReadCommitted(tx -> {
-      var _ = lock(tx, subscription);
+      lock(tx, subscription);
       var failure =
           backlogs(tx, subscription)
               .failure(action.flow())
@@ -247,17 +247,16 @@ public final class SqlSourceQueue implements SourceQueue {
 
   private void setIncarnation(Subscription subscription, String value) {
     write(tx -> {
-      var _ = lock(tx, subscription);
+      lock(tx, subscription);
       SubscriptionFeedTable.setIncarnation(tx, subscription.id(), value);
     });
   }
 
   private void write(Consumer<Transaction> work) {
-    var _ =
-        database.writeReadCommitted(tx -> {
-          work.accept(tx);
-          return true;
-        });
+    database.writeReadCommitted(tx -> {
+      work.accept(tx);
+      return true;
+    });
   }
 
   private SubscriptionFeedTable.Feed lock(Transaction tx, Subscription subscription) {

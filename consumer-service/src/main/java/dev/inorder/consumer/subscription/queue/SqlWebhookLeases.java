@@ -33,6 +33,6 @@ public final class SqlWebhookLeases implements WebhookLeases {
 
   @Override
   public void release(Subscription subscription) {
-    var _ = database.writeReadCommitted(tx -> tx.change(RELEASE, subscription.id(), owner));
+    database.writeReadCommitted(tx -> tx.change(RELEASE, subscription.id(), owner));
   }
 }

@@ -134,13 +134,13 @@ final class SubscriptionEventTable {
       var flow = attempt.event().flow().value();
       long seq = attempt.event().seq();
       switch (attempt) {
-        case Attempt.Handled _ -> handled.add(List.of(id, flow, seq));
-        case Attempt.Failed(_, var error, var at, var retryAt) ->
+        case Attempt.Handled ignored -> handled.add(List.of(id, flow, seq));
+        case Attempt.Failed(var event, var error, var at, var retryAt) ->
             failed.add(List.of(id, flow, seq, error, at.toEpochMilli(), retryAt.toEpochMilli()));
       }
     }
     if (!failed.isEmpty()) {
-      var _ = tx.changeEach(FAIL, failed);
+      tx.changeEach(FAIL, failed);
     }
     if (!handled.isEmpty()) {
       tx.changeEach(MOVE_CURSOR, remove(tx, handled));
@@ -158,7 +158,7 @@ final class SubscriptionEventTable {
   }
 
   static void forgetFailures(Transaction tx, long id) {
-    var _ = tx.change(FORGET_FAILURES, id);
+    tx.change(FORGET_FAILURES, id);
   }
 
   static void countRollbacks(Transaction tx, long id) {
@@ -171,7 +171,7 @@ final class SubscriptionEventTable {
   }
 
   static boolean isEmpty(Snapshot view, long id) {
-    return view.find(ANY, _ -> true, id).isEmpty();
+    return view.find(ANY, ignored -> true, id).isEmpty();
   }
 
   /** Returns whether it deleted any. It does not wait for workers. */
@@ -201,7 +201,7 @@ final class SubscriptionEventTable {
             .filter(i -> counts[i] == 1)
             .<List<?>>mapToObj(keys::get)
             .toList();
-    var _ = tx.changeEach(PROMOTE, removed);
+    tx.changeEach(PROMOTE, removed);
     return removed;
   }
 }

@@ -172,7 +172,7 @@ final class SubscriptionFeedTable {
 
   /** Waits for whoever is queueing, and keeps others from it. */
   static void lockIfPresent(Transaction tx, long id) {
-    var _ = tx.exists(LOCK.in(tx), id);
+    tx.exists(LOCK.in(tx), id);
   }
 
   static boolean isFull(List<Applied> page) {

@@ -9,7 +9,7 @@ public interface WebhookLeases {
   Duration LEASE = Duration.ofSeconds(5);
 
   /** For a consumer that has its database to itself. */
-  WebhookLeases UNCONTESTED = _ -> true;
+  WebhookLeases UNCONTESTED = ignored -> true;
 
   /** Takes or renews the right to send for {@link #LEASE}, unless another consumer has it. */
   boolean take(Subscription subscription);

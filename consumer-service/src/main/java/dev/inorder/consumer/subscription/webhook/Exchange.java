@@ -53,12 +53,12 @@ final class Exchange extends EventListener {
 
   Response run() {
     timer.start(endpoint.webhook.timeout());
-    try (var _ = call.execute()) {
+    try (var ignored = call.execute()) {
       return result.orElseThrow();
     } catch (IOException e) {
       return result.orElseGet(() -> failure(e));
     } finally {
-      var _ = timer.exit();
+      timer.exit();
     }
   }
 
@@ -121,7 +121,7 @@ final class Exchange extends EventListener {
   private static void sleep(Duration duration) throws InterruptedIOException {
     try {
       Thread.sleep(duration);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     }
@@ -156,7 +156,7 @@ final class Exchange extends EventListener {
     }
 
     Duration stop() {
-      var _ = exit();
+      exit();
       return Duration.ofNanos(end - System.nanoTime());
     }
 

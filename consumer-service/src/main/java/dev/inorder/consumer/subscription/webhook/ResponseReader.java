@@ -73,7 +73,7 @@ final class ResponseReader {
     try {
       body.timeout().deadline(EXCERPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       body.readFully(start, EXCERPT_BYTES + LOOKAHEAD_BYTES);
-    } catch (IOException _) {
+    } catch (IOException e) {
       start.write(body.getBuffer(), body.getBuffer().size());
     }
     return printable(start.readUtf8());

@@ -71,7 +71,7 @@ final class Reuse {
     /** How much longer the connection must be watched before it is reused. */
     Duration probation() {
       return lastUse
-          .filter(_ -> !hasPassedProbation)
+          .filter(ignored -> !hasPassedProbation)
           .map(since -> PROBATION.minusNanos(System.nanoTime() - since))
           .filter(Duration::isPositive)
           .orElse(Duration.ZERO);
@@ -89,7 +89,7 @@ final class Reuse {
       // TLS reports no bytes as available until a read has decrypted them.
       boolean mustRead = watch.isPositive() || connection.handshake() != null;
       if ((mustRead ? awaitInput(watch) : hasInput()) || hasSeenStrayBytes) {
-        var _ = strayBytes();
+        strayBytes();
         throw new IOException("the connection cannot be reused");
       }
       hasPassedProbation = true;
@@ -126,9 +126,9 @@ final class Reuse {
       var socket = connection.socket();
       socket.setSoTimeout(Math.clamp(watch.toMillis(), 1, Integer.MAX_VALUE));
       try {
-        var _ = input.request(1);
+        input.request(1);
         return true;
-      } catch (SocketTimeoutException _) {
+      } catch (SocketTimeoutException e) {
         socket.setSoTimeout(0);
         return false;
       }

@@ -12,6 +12,7 @@ import dev.inorder.consumer.subscription.queue.SourceQueue.Selection;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.event.SourceId;
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.peer.ProxyRoute;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ final class WebhookSender implements Sender {
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   private final Runner runner;
+  private final Mutex lock = new Mutex();
   private final Webhooks webhooks;
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -78,15 +80,17 @@ final class WebhookSender implements Sender {
     for (var selection : selections()) {
       order.forEach(queue -> read(queue, selection, queues.size()));
     }
-    synchronized (this) {
+    try (var held = lock.hold()) {
       boolean isBusy =
           window.size() > 0 || breaker.isOpen() || webhooks.clock().instant().isBefore(lastRetryAt);
       return isBusy ? BUSY_POLL : IDLE_POLL;
     }
   }
 
-  private synchronized List<Selection> selections() {
-    return List.of(Selection.RETRIES, breaker.nextTrial());
+  private List<Selection> selections() {
+    try (var held = lock.hold()) {
+      return List.of(Selection.RETRIES, breaker.nextTrial());
+    }
   }
 
   private void read(SourceQueue queue, Selection selection, int sources) {
@@ -96,11 +100,12 @@ final class WebhookSender implements Sender {
         .ifPresent(events -> start(queue, queue.source(), selection, events));
   }
 
-  private synchronized Optional<SourceQueue.Wanted> wanted(
-      SourceQueue queue, Selection selection, int sources) {
-    return runner.maySend() && gone.isEmpty()
-        ? window.wanted(queue, selection, capacity(queue, selection, sources))
-        : Optional.empty();
+  private Optional<SourceQueue.Wanted> wanted(SourceQueue queue, Selection selection, int sources) {
+    try (var held = lock.hold()) {
+      return runner.maySend() && gone.isEmpty()
+          ? window.wanted(queue, selection, capacity(queue, selection, sources))
+          : Optional.empty();
+    }
   }
 
   /** A source gets its share of the read-ahead even if another one has filled it. */
@@ -126,19 +131,21 @@ final class WebhookSender implements Sender {
         : breaker.isTrialDue(now) && window.size() < webhook().concurrency();
   }
 
-  private synchronized void start(
+  private void start(
       SourceQueue queue, Optional<SourceId> source, Selection selection, List<QueuedEvent> events) {
-    if (breaker.isOpen()) {
-      // It may have opened during the read.
-      if (events.size() > 1 || !mayProbe(selection)) {
-        return;
+    try (var held = lock.hold()) {
+      if (breaker.isOpen()) {
+        // It may have opened during the read.
+        if (events.size() > 1 || !mayProbe(selection)) {
+          return;
+        }
+        if (selection != Selection.RETRIES) {
+          breaker.trialStarted(webhooks.clock().instant());
+        }
       }
-      if (selection != Selection.RETRIES) {
-        breaker.trialStarted(webhooks.clock().instant());
-      }
+      events.forEach(event -> window.add(new Outgoing(queue, source, event, Via.POOL)));
+      addWorkers();
     }
-    events.forEach(event -> window.add(new Outgoing(queue, source, event, Via.POOL)));
-    addWorkers();
   }
 
   /** Under a rate limit, one idle worker is enough: it adds the next when its turn has come. */
@@ -170,18 +177,20 @@ final class WebhookSender implements Sender {
   }
 
   /** Waits for the rate limit. The event stays in the window meanwhile, so a pause drops it. */
-  private synchronized Optional<Started> poll() {
-    while (!isPacing && workers <= webhook().concurrency() && hasWork()) {
-      var wait = limit.tryStart(System.nanoTime());
-      if (wait.isZero()) {
-        var next = window.poll();
-        addWorkers();
-        return Optional.of(new Started(next, client, generation));
+  private Optional<Started> poll() {
+    try (var held = lock.hold()) {
+      while (!isPacing && workers <= webhook().concurrency() && hasWork()) {
+        var wait = limit.tryStart(System.nanoTime());
+        if (wait.isZero()) {
+          var next = window.poll();
+          addWorkers();
+          return Optional.of(new Started(next, client, generation));
+        }
+        pace(Collections.min(List.of(wait, BUSY_POLL)));
       }
-      pace(Collections.min(List.of(wait, BUSY_POLL)));
+      workers--;
+      return Optional.empty();
     }
-    workers--;
-    return Optional.empty();
   }
 
   private boolean hasWork() {
@@ -195,27 +204,29 @@ final class WebhookSender implements Sender {
   private void pace(Duration wait) {
     isPacing = true;
     try {
-      TimeUnit.NANOSECONDS.timedWait(this, wait.toNanos());
-    } catch (InterruptedException _) {
+      lock.releaseFor(wait);
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       isPacing = false;
     }
   }
 
-  private synchronized Optional<Attempt> finish(Started started, Response response) {
-    var outgoing = started.outgoing;
-    if (started.generation == generation) {
-      return finish(outgoing, response);
+  private Optional<Attempt> finish(Started started, Response response) {
+    try (var held = lock.hold()) {
+      var outgoing = started.outgoing;
+      if (started.generation == generation) {
+        return finish(outgoing, response);
+      }
+      // Of a replaced endpoint's responses, only a success counts, and only for its event.
+      if (response.result() != Result.SUCCESS) {
+        window.drop(outgoing);
+        return Optional.empty();
+      }
+      var handled = new Attempt.Handled(outgoing.event());
+      window.finish(outgoing.queue(), handled);
+      return Optional.of(handled);
     }
-    // Of a replaced endpoint's responses, only a success counts, and only for its event.
-    if (response.result() != Result.SUCCESS) {
-      window.drop(outgoing);
-      return Optional.empty();
-    }
-    var handled = new Attempt.Handled(outgoing.event());
-    window.finish(outgoing.queue(), handled);
-    return Optional.of(handled);
   }
 
   private Optional<Attempt> finish(Outgoing outgoing, Response response) {
@@ -242,25 +253,31 @@ final class WebhookSender implements Sender {
   }
 
   @Override
-  public synchronized List<Attempt> finished(SourceQueue queue) {
-    return window.finished(queue);
-  }
-
-  @Override
-  public synchronized void recorded(SourceQueue queue, List<Attempt> attempts) {
-    window.recorded(queue, attempts);
-  }
-
-  @Override
-  public synchronized void reset() {
-    window.dropWaiting();
-    breaker.probeNow();
-    if (!client.webhook().isSameEndpoint(webhook())) {
-      forgetEndpoint();
+  public List<Attempt> finished(SourceQueue queue) {
+    try (var held = lock.hold()) {
+      return window.finished(queue);
     }
-    if (!client.webhook().equals(webhook())) {
-      client.close();
-      client = newClient();
+  }
+
+  @Override
+  public void recorded(SourceQueue queue, List<Attempt> attempts) {
+    try (var held = lock.hold()) {
+      window.recorded(queue, attempts);
+    }
+  }
+
+  @Override
+  public void reset() {
+    try (var held = lock.hold()) {
+      window.dropWaiting();
+      breaker.probeNow();
+      if (!client.webhook().isSameEndpoint(webhook())) {
+        forgetEndpoint();
+      }
+      if (!client.webhook().equals(webhook())) {
+        client.close();
+        client = newClient();
+      }
     }
   }
 
@@ -277,10 +294,12 @@ final class WebhookSender implements Sender {
   }
 
   @Override
-  public synchronized Optional<String> takeGone() {
-    var reason = gone;
-    gone = Optional.empty();
-    return reason;
+  public Optional<String> takeGone() {
+    try (var held = lock.hold()) {
+      var reason = gone;
+      gone = Optional.empty();
+      return reason;
+    }
   }
 
   @Override
@@ -289,13 +308,17 @@ final class WebhookSender implements Sender {
   }
 
   @Override
-  public synchronized Optional<Condition> outage() {
-    return breaker.outage();
+  public Optional<Condition> outage() {
+    try (var held = lock.hold()) {
+      return breaker.outage();
+    }
   }
 
   @Override
-  public synchronized void setOutage(Optional<Condition> outage) {
-    breaker = new CircuitBreaker(outage, random);
+  public void setOutage(Optional<Condition> outage) {
+    try (var held = lock.hold()) {
+      breaker = new CircuitBreaker(outage, random);
+    }
   }
 
   @Override
@@ -311,12 +334,12 @@ final class WebhookSender implements Sender {
 
   @Override
   public void close() {
-    synchronized (this) {
+    try (var held = lock.hold()) {
       threads.shutdown();
     }
     try {
-      var _ = threads.awaitTermination(stopAt - System.nanoTime(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException _) {
+      threads.awaitTermination(stopAt - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     client.cancel();

@@ -36,7 +36,7 @@ public record Webhooks(
     var parent = queued.context().trace().map(TraceParent::value);
     var span =
         parent
-            .flatMap(_ -> tracing)
+            .flatMap(ignored -> tracing)
             .map(spans -> spans.begin(Tracing.Kind.CLIENT, "webhook", clock.instant(), parent));
     var response =
         client.send(

@@ -93,11 +93,11 @@ final class Window {
 
   private Deque<Outgoing> lane(Outgoing outgoing) {
     return lanes.computeIfAbsent(
-        new Lane(outgoing.queue(), outgoing.event().attempts() > 0), _ -> new ArrayDeque<>());
+        new Lane(outgoing.queue(), outgoing.event().attempts() > 0), ignored -> new ArrayDeque<>());
   }
 
   void finish(SourceQueue queue, Attempt attempt) {
-    finished.computeIfAbsent(queue, _ -> new ArrayList<>()).add(attempt);
+    finished.computeIfAbsent(queue, ignored -> new ArrayList<>()).add(attempt);
   }
 
   List<Attempt> finished(SourceQueue queue) {
@@ -106,7 +106,10 @@ final class Window {
 
   /** Takes the attempts that {@link #finished} returned. */
   void recorded(SourceQueue queue, List<Attempt> attempts) {
-    finished.computeIfAbsent(queue, _ -> new ArrayList<>()).subList(0, attempts.size()).clear();
+    finished
+        .computeIfAbsent(queue, ignored -> new ArrayList<>())
+        .subList(0, attempts.size())
+        .clear();
     attempts.forEach(attempt -> remove(queue, attempt.event()));
   }
 
@@ -146,6 +149,6 @@ final class Window {
   }
 
   private Set<FlowId> busy(SourceQueue queue) {
-    return busy.computeIfAbsent(queue, _ -> new HashSet<>());
+    return busy.computeIfAbsent(queue, ignored -> new HashSet<>());
   }
 }

@@ -57,7 +57,7 @@ class TakeContextTest extends TakeFixture {
   @Test
   void fullBatchFromAnotherReplicaAndSourceHasItsContext() throws SQLException {
     applyTo("?source=" + SOURCE, logged("A", 1));
-    try (var _ = RunningConsumer.with(settings, InstantSource.system())) {
+    try (var ignored = RunningConsumer.with(settings, InstantSource.system())) {
       addSecondSource();
       applyWithContext(
           "?source=" + OTHER_SOURCE,

@@ -45,7 +45,7 @@ class TakeHandoverTest extends TakeFixture {
     var worker = worker();
     assertThat(take(worker, 1)).containsExactly("A1");
     worker.commit();
-    try (var _ = consumer) {
+    try (var ignored = consumer) {
       start(InstantSource.system());
 
       subscribe("mail", FROM.formatted("stock") + "," + receiver.webhook(""));

@@ -189,8 +189,8 @@ class TakeTest extends TakeFixture {
     eventually(() -> {
       try (var statement = worker.createStatement()) {
         statement.execute(end.get() + retake);
-        var _ = statement.getMoreResults();
-        var _ = statement.getMoreResults();
+        statement.getMoreResults();
+        statement.getMoreResults();
         List<String> taken = new ArrayList<>();
         for (var rows = statement.getResultSet(); rows.next(); ) {
           taken.add(rows.getString(1));

@@ -57,7 +57,7 @@ class BadReceiverTest extends SubscriptionFixture {
     void serve(Socket socket) throws IOException, InterruptedException {
       try (socket) {
         socket.setSoLinger(true, 0);
-        var _ = socket.getInputStream().read();
+        socket.getInputStream().read();
         OutputStream out = socket.getOutputStream();
         out.write(head.getBytes(UTF_8));
         while (this != RESET) {
@@ -73,11 +73,11 @@ class BadReceiverTest extends SubscriptionFixture {
   void faultIsAFailedAttemptWithAShortError(Fault fault) throws IOException {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor();
         var server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      var _ =
+      var unused =
           threads.submit(() -> {
             while (!server.isClosed()) {
               var socket = server.accept();
-              var _ =
+              var ignored =
                   threads.submit(() -> {
                     fault.serve(socket);
                     return true;
@@ -108,7 +108,7 @@ class BadReceiverTest extends SubscriptionFixture {
 
   @Test
   void endlessBodyOfASuccessIsNotRead() {
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       exchange.sendResponseHeaders(200, 0);
       while (true) {
         exchange.getResponseBody().write(new byte[8_000]);
@@ -125,7 +125,7 @@ class BadReceiverTest extends SubscriptionFixture {
   @Test
   void redirectIsNotFollowed() {
     try (var target = new Receiver().start()) {
-      receiver.behave((_, exchange) -> {
+      receiver.behave((ignored, exchange) -> {
         exchange.getResponseHeaders().add("Location", target.url());
         exchange.sendResponseHeaders(307, -1);
       });
@@ -142,7 +142,7 @@ class BadReceiverTest extends SubscriptionFixture {
   void hangingReceiverHoldsOnlyItsConcurrencyAndDelaysNoOtherSubscription() {
     var release = new CountDownLatch(1);
     try (var hanging = new Receiver().start()) {
-      hanging.behave((_, exchange) -> {
+      hanging.behave((ignored, exchange) -> {
         release.await();
         exchange.sendResponseHeaders(200, -1);
       });

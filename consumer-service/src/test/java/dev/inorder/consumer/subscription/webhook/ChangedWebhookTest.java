@@ -94,7 +94,7 @@ class ChangedWebhookTest extends SubscriptionFixture {
 
   @Test
   void pauseBy410EndsButAnOperatorsPauseStays() {
-    receiver.respondWith(_ -> 410);
+    receiver.respondWith(ignored -> 410);
     subscribe("mail", receiver.webhook(""));
     apply(logged("A", 1));
     awaitStatus("mail", "/state", "paused");
@@ -130,7 +130,7 @@ class ChangedWebhookTest extends SubscriptionFixture {
 
   @Test
   void hangingRequestToTheOldUrlHoldsNothingBack() {
-    receiver.behave((_, _) -> new CountDownLatch(1).await());
+    receiver.behave((request, exchange) -> new CountDownLatch(1).await());
     sendOne();
 
     subscribe("mail", moved.webhook(",\"concurrency\":1"));
@@ -154,7 +154,7 @@ class ChangedWebhookTest extends SubscriptionFixture {
   }
 
   private void refuseForAnHour() {
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       exchange.getResponseHeaders().add("Retry-After", "3600");
       exchange.sendResponseHeaders(429, -1);
     });

@@ -26,7 +26,7 @@ class CircuitBreakerTest {
   void manyFailingFlowsBesideARecentSuccessDoNotOpenIt() {
     breaker.record(Response.SUCCESS, 0, NOW);
 
-    IntStream.range(0, 1_000).forEach(_ -> breaker.record(FAILURE, 0, NOW.plusSeconds(4)));
+    IntStream.range(0, 1_000).forEach(ignored -> breaker.record(FAILURE, 0, NOW.plusSeconds(4)));
 
     assertThat(breaker.isOpen()).isFalse();
   }
@@ -40,7 +40,7 @@ class CircuitBreakerTest {
 
   @Test
   void streakOfNewFailuresOpensItAndOneSuccessClosesIt() {
-    IntStream.range(0, 15).forEach(_ -> breaker.record(FAILURE, 0, NOW));
+    IntStream.range(0, 15).forEach(ignored -> breaker.record(FAILURE, 0, NOW));
     assertThat(breaker.isOpen()).isFalse();
 
     breaker.record(FAILURE, 0, NOW);
@@ -52,7 +52,7 @@ class CircuitBreakerTest {
 
   @Test
   void onlyProbesLengthenTheDelayUpToTenSeconds() {
-    IntStream.range(0, 100).forEach(_ -> breaker.record(UNREACHABLE, 0, NOW));
+    IntStream.range(0, 100).forEach(ignored -> breaker.record(UNREACHABLE, 0, NOW));
     assertThat(breaker.untilProbe(NOW).toMillis()).isBetween(750L, 1_000L);
 
     IntStream.rangeClosed(1, 9)
@@ -62,7 +62,7 @@ class CircuitBreakerTest {
 
   @Test
   void whileOpenTrialsAreSpacedAndRetryAfterHoldsThemForAMinuteAtMost() {
-    IntStream.range(0, 16).forEach(_ -> breaker.record(FAILURE, 0, NOW));
+    IntStream.range(0, 16).forEach(ignored -> breaker.record(FAILURE, 0, NOW));
     breaker.trialStarted(NOW);
     assertThat(breaker.isTrialDue(NOW.plusMillis(99))).isFalse();
     assertThat(breaker.isTrialDue(NOW.plusMillis(100))).isTrue();

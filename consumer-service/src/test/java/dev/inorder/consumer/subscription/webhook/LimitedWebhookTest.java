@@ -74,7 +74,7 @@ class LimitedWebhookTest extends SubscriptionFixture {
   @Test
   void requestOnABrokenConnectionIsResentWithoutAFailedAttempt() {
     // Without a response, the server closes the connection.
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       if (receiver.received().size() != 2) {
         exchange.sendResponseHeaders(204, -1);
       }

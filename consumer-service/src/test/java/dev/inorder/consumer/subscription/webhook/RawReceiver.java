@@ -36,13 +36,13 @@ final class RawReceiver implements AutoCloseable {
   RawReceiver(ServerSocketFactory sockets, Script script) throws IOException {
     this.server = sockets.createServerSocket(0, 64, InetAddress.getLoopbackAddress());
     this.script = script;
-    var _ =
+    var unused =
         threads.submit(() -> {
           while (true) {
             var socket = server.accept();
             socket.setTcpNoDelay(true);
             connections.add(socket);
-            var _ = threads.submit(() -> serve(socket));
+            var ignored = threads.submit(() -> serve(socket));
           }
         });
   }
@@ -64,7 +64,7 @@ final class RawReceiver implements AutoCloseable {
         if (length.isEmpty()) {
           return true;
         }
-        var _ = in.skip(Long.parseLong(length.get().replaceAll("\\D", "")));
+        in.skip(Long.parseLong(length.get().replaceAll("\\D", "")));
         requests.add(head);
         script.respond(requests.size(), socket);
       }

@@ -57,7 +57,7 @@ class ReplicaWebhookTest extends SubscriptionFixture {
     assertThat(status("mail").path("reason").asText())
         .contains("CONSUMER_WEBHOOK_HOSTS", "CONSUMER_SUBSCRIPTIONS");
     assertThat(receiver.steps()).isEmpty();
-    try (var _ = RunningConsumer.with(production, InstantSource.system())) {
+    try (var ignored = RunningConsumer.with(production, InstantSource.system())) {
       awaitHandled("mail");
       assertThat(receiver.steps()).containsExactly("A1");
     }
@@ -68,7 +68,7 @@ class ReplicaWebhookTest extends SubscriptionFixture {
     subscribe("mail", receiver.webhook(""));
     apply(logged("A", 1));
     awaitHandled("mail");
-    try (var _ = consumer) {
+    try (var ignored = consumer) {
       start(InstantSource.system());
       var expired = "SELECT name FROM subscription WHERE lease_until < now() - interval '1.5 s'";
       await().until(() -> consumer.tables().rows(expired).size() == 1);
@@ -82,14 +82,14 @@ class ReplicaWebhookTest extends SubscriptionFixture {
 
   @Test
   void changeAtAnotherReplicaEndsTheSendersBackoff() {
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       exchange.getResponseHeaders().add("Retry-After", "3600");
       exchange.sendResponseHeaders(429, -1);
     });
     subscribe("mail", receiver.webhook(""));
     apply(logged("A", 1));
     awaitStatus("mail", "/failing_flows", 1);
-    try (var _ = consumer;
+    try (var ignored = consumer;
         var moved = new Receiver().start()) {
       start(InstantSource.system());
 
@@ -102,11 +102,11 @@ class ReplicaWebhookTest extends SubscriptionFixture {
 
   @Test
   void changesAtOneReplicaReachTheSender() {
-    receiver.respondWith(_ -> 410);
+    receiver.respondWith(ignored -> 410);
     subscribe("mail", receiver.webhook(""));
     apply(logged("A", 1));
     awaitStatus("mail", "/state", "paused");
-    try (var _ = consumer;
+    try (var ignored = consumer;
         var moved = new Receiver().start()) {
       start(InstantSource.system());
 

@@ -123,7 +123,9 @@ class WebhookClientTest {
           -20 No;;                                                | no response: malformed HTTP
           """)
   void statusDecidesAfterOneRequest(String response, @Nullable String error) throws IOException {
-    start(Scheme.HTTP, (_, socket) -> write(socket, "HTTP/1.1 " + response.replace(";", "\r\n")));
+    start(
+        Scheme.HTTP,
+        (ignored, socket) -> write(socket, "HTTP/1.1 " + response.replace(";", "\r\n")));
 
     var result = send();
 
@@ -151,7 +153,7 @@ class WebhookClientTest {
   void anyRetryAfterIsClampedOrIgnored(int status, String value, int seconds) throws IOException {
     var response =
         "HTTP/1.1 %d No\r\nRetry-After: %s\r\nContent-Length: 0\r\n\r\n".formatted(status, value);
-    start(Scheme.HTTP, (_, socket) -> write(socket, response));
+    start(Scheme.HTTP, (ignored, socket) -> write(socket, response));
 
     assertThat(send())
         .isEqualTo(new Response(Result.FAILURE, "status " + status, Duration.ofSeconds(seconds)));
@@ -162,7 +164,7 @@ class WebhookClientTest {
   void endlessResponseIsCutOffLongBeforeTheTimeout(Scheme scheme) throws IOException {
     start(
         scheme,
-        (_, socket) -> {
+        (ignored, socket) -> {
           write(socket, "HTTP/1.1 500 No\r\nTransfer-Encoding: chunked\r\n\r\n1;");
           // More than the buffers of both sockets hold.
           for (int megabytes = 0; megabytes < 32; megabytes++) {
@@ -187,7 +189,7 @@ class WebhookClientTest {
             OK);
     start(scheme, (number, socket) -> write(socket, responses.get(number - 1)));
 
-    assertThat(responses.stream().map(_ -> send().summary()))
+    assertThat(responses.stream().map(ignored -> send().summary()))
         .containsExactly("", "status 500", "", "", "status 500", "");
     assertThat(receiver.connections).hasSize(1);
   }
@@ -249,7 +251,7 @@ class WebhookClientTest {
 
   @Test
   void idleTimeoutOfTheReceiverCostsOnlyThatConnection() throws IOException {
-    start(Scheme.HTTP, (_, socket) -> write(socket, OK));
+    start(Scheme.HTTP, (ignored, socket) -> write(socket, OK));
     send();
 
     write(receiver.connections.getFirst(), "HTTP/1.1 408 Request Timeout\r\n\r\n");
@@ -262,7 +264,7 @@ class WebhookClientTest {
   @EnumSource
   void closedConnectionWastesNoTurnOfARateLimit(Scheme scheme) throws IOException {
     limit.set(OptionalDouble.of(1_000));
-    start(scheme, (_, socket) -> write(socket, OK));
+    start(scheme, (ignored, socket) -> write(socket, OK));
     send();
     send();
 
@@ -275,9 +277,9 @@ class WebhookClientTest {
   @Test
   void waitForTheRateLimitDoesNotCountTowardsTheTimeout() throws IOException {
     timeout = Duration.ofSeconds(1);
-    start(Scheme.HTTP, (_, socket) -> write(socket, OK));
+    start(Scheme.HTTP, (ignored, socket) -> write(socket, OK));
     limit.set(OptionalDouble.of(0.8));
-    var _ = limit.reserveWrite(System.nanoTime());
+    limit.reserveWrite(System.nanoTime());
 
     assertThat(send()).isEqualTo(Response.SUCCESS);
   }
@@ -307,7 +309,7 @@ class WebhookClientTest {
     headers.put("user-agent", "mine");
     var body = "bad token " + token + " is refused";
     var response = "HTTP/1.1 401 No\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
-    start(Scheme.HTTP, (_, socket) -> write(socket, response));
+    start(Scheme.HTTP, (ignored, socket) -> write(socket, response));
 
     assertThat(send().error()).isEqualTo("status 401: bad token ***");
     assertThat(receiver.requests.getFirst())
@@ -333,7 +335,7 @@ class WebhookClientTest {
   void partsOfAHeaderAndTheirJsonFormAreHidden() throws IOException {
     headers.putAll(Map.of("Cookie", "sid=s3cr3tvalue", "X-Key", "ab/cdefgh"));
     var response = "HTTP/1.1 401 No\r\nContent-Length: 23\r\n\r\ns3cr3tvalue, ab\\/cdefgh";
-    start(Scheme.HTTP, (_, socket) -> write(socket, response));
+    start(Scheme.HTTP, (ignored, socket) -> write(socket, response));
 
     assertThat(send().error()).isEqualTo("status 401: ***, ***");
   }
@@ -360,7 +362,7 @@ class WebhookClientTest {
 
   @Test
   void certificateIsVerifiedAgainstTheReceiversNameInATunnel() throws IOException {
-    start(Scheme.HTTPS, (_, socket) -> write(socket, OK));
+    start(Scheme.HTTPS, (ignored, socket) -> write(socket, OK));
     try (var proxy = new MockProxy(receiver.port())) {
       connect("https://other.test", Map.of("HTTPS_PROXY", proxy.url()));
 
@@ -372,7 +374,7 @@ class WebhookClientTest {
   @ParameterizedTest
   @ValueSource(ints = {403, 407, 410, 502})
   void refusedTunnelIsAnOutageThatNamesTheProxy(int status) throws IOException {
-    start(Scheme.HTTPS, (_, socket) -> write(socket, OK));
+    start(Scheme.HTTPS, (ignored, socket) -> write(socket, OK));
     try (var proxy = new MockProxy(receiver.port())) {
       proxy.refuseWith(status);
       connect("https://hooks.test", Map.of("HTTPS_PROXY", proxy.url()));

@@ -21,7 +21,7 @@ class WebhookSecretsTest extends SubscriptionFixture {
 
   @Test
   void quotedSecretsAreNeitherStoredNorShown() {
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       var target = exchange.getRequestURI().toString();
       var page =
           "Cannot POST %s %s KEY5pass %s"
@@ -43,7 +43,7 @@ class WebhookSecretsTest extends SubscriptionFixture {
 
   @Test
   void secretsThatAnEarlierReleaseStoredAreNotShown() {
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       exchange.getResponseHeaders().add("Retry-After", "3600");
       exchange.sendResponseHeaders(404, -1);
     });
@@ -64,7 +64,7 @@ class WebhookSecretsTest extends SubscriptionFixture {
   @Test
   void urlThatIsPutBackAsItIsShownKeepsItsKey() {
     var paths = new CopyOnWriteArrayList<String>();
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       paths.add(exchange.getRequestURI().getPath());
       exchange.sendResponseHeaders(204, -1);
     });

@@ -129,7 +129,7 @@ class WebhookTest extends SubscriptionFixture {
     var inFlight = new AtomicInteger();
     var peak = new AtomicInteger();
     var full = new CountDownLatch(8);
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       peak.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
       full.countDown();
       full.await();
@@ -169,7 +169,7 @@ class WebhookTest extends SubscriptionFixture {
             .containsEntry("inorder_subscription_lag{subscription=\"mail\"}", 2.0)
             .containsEntry("inorder_subscription_failing_flows{subscription=\"mail\"}", 1.0));
 
-    receiver.respondWith(_ -> 200);
+    receiver.respondWith(ignored -> 200);
     awaitHandled("mail");
     var ids = receiver.received().stream().map(request -> request.header("webhook-id"));
     assertThat(ids.distinct()).hasSize(4);
@@ -185,7 +185,7 @@ class WebhookTest extends SubscriptionFixture {
                 Instant.parse(failure.path("retry_at").asText())))
         .hasHours(1);
 
-    receiver.respondWith(_ -> 200);
+    receiver.respondWith(ignored -> 200);
     assertThat(consumer.post("/subscriptions/mail/flows/A/retry", BY).word()).isEqualTo("retried");
     awaitHandled("mail");
     assertThat(receiver.steps()).containsExactly("A1", "A1", "A2");
@@ -194,7 +194,7 @@ class WebhookTest extends SubscriptionFixture {
   @Test
   void skipDropsOnlyTheFailedEventAndIsAudited() {
     failForAnHour();
-    receiver.respondWith(_ -> 200);
+    receiver.respondWith(ignored -> 200);
     var skip = "/subscriptions/mail/flows/A/skip";
     assertThat(consumer.post(skip, BY.replace("}", ",\"seq\":2}")).word()).isEqualTo("not_failing");
     assertThat(consumer.post(skip, BY.replace("}", ",\"dry_run\":true}")).word())
@@ -228,13 +228,13 @@ class WebhookTest extends SubscriptionFixture {
 
   @Test
   void status410PausesUntilResumed() {
-    receiver.respondWith(_ -> 410);
+    receiver.respondWith(ignored -> 410);
     subscribe("mail", receiver.webhook(""));
     apply(logged("A", 1));
     awaitStatus("mail", "/state", "paused");
     assertThat(status("mail").path("reason").asText()).contains("410");
 
-    receiver.respondWith(_ -> 200);
+    receiver.respondWith(ignored -> 200);
     consumer.post("/subscriptions/mail/resume", BY);
     awaitHandled("mail");
     assertThat(receiver.steps()).containsExactly("A1", "A1");
@@ -390,7 +390,7 @@ class WebhookTest extends SubscriptionFixture {
   }
 
   private void failForAnHour() {
-    receiver.behave((_, exchange) -> {
+    receiver.behave((ignored, exchange) -> {
       exchange.getResponseHeaders().add("Retry-After", "3600");
       exchange.sendResponseHeaders(429, -1);
     });

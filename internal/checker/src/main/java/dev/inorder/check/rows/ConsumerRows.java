@@ -77,7 +77,7 @@ public final class ConsumerRows {
   /** Whether an operator has voided an event of the flow, or kept one against the producer's. */
   public static boolean isOverruled(FrozenDatabase database, String flow) {
     return database.hasColumn("act", "flow_id")
-        && database.find(OVERRULED, _ -> true, flow).isPresent();
+        && database.find(OVERRULED, ignored -> true, flow).isPresent();
   }
 
   public static Ledger<InboxRow> inbox(FrozenDatabase database) {

@@ -42,7 +42,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
       Optional<FrozenDatabase> database, Function<FrozenDatabase, Ledger<T>> table) {
     return database
         .map(table)
-        .orElseGet(() -> new Ledger<>(Optional.empty(), _ -> new Place("", 0)));
+        .orElseGet(() -> new Ledger<>(Optional.empty(), ignored -> new Place("", 0)));
   }
 
   /** Reads all remaining rows of a query, which closes it. */

@@ -18,6 +18,6 @@ public record Cut(long fromSeq, List<StoredStep> steps, Base base, boolean isFin
 
   /** A finished flow's own row has the same hash, which is most of what a base would take. */
   public Optional<String> storedHistory() {
-    return base.history().digest().filter(_ -> !isFinished && !base.isErased());
+    return base.history().digest().filter(ignored -> !isFinished && !base.isErased());
   }
 }

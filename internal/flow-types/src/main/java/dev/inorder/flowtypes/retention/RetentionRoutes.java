@@ -92,7 +92,8 @@ public record RetentionRoutes(Deleting deleting, InstantSource clock) {
     windows.forEach(window ->
         window
             .held()
-            .forEach((step, hold) -> held.computeIfAbsent(hold, _ -> new ArrayList<>()).add(step)));
+            .forEach((step, hold) ->
+                held.computeIfAbsent(hold, ignored -> new ArrayList<>()).add(step)));
     var items = body.putArray("held");
     held.forEach((hold, steps) -> {
       var oldest =

@@ -70,8 +70,8 @@ public final class SqlCuts {
     if (tx.dialect() == Dialect.POSTGRES) {
       tx.changeEach(delete("archive", "archive"), builtIn);
     } else {
-      var _ = tx.changeEach(DELETE_PACKED.formatted(seqIndex), builtIn);
-      var _ = tx.changeEach(TRIM_PACKED.formatted(seqIndex), builtIn);
+      tx.changeEach(DELETE_PACKED.formatted(seqIndex), builtIn);
+      tx.changeEach(TRIM_PACKED.formatted(seqIndex), builtIn);
     }
   }
 

@@ -100,7 +100,7 @@ public final class SqlDeletions implements Deletions {
 
   @Override
   public List<FlowId> erasing(Optional<FlowId> after, int limit) {
-    return database.poll(view -> ErasureTable.pending(view, after, limit), _ -> false);
+    return database.poll(view -> ErasureTable.pending(view, after, limit), ignored -> false);
   }
 
   /** Reads first, because a held erasure is looked at again and again. */
@@ -153,7 +153,7 @@ public final class SqlDeletions implements Deletions {
             .toList();
     var free =
         withinBudget(left).stream().takeWhile(step -> prefix.hold().apply(step).isEmpty()).toList();
-    return Optional.of(free).filter(_ -> left.isEmpty() || !free.isEmpty());
+    return Optional.of(free).filter(ignored -> left.isEmpty() || !free.isEmpty());
   }
 
   private static List<StoredStep> next(Snapshot view, SqlLedger ledger, Place from) {

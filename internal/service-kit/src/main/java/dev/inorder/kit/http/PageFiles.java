@@ -26,7 +26,9 @@ public record PageFiles(Role role, String resources, String policy) {
         // Relative, so that it also holds behind something that serves the program under another
         // path.
         Route.get(
-            role, path, _ -> Response.text(308, "text/plain", "").with("Location", folder + "/")),
+            role,
+            path,
+            ignored -> Response.text(308, "text/plain", "").with("Location", folder + "/")),
         Route.get(role, path + "/", request -> answer("index.html", "text/html", request)),
         Route.get(role, path + "/{file}", this::answer));
   }

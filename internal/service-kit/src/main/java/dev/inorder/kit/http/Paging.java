@@ -93,7 +93,7 @@ public record Paging(String list, int limit, Optional<String> after) {
 
   /** The page that shows what was read. */
   public <T> Response answer(List<T> read, Function<T, JsonNode> json, Function<T, String> key) {
-    return answer(read, json, key, _ -> "");
+    return answer(read, json, key, ignored -> "");
   }
 
   /**

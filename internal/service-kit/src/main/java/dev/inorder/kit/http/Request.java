@@ -107,7 +107,7 @@ public final class Request {
   /** A header, if it was sent; one that was sent several times has commas in between (RFC 9110). */
   public Optional<String> header(String name) {
     return Optional.ofNullable(context.header(name))
-        .map(_ -> String.join(",", Collections.list(context.req().getHeaders(name))));
+        .map(ignored -> String.join(",", Collections.list(context.req().getHeaders(name))));
   }
 
   /** Whether the client's token has a role. Without access control everybody has every role. */

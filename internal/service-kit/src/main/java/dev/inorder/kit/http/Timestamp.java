@@ -25,7 +25,7 @@ public final class Timestamp {
     try {
       return Optional.of(Instant.parse(text).truncatedTo(ChronoUnit.MILLIS))
           .filter(time -> !time.isBefore(Instant.EPOCH) && time.isBefore(END));
-    } catch (DateTimeException _) {
+    } catch (DateTimeException e) {
       return Optional.empty();
     }
   }

@@ -91,7 +91,7 @@ public final class Tokens {
             .orElse(List.of());
     return Optional.of(entry.group("reader"))
         .filter(ServiceName::isValid)
-        .filter(_ -> types.stream().allMatch(type -> type.matches("[a-z][a-z0-9_-]*")))
+        .filter(ignored -> types.stream().allMatch(type -> type.matches("[a-z][a-z0-9_-]*")))
         .map(reader -> new Grant(Role.FEED, reader, types, ""));
   }
 

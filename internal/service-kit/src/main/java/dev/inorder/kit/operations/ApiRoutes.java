@@ -49,7 +49,8 @@ public final class ApiRoutes {
                     request ->
                         Response.text(
                             200, "application/json", RouteIndex.of(outline(), request.prefix()))),
-                Route.get(Role.ANYBODY, "/openapi.json", _ -> Response.shared(description()))),
+                Route.get(
+                    Role.ANYBODY, "/openapi.json", ignored -> Response.shared(description()))),
             new PageFiles(Role.ANYBODY, "/dev/inorder/kit/operations/docs", POLICY)
                 .routes().stream())
         .toList();

@@ -50,9 +50,9 @@ public final class OperationsRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.ANYBODY, "/health/live", _ -> status("live")),
-        Route.get(Role.ANYBODY, "/health/ready", _ -> ready()),
-        Route.get(Role.METRICS, "/metrics", _ -> metrics()));
+        Route.get(Role.ANYBODY, "/health/live", ignored -> status("live")),
+        Route.get(Role.ANYBODY, "/health/ready", ignored -> ready()),
+        Route.get(Role.METRICS, "/metrics", ignored -> metrics()));
   }
 
   private Response ready() {
@@ -66,7 +66,7 @@ public final class OperationsRoutes {
     var status = JsonNodeFactory.instance.objectNode();
     status.put("status", why.isPresent() ? "not_ready" : "ready");
     why.ifPresent(reason -> status.put("reason", reason));
-    numbers.exceptionally(_ -> Map.of()).join().forEach(status::put);
+    numbers.exceptionally(ignored -> Map.of()).join().forEach(status::put);
     return why.isPresent()
         ? Response.json(503, status).with("Retry-After", "1")
         : Response.json(200, status);

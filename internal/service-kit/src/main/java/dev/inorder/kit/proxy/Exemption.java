@@ -27,7 +27,7 @@ interface Exemption {
           .flatMap(first -> range(first, Integer.parseInt(range.group(2))));
     }
     if (entry.equals("*")) {
-      return Optional.of((_, _) -> true);
+      return Optional.of((anyHost, anyPort) -> true);
     }
     return Hosts.address(entry).flatMap(one -> range(one, bits(one))).or(() -> domain(entry));
   }
@@ -36,7 +36,7 @@ interface Exemption {
     int free = bits(first) - prefix;
     return free < 0
         ? Optional.empty()
-        : Optional.of((host, _) ->
+        : Optional.of((host, ignored) ->
             Hosts.address(host)
                 .filter(address -> bits(address) == bits(first))
                 .filter(address -> number(address).xor(number(first)).bitLength() <= free)
@@ -50,11 +50,11 @@ interface Exemption {
     }
     try {
       var domain = IDN.toASCII(name);
-      return Optional.of((host, _) ->
+      return Optional.of((host, ignored) ->
           Hosts.address(host).isEmpty()
               && (Hosts.bare(host).endsWith("." + domain)
                   || (!entry.startsWith("*") && Hosts.bare(host).equals(domain))));
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }

@@ -64,8 +64,8 @@ public final class Proxies {
   public Optional<ForwardProxy> select(String scheme, String host, int port) {
     var proxy =
         (scheme.equals("https") ? https : http)
-            .filter(_ -> !Hosts.isLocal(host))
-            .filter(_ -> exemptions.stream().noneMatch(each -> each.covers(host, port)))
+            .filter(ignored -> !Hosts.isLocal(host))
+            .filter(ignored -> exemptions.stream().noneMatch(each -> each.covers(host, port)))
             .map(ForwardProxy::parse);
     if (proxy.isPresent() && !proxy.get().url().getScheme().equals("http")) {
       throw new SettingsInvalid(
@@ -85,7 +85,7 @@ public final class Proxies {
     var all = spellings(settings, "ALL_PROXY").findFirst();
     var socks = all.filter(setting -> setting.text().matches("(?is)socks\\w*://.*"));
     socks.ifPresent(setting -> setting.warn("is ignored, because SOCKS proxies are not supported"));
-    return all.filter(_ -> socks.isEmpty());
+    return all.filter(ignored -> socks.isEmpty());
   }
 
   private static List<Exemption> exemptions(Settings settings) {

@@ -98,7 +98,7 @@ public record DatabaseVariable(Settings settings, String name) {
   private boolean holds(Setting file, Setting value) {
     try {
       return fromFile(file).text().equals(value.text());
-    } catch (SettingsInvalid _) {
+    } catch (SettingsInvalid e) {
       return false;
     }
   }

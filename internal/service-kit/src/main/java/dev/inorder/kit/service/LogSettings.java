@@ -57,7 +57,7 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
   /** For a node in an application's process, whose log it joins. Call it before the first line. */
   public static void forwardTo(System.Logger logger) {
     var level = logger.isLoggable(System.Logger.Level.DEBUG) ? Threshold.DEBUG : Threshold.INFO;
-    TOLD.set(new Told(_ -> new ForwardingAppender(logger), level));
+    TOLD.set(new Told(ignored -> new ForwardingAppender(logger), level));
   }
 
   /** Leaves the log of tests to their file; Logback's own way without one is to tell everything. */

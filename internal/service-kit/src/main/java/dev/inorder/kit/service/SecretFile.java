@@ -20,6 +20,7 @@ final class SecretFile<T> implements Supplier<T> {
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
 
   private final Path file;
+  private final Mutex lock = new Mutex();
   private final SecretFormat<T> format;
   private final LongSupplier nanoTime;
   private final AtomicLong lookedAt;
@@ -52,29 +53,31 @@ final class SecretFile<T> implements Supplier<T> {
     return value;
   }
 
-  private synchronized void lookAgain() {
-    var found = read(file);
-    if (found.equals(text)) {
-      return;
-    }
-    text = found;
-    if (found.isBlank()) {
-      LOG.warn("{} is empty or unreadable; the previous entries stay valid", format.source());
-      return;
-    }
-    try {
-      use(format.entries(found));
-      LOG.info("{} has changed; valid entries: {}", file, entries.size());
-    } catch (SettingsInvalid e) {
-      if (format.none().isPresent()) {
-        use(entries.stream().filter(SecretFormat.commentedOut(found).negate()).toList());
+  private void lookAgain() {
+    try (var held = lock.hold()) {
+      var found = read(file);
+      if (found.equals(text)) {
+        return;
       }
-      LOG.warn("{}; previous entries that stay valid: {}", e.getMessage(), entries.size());
+      text = found;
+      if (found.isBlank()) {
+        LOG.warn("{} is empty or unreadable; the previous entries stay valid", format.source());
+        return;
+      }
+      try {
+        use(format.entries(found));
+        LOG.info("{} has changed; valid entries: {}", file, entries.size());
+      } catch (SettingsInvalid e) {
+        if (format.none().isPresent()) {
+          use(entries.stream().filter(SecretFormat.commentedOut(found).negate()).toList());
+        }
+        LOG.warn("{}; previous entries that stay valid: {}", e.getMessage(), entries.size());
+      }
     }
   }
 
   private void use(List<String> next) {
-    value = format.none().filter(_ -> next.isEmpty()).orElseGet(() -> format.value(next));
+    value = format.none().filter(ignored -> next.isEmpty()).orElseGet(() -> format.value(next));
     entries = next;
   }
 

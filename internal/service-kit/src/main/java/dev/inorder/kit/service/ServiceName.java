@@ -18,6 +18,6 @@ public final class ServiceName {
 
   /** The name that a variable gives, if it is set. */
   public static Optional<String> read(Settings settings, String variable) {
-    return settings.find(variable).map(_ -> settings.text(variable, "", RULE, TEXT));
+    return settings.find(variable).map(ignored -> settings.text(variable, "", RULE, TEXT));
   }
 }

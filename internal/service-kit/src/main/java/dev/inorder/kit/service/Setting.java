@@ -64,7 +64,7 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
     var whole = toPath(expanded).map(folder::resolve);
     var meant =
         whole
-            .filter(_ -> !NOT_A_PATH.matcher(expanded).find())
+            .filter(ignored -> !NOT_A_PATH.matcher(expanded).find())
             .filter(path -> !PLACEHOLDER.matcher(missingPart(path)).find());
     var literal = toPath(raw).map(folder::resolve);
     if (literal.equals(meant) && !PLACEHOLDER.matcher(expanded).find()) {
@@ -110,8 +110,8 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
     try {
       var strict = URI.create(text.replace('_', 'x'));
       return Optional.of(URI.create(text))
-          .filter(_ -> strict.getHost() != null && strict.getPort() <= LARGEST_PORT);
-    } catch (IllegalArgumentException _) {
+          .filter(ignored -> strict.getHost() != null && strict.getPort() <= LARGEST_PORT);
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
@@ -157,8 +157,8 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
 
   private static Optional<Path> toPath(String text) {
     try {
-      return Optional.of(text).filter(_ -> text.length() <= LONGEST_PATH).map(Path::of);
-    } catch (InvalidPathException _) {
+      return Optional.of(text).filter(ignored -> text.length() <= LONGEST_PATH).map(Path::of);
+    } catch (InvalidPathException e) {
       return Optional.empty();
     }
   }

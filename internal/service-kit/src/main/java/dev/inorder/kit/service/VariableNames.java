@@ -109,7 +109,7 @@ public final class VariableNames {
         typed.matches(service + "_((ADMIN|OPERATOR)_TOKEN|(API|AUTH)_KEY|SECRET)S?(_FILE)?");
     return meant(typed)
         .filter(name -> !isCredential || name.contains("SECRET"))
-        .or(() -> Optional.of(service + "_TOKENS").filter(_ -> isCredential));
+        .or(() -> Optional.of(service + "_TOKENS").filter(ignored -> isCredential));
   }
 
   private static void requireProtection(Settings settings, Setting typed, String meant) {

@@ -56,8 +56,8 @@ final class OpenTelemetry implements Tracing {
       var sdk =
           AutoConfiguredOpenTelemetrySdk.builder()
               .addPropertiesSupplier(() -> defaults(service))
-              .addPropertiesCustomizer(_ -> trimmed(variables))
-              .addPropertiesCustomizer(_ -> TRACES_ALONE)
+              .addPropertiesCustomizer(ignored -> trimmed(variables))
+              .addPropertiesCustomizer(ignored -> TRACES_ALONE)
               .disableShutdownHook()
               .build()
               .getOpenTelemetrySdk();
@@ -77,7 +77,7 @@ final class OpenTelemetry implements Tracing {
             Collectors.toMap(
                 setting -> setting.name().toLowerCase(Locale.ROOT).replace('_', '.'),
                 Setting::text,
-                (first, _) -> first));
+                (first, ignored) -> first));
   }
 
   /** The SDK's errors quote headers and URLs, which hold the collector's credentials. */
@@ -109,11 +109,10 @@ final class OpenTelemetry implements Tracing {
     parent
         .map(OpenTelemetry::context)
         .ifPresent(context -> {
-          var _ =
-              builder.setParent(Context.root().with(io.opentelemetry.api.trace.Span.wrap(context)));
+          builder.setParent(Context.root().with(io.opentelemetry.api.trace.Span.wrap(context)));
           if (kind != Kind.PRODUCER) {
             // What the conventions for messages ask for, also where it is the parent.
-            var _ = builder.addLink(context);
+            builder.addLink(context);
           }
         });
     return new Begun(builder.startSpan());

@@ -40,7 +40,7 @@ class GuardTest {
           new Entrance(
               "127.0.0.1", 0, Optional.of(tokens::get), Optional.empty(), Optional.empty()),
           routes(),
-          _ -> {});
+          ignored -> {});
   private final HttpClient client = HttpClient.newHttpClient();
 
   @AfterEach
@@ -52,8 +52,8 @@ class GuardTest {
   private static List<Route> routes() {
     return Arrays.stream(Role.values())
         .map(role ->
-            Route.post(role, "/" + role.word(), _ -> Response.text(200, "text/plain", "done"))
-                .orLines(_ -> lines -> lines.stream().map(_ -> done())))
+            Route.post(role, "/" + role.word(), ignored -> Response.text(200, "text/plain", "done"))
+                .orLines(ignored -> lines -> lines.stream().map(unused -> done())))
         .toList();
   }
 

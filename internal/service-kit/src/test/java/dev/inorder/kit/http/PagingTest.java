@@ -107,7 +107,7 @@ class PagingTest {
     var paging = Paging.of("things", Map.of("cursor", encoded("things red")));
     assertThat(paging.after(Optional::of)).contains("red");
     assertThat(Paging.of("things", Map.of()).after(Optional::of)).isEmpty();
-    assertThatItIsRefused("/cursor", () -> paging.after(_ -> Optional.empty()));
+    assertThatItIsRefused("/cursor", () -> paging.after(ignored -> Optional.empty()));
   }
 
   private static JsonNode page(Map<String, String> query, List<Integer> read) throws Exception {

@@ -22,7 +22,8 @@ class PathSuggestionsTest {
                   "/health/ready",
                   "/docs",
                   "/docs/")
-              .map(path -> Route.get(Role.READ, path, _ -> Response.text(200, "text/plain", "")))
+              .map(path ->
+                  Route.get(Role.READ, path, ignored -> Response.text(200, "text/plain", "")))
               .toList());
 
   @ParameterizedTest

@@ -39,7 +39,7 @@ class ApiRoutesTest {
 
   @Test
   void aBrowserThatHasThePageIsNotSentItAgain() throws Exception {
-    try (var server = HttpServer.start("127.0.0.1", 0, new ApiRoutes().routes(), _ -> {});
+    try (var server = HttpServer.start("127.0.0.1", 0, new ApiRoutes().routes(), ignored -> {});
         var client = HttpClient.newHttpClient()) {
       var url = URI.create("http://127.0.0.1:" + server.port() + "/docs/swagger-ui-bundle.js");
       var first = client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString());

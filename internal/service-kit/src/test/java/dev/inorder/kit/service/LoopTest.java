@@ -22,7 +22,7 @@ class LoopTest {
 
   @Test
   void itBeginsWithAStepAndWaitsAsLongAsThatSays() throws Exception {
-    try (var _ = Loop.start("test", () -> stepThenWait(FOR_EVER), failures::add)) {
+    try (var ignored = Loop.start("test", () -> stepThenWait(FOR_EVER), failures::add)) {
       steps.acquire();
       assertThat(steps.availablePermits()).isZero();
     }
@@ -31,7 +31,7 @@ class LoopTest {
 
   @Test
   void aStepThatAsksForNoWaitIsFollowedByTheNext() throws Exception {
-    try (var _ = Loop.start("test", () -> stepThenWait(Duration.ZERO), failures::add)) {
+    try (var ignored = Loop.start("test", () -> stepThenWait(Duration.ZERO), failures::add)) {
       steps.acquire(100);
     }
   }
@@ -46,7 +46,7 @@ class LoopTest {
           }
           return FOR_EVER;
         };
-    try (var _ = Loop.start("test", step, failures::add)) {
+    try (var ignored = Loop.start("test", step, failures::add)) {
       steps.acquire(2);
     }
     assertThat(failures).singleElement().isInstanceOf(StackOverflowError.class);

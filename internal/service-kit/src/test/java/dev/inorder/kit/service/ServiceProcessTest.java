@@ -1,5 +1,6 @@
 package dev.inorder.kit.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.kit.database.DatabaseEvent;
@@ -32,7 +33,7 @@ class ServiceProcessTest {
         "test",
         Map.of(),
         settings -> settings,
-        (_, kit) -> {
+        (ignored, kit) -> {
           if (arguments[0].equals("start")) {
             throw new IllegalStateException("a slip");
           }
@@ -56,8 +57,8 @@ class ServiceProcessTest {
                 what)
             .redirectErrorStream(true)
             .start();
-    try (var said = process.inputReader()) {
-      var text = said.readAllAsString();
+    try (var said = process.getInputStream()) {
+      var text = new String(said.readAllBytes(), UTF_8);
       return new Ended(process.waitFor(), text);
     }
   }

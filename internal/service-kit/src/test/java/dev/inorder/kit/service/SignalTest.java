@@ -46,7 +46,7 @@ class SignalTest {
     try (var waiters = Executors.newVirtualThreadPerTaskExecutor()) {
       var waits =
           IntStream.range(0, 10)
-              .mapToObj(_ -> waiters.submit(() -> awaitAfter(seen, ready)))
+              .mapToObj(ignored -> waiters.submit(() -> awaitAfter(seen, ready)))
               .toList();
       ready.await();
       signal.raise();
@@ -60,7 +60,8 @@ class SignalTest {
   void noHappeningIsLostBetweenManyRaisersAndOneWaiter() {
     int raises = 10_000;
     var raising =
-        CompletableFuture.runAsync(() -> IntStream.range(0, raises).forEach(_ -> signal.raise()));
+        CompletableFuture.runAsync(
+            () -> IntStream.range(0, raises).forEach(ignored -> signal.raise()));
     for (long seen = 0; seen < raises; seen = signal.last()) {
       awaitAfter(seen, new CountDownLatch(1));
     }

@@ -44,7 +44,7 @@ final class Admission {
         if (waiter.admitted.getCount() == 0 || waiter.admitted.await(nanos, TimeUnit.NANOSECONDS)) {
           return true;
         }
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
       synchronized (Admission.this) {

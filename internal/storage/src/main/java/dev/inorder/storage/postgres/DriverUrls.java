@@ -46,7 +46,7 @@ public final class DriverUrls {
                   Collectors.toMap(
                       property -> property.name,
                       property -> Objects.requireNonNullElse(property.value, ""))));
-    } catch (SQLException | RuntimeException _) {
+    } catch (SQLException | RuntimeException e) {
       return Optional.empty();
     }
   }
@@ -84,9 +84,9 @@ public final class DriverUrls {
 
   /** Whether a login with this URL succeeds, with five seconds for each host. */
   public static boolean canLogIn(String url) {
-    try (var _ = new Connector(new PostgresUrl(url)).connect(Duration.ofSeconds(5))) {
+    try (var ignored = new Connector(new PostgresUrl(url)).connect(Duration.ofSeconds(5))) {
       return true;
-    } catch (SQLException _) {
+    } catch (SQLException e) {
       return false;
     }
   }

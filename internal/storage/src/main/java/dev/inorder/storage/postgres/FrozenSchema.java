@@ -80,7 +80,7 @@ public final class FrozenSchema implements FrozenDatabase {
         statement.execute(FREEZE);
       }
       var tx = new Statements(connection, Dialect.POSTGRES);
-      tx.list(LIFT_LIMITS, _ -> true);
+      tx.list(LIFT_LIMITS, ignored -> true);
       var home = SchemaChoice.resolve(tx, new PostgresUrl(url), service);
       if (!home.isInstalled(tx)) {
         throw new DatabaseUnusable(
@@ -136,7 +136,7 @@ public final class FrozenSchema implements FrozenDatabase {
   public Optional<String> warning() {
     return find(
         LACKS_CHECKSUMS,
-        _ ->
+        ignored ->
             name()
                 + " has page checksums off, so damaged pages may go unnoticed; stop the server and run pg_checksums --enable");
   }

@@ -118,7 +118,7 @@ final class Monitor implements AutoCloseable {
           takeTurn(waiting);
         }
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
@@ -148,7 +148,7 @@ final class Monitor implements AutoCloseable {
           check(
               waiting.isEmpty()
                   ? Requirements::requireWritableServer
-                  : tx -> tx.find(WRITE_TO_WAL, _ -> true));
+                  : tx -> tx.find(WRITE_TO_WAL, ignored -> true));
       waiting.forEach(request -> request.complete(stamp));
     } catch (SQLException | RuntimeException e) {
       disconnect();

@@ -1,5 +1,6 @@
 package dev.inorder.storage.postgres;
 
+import dev.inorder.kit.service.Mutex;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,6 +21,8 @@ final class MonitorConnection {
   private final BlockingQueue<Optional<Connection>> idle =
       new ArrayBlockingQueue<>(1, true, List.of(Optional.empty()));
 
+  private final Mutex lock = new Mutex();
+
   private boolean isClosed;
 
   /** Nothing if the caller has to connect. Either way, {@link #giveBack} must follow. */
@@ -28,23 +31,27 @@ final class MonitorConnection {
         .flatMap(found -> found);
   }
 
-  synchronized void giveBack(Optional<Connection> connection) {
-    if (isClosed || !idle.offer(connection)) {
-      connection.ifPresent(MonitorConnection::disconnect);
+  void giveBack(Optional<Connection> connection) {
+    try (var held = lock.hold()) {
+      if (isClosed || !idle.offer(connection)) {
+        connection.ifPresent(MonitorConnection::disconnect);
+      }
     }
   }
 
-  synchronized void close() {
-    isClosed = true;
-    Optional.ofNullable(idle.poll())
-        .flatMap(found -> found)
-        .ifPresent(MonitorConnection::disconnect);
+  void close() {
+    try (var held = lock.hold()) {
+      isClosed = true;
+      Optional.ofNullable(idle.poll())
+          .flatMap(found -> found)
+          .ifPresent(MonitorConnection::disconnect);
+    }
   }
 
   static void disconnect(Connection connection) {
     try {
       connection.close();
-    } catch (SQLException _) {
+    } catch (SQLException e) {
       // It is not used again either way.
     }
   }

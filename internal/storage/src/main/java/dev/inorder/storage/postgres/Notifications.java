@@ -49,7 +49,7 @@ final class Notifications implements AutoCloseable {
     if (sender != null) {
       sender.wake();
     } else if (!isClosed) {
-      sender = Loop.start("notify", this::sendAll, _ -> {});
+      sender = Loop.start("notify", this::sendAll, ignored -> {});
     }
   }
 
@@ -57,7 +57,7 @@ final class Notifications implements AutoCloseable {
     if (receiver == null && !isClosed) {
       Loop.Step turn =
           () -> pool.hold(connection -> receive(connection, channel, listener)).orElse(UNTIL_WOKEN);
-      receiver = Loop.start("listen", turn, _ -> {});
+      receiver = Loop.start("listen", turn, ignored -> {});
     }
   }
 
@@ -82,11 +82,10 @@ final class Notifications implements AutoCloseable {
     long merged = requests.getAndSet(0);
     var calls = takeUnsent();
     if (!calls.isEmpty()) {
-      var _ =
-          pool.use(connection -> {
-            new Statements(connection, Dialect.POSTGRES).send(calls);
-            return true;
-          });
+      pool.use(connection -> {
+        new Statements(connection, Dialect.POSTGRES).send(calls);
+        return true;
+      });
       Linger.after(merged / calls.size());
     }
     return UNTIL_WOKEN;

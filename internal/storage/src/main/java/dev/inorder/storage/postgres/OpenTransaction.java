@@ -117,7 +117,7 @@ final class OpenTransaction implements AutoCloseable {
 
   /** Begins, and returns statements that are each sent at once. */
   Statements statements() {
-    var _ = server();
+    server();
     return statements;
   }
 

@@ -79,7 +79,7 @@ final class Pipeline implements Transaction {
   @Override
   public int change(String sql, Object... arguments) {
     var changed = new AtomicInteger();
-    add(new Call(sql, List.of(arguments), _ -> {}, changed::set));
+    add(new Call(sql, List.of(arguments), ignored -> {}, changed::set));
     flush();
     return changed.get();
   }

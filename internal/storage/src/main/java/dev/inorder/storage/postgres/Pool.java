@@ -3,6 +3,7 @@ package dev.inorder.storage.postgres;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.storage.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,10 +34,11 @@ final class Pool {
   private static final int SMALLEST_WITH_HELD = 6;
 
   private final Connector connector;
+  private final Mutex lock = new Mutex();
   private final int size;
   private final Admission admission;
   private final MonitorConnection monitorConnection = new MonitorConnection();
-  private final ScopedValue<Connection> held = ScopedValue.newInstance();
+  private final Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
   private final ReentrantLock spare = new ReentrantLock(true);
   private final List<Share> shares = new CopyOnWriteArrayList<>();
   private volatile HikariDataSource connections;
@@ -66,13 +68,15 @@ final class Pool {
   }
 
   /** Nothing if the last schema has left, which closes the pool. */
-  synchronized Optional<Share> join() {
-    if (connections.isClosed()) {
-      return Optional.empty();
+  Optional<Share> join() {
+    try (var held = lock.hold()) {
+      if (connections.isClosed()) {
+        return Optional.empty();
+      }
+      var share = new Share();
+      shares.add(share);
+      return Optional.of(share);
     }
-    var share = new Share();
-    shares.add(share);
-    return Optional.of(share);
   }
 
   /** The pool as one schema uses it. */
@@ -120,10 +124,11 @@ final class Pool {
       if (isClosed) {
         throw new StorageUnavailable("cannot get a database connection: the pool is closed");
       }
-      if (tenant.acquire(held.isBound() ? 0 : LONGEST_WAIT.toNanos())) {
+      boolean isNested = borrowers.contains(Thread.currentThread());
+      if (tenant.acquire(isNested ? 0 : LONGEST_WAIT.toNanos())) {
         return tenant::release;
       }
-      if (held.isBound() && lockSpare()) {
+      if (isNested && lockSpare()) {
         return spare::unlock;
       }
       throw Optional.ofNullable(failure)
@@ -136,14 +141,18 @@ final class Pool {
 
     private <T> T lend(Connection connection, Function<Connection, T> work) {
       inUse.add(connection);
+      boolean isOutermost = borrowers.add(Thread.currentThread());
       try {
-        return ScopedValue.where(held, connection).call(() -> work.apply(connection));
+        return work.apply(connection);
       } catch (SqlFailure e) {
         if (SqlState.of(e).isReadOnly()) {
           retire();
         }
         throw e;
       } finally {
+        if (isOutermost) {
+          borrowers.remove(Thread.currentThread());
+        }
         inUse.remove(connection);
         giveBack(connection);
       }
@@ -198,30 +207,34 @@ final class Pool {
   }
 
   /** If the server is new, drops every connection and the backoff for opening new ones. */
-  private synchronized boolean moveTo(Stamp found) {
-    var old = connections;
-    if (old.isClosed() || found.isSameServer(server)) {
-      return false;
+  private boolean moveTo(Stamp found) {
+    try (var held = lock.hold()) {
+      var old = connections;
+      if (old.isClosed() || found.isSameServer(server)) {
+        return false;
+      }
+      server = found;
+      var stale = shares.stream().flatMap(share -> share.inUse.stream()).toList();
+      connections = open(connector, size - 1);
+      stale.forEach(Pool::abort);
+      Thread.ofPlatform().daemon().name("closing a pool").start(old::close);
+      return true;
     }
-    server = found;
-    var stale = shares.stream().flatMap(share -> share.inUse.stream()).toList();
-    connections = open(connector, size - 1);
-    stale.forEach(Pool::abort);
-    Thread.ofPlatform().daemon().name("closing a pool").start(old::close);
-    return true;
   }
 
-  private synchronized void leave(Share share) {
-    if (shares.remove(share) && shares.isEmpty()) {
-      monitorConnection.close();
-      connections.close();
+  private void leave(Share share) {
+    try (var held = lock.hold()) {
+      if (shares.remove(share) && shares.isEmpty()) {
+        monitorConnection.close();
+        connections.close();
+      }
     }
   }
 
   private boolean lockSpare() {
     try {
       return spare.tryLock(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }
@@ -230,7 +243,7 @@ final class Pool {
   private static void abort(Connection connection) {
     try {
       connection.abort(Runnable::run);
-    } catch (SQLException _) {
+    } catch (SQLException e) {
       // It is closed already.
     }
   }
@@ -262,7 +275,7 @@ final class Pool {
   private void giveBack(Connection connection) {
     try {
       connection.close();
-    } catch (SQLException _) {
+    } catch (SQLException e) {
       retire();
     }
   }

@@ -1,5 +1,6 @@
 package dev.inorder.storage.postgres;
 
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Settings;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class Pools {
   public static final Pools UNSHARED = new Pools(DEFAULT_CONNECTIONS, Optional.empty());
 
   private final int connections;
+  private final Mutex lock = new Mutex();
   private final Optional<Map<String, Pool>> byUrl;
 
   private Pools(int connections, Optional<Map<String, Pool>> byUrl) {
@@ -39,15 +41,17 @@ public final class Pools {
     return of(settings.integer(variable, DEFAULT_CONNECTIONS, MIN_CONNECTIONS, MAX_CONNECTIONS));
   }
 
-  synchronized Pool.Share join(String url, Stamp found) {
-    var pools = byUrl.orElseGet(HashMap::new);
-    var key = PostgresUrl.withoutSchema(url);
-    return Optional.ofNullable(pools.get(key))
-        .flatMap(Pool::join)
-        .orElseGet(() -> {
-          var pool = new Pool(new Connector(new PostgresUrl(url)), connections, found);
-          pools.put(key, pool);
-          return pool.join().orElseThrow();
-        });
+  Pool.Share join(String url, Stamp found) {
+    try (var held = lock.hold()) {
+      var pools = byUrl.orElseGet(HashMap::new);
+      var key = PostgresUrl.withoutSchema(url);
+      return Optional.ofNullable(pools.get(key))
+          .flatMap(Pool::join)
+          .orElseGet(() -> {
+            var pool = new Pool(new Connector(new PostgresUrl(url)), connections, found);
+            pools.put(key, pool);
+            return pool.join().orElseThrow();
+          });
+    }
   }
 }

@@ -106,7 +106,7 @@ public final class PostgresDatabase implements Database {
    */
   public static PostgresDatabase openToFill(
       String url, Schema schema, String id, InstantSource clock) {
-    return open(new Setup(schema, url, _ -> {}), Pools.UNSHARED, Optional.of(id), clock);
+    return open(new Setup(schema, url, ignored -> {}), Pools.UNSHARED, Optional.of(id), clock);
   }
 
   private static PostgresDatabase open(
@@ -146,12 +146,12 @@ public final class PostgresDatabase implements Database {
 
   /** Notes that it is filled from this opening of the file. */
   public void fillFrom(long opening) {
-    var _ = write(tx -> tx.change("UPDATE identity SET opening = ?", opening));
+    write(tx -> tx.change("UPDATE identity SET opening = ?", opening));
   }
 
   /** Says that all is in it, so that it can be served. */
   public void markWhole() {
-    var _ = write(tx -> tx.change("UPDATE identity SET is_whole = 1"));
+    write(tx -> tx.change("UPDATE identity SET is_whole = 1"));
   }
 
   /** Its URL, naming exactly the schema that has its tables. */
@@ -191,7 +191,7 @@ public final class PostgresDatabase implements Database {
 
   @Override
   public <T> T read(Function<Snapshot, T> work) {
-    return poll(work, _ -> true);
+    return poll(work, ignored -> true);
   }
 
   @Override

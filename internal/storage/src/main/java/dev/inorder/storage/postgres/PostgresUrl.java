@@ -62,7 +62,7 @@ public final class PostgresUrl {
   public static Optional<Map<String, String>> parameters(String url) {
     try {
       return Optional.of(new PostgresUrl(url).parameters);
-    } catch (DatabaseUnusable _) {
+    } catch (DatabaseUnusable e) {
       return Optional.empty();
     }
   }
@@ -167,7 +167,7 @@ public final class PostgresUrl {
     }
     try {
       return URLDecoder.decode(value, UTF_8);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       throw malformed();
     }
   }

@@ -40,12 +40,13 @@ record SchemaChoice(String name, String searchPath) {
         url.searchPath()
             .map(given -> names(given).stream().map(SchemaChoice::quote).collect(joining(",")))
             .orElseGet(() -> tx.one(DEFAULT_PATH, row -> row.text(1)));
-    tx.find(USE, _ -> true, path);
+    tx.find(USE, ignored -> true, path);
     var named = names(path).stream().filter(name -> !name.matches("|\\$user")).findFirst();
     var name =
         installed(tx, service)
             .or(() ->
-                named.filter(_ -> url.searchPath().isPresent() && !path.startsWith("\"$user\"")))
+                named.filter(
+                    ignored -> url.searchPath().isPresent() && !path.startsWith("\"$user\"")))
             .or(() -> tx.one("SELECT current_schema()", row -> row.optionalText(1)))
             .or(() -> named)
             .orElseThrow(() ->
@@ -53,7 +54,7 @@ record SchemaChoice(String name, String searchPath) {
                     "the search path names no schema; add currentSchema=NAME to the URL"));
     var truncated = tx.one("SELECT CAST(? AS name)", row -> row.text(1), name);
     var choice = new SchemaChoice(truncated, quote(name) + "," + path);
-    tx.find(USE, _ -> true, choice.searchPath);
+    tx.find(USE, ignored -> true, choice.searchPath);
     return choice;
   }
 
@@ -63,13 +64,13 @@ record SchemaChoice(String name, String searchPath) {
     var path = tx.one(DEFAULT_PATH, row -> row.text(1));
     var found = Optional.<String>empty();
     for (var schema : tx.list(INSTALLED, row -> row.text(1)).reversed()) {
-      tx.find(USE, _ -> true, quote(schema));
+      tx.find(USE, ignored -> true, quote(schema));
       if (tx.exists("SELECT 1 WHERE has_table_privilege('identity', 'SELECT')")
           && tx.exists(isOfService, service)) {
         found = Optional.of(schema);
       }
     }
-    tx.find(USE, _ -> true, path);
+    tx.find(USE, ignored -> true, path);
     return found;
   }
 

@@ -65,10 +65,11 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
         new OpenTransaction(connection, OpenTransaction.Mode.READ_COMMITTED, Optional.empty())) {
       var tx = open.statements();
       Requirements.requireWritableServer(tx);
-      tx.list(LIFT_LIMITS, _ -> true);
+      tx.list(LIFT_LIMITS, ignored -> true);
       tx.runScript(ddl().lock());
       tx.run(LIMIT_LOCK_WAITS);
-      tx.find("SELECT " + Ddl.setFirstSchema("?"), _ -> true, address.firstSchema().orElse(""));
+      tx.find(
+          "SELECT " + Ddl.setFirstSchema("?"), ignored -> true, address.firstSchema().orElse(""));
       address.schema().ifPresent(first -> Ddl.foreignSource("?").require(tx, first));
       var onDefaultPath =
           Connector.isPooled(connection)
@@ -92,7 +93,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       Requirements.requireTables(tx, schema);
       tx.runScript(ddl().pinSearchPaths());
       Sequences.catchUp(tx, schema);
-      tx.find(Monitor.WRITE_TO_WAL, _ -> true);
+      tx.find(Monitor.WRITE_TO_WAL, ignored -> true);
       open.commit();
       return new Ready(home, how(found.id(), isNew, found.isCopy()));
     }
@@ -208,7 +209,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
   /** A wait for locks can be long, so warnings are reported while the script runs. */
   private void runWithWarnings(Connection connection, String script) {
     try (var statement = connection.createStatement();
-        var _ = new LiveWarnings(statement, this::warn)) {
+        var ignored = new LiveWarnings(statement, this::warn)) {
       statement.executeUpdate(script);
     } catch (SQLException e) {
       throw new SqlFailure(script, e);

@@ -76,7 +76,7 @@ public final class TlsSockets extends WrappedFactory {
     try (var in = Files.newInputStream(Path.of(certificate))) {
       var first = CertificateFactory.getInstance("X.509").generateCertificate(in);
       return Optional.of(first.getPublicKey().getAlgorithm());
-    } catch (IOException | GeneralSecurityException _) {
+    } catch (IOException | GeneralSecurityException e) {
       return Optional.empty();
     }
   }
@@ -162,7 +162,7 @@ public final class TlsSockets extends WrappedFactory {
     var certificate = settings.getProperty("sslcert", driverDefault("postgresql.crt"));
     if (key.matches("(?i).*\\.(p12|pfx)")) {
       var store = new PKCS12KeyManager(key, password());
-      var _ = store.getPrivateKey("user");
+      store.getPrivateKey("user");
       store.throwKeyManagerException();
       return store;
     }
@@ -172,7 +172,7 @@ public final class TlsSockets extends WrappedFactory {
             new PEMKeyManager(key, certificate, get("pemKeyAlgorithm").orElse("RSA")),
             new LazyKeyManager(certificate, key, password(), true));
     if (get("sslkey").isPresent()) {
-      var _ = keys.getPrivateKey("user");
+      keys.getPrivateKey("user");
       keys.throwKeyManagerException();
     }
     return keys;

@@ -79,7 +79,7 @@ record Transactions(Pool.Share pool, SchemaChoice home, Continuity continuity, M
       return Optional.of(
           new Done<>(
               result, Duration.ofNanos(System.nanoTime() - start), expected, mayBeUnreplicated));
-    } catch (OpenTransaction.WrongDatabase _) {
+    } catch (OpenTransaction.WrongDatabase e) {
       retireUnlessOnlyTablesDiffer(tx.stamp(), expected);
       return Optional.empty();
     } catch (SqlFailure e) {

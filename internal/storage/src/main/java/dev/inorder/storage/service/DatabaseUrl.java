@@ -45,7 +45,8 @@ final class DatabaseUrl {
     var url = resolve(setting, setting.text(), environment);
     // Only the server can tell whether a trailing space belongs to the password.
     if (setting.raw().matches(JDBC + ".*[?&]password=[^&]*+(?<= )")) {
-      var spaced = resolve(new Setting(setting.name(), "", _ -> {}), setting.raw(), environment);
+      var spaced =
+          resolve(new Setting(setting.name(), "", ignored -> {}), setting.raw(), environment);
       if (DriverUrls.canLogIn(spaced)) {
         setting.warn("ends in a space, which is used as part of the password; write it as %20");
         return spaced;

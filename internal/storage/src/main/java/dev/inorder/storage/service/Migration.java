@@ -81,7 +81,7 @@ public record Migration(Schema ofFile, Schema ofServer) {
       return;
     }
     var clock = InstantSource.system();
-    try (var file = SqliteDatabase.open(from.path(), ofFile, clock, _ -> {});
+    try (var file = SqliteDatabase.open(from.path(), ofFile, clock, ignored -> {});
         var server = PostgresDatabase.openToFill(to.url(), ofServer, file.identity(), clock)) {
       var place = new Storage.Server(server.place());
       for (var other :

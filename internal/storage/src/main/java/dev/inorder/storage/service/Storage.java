@@ -19,7 +19,7 @@ public sealed interface Storage {
    * @throws SettingsInvalid if it is neither
    */
   static Storage of(String text) {
-    return of(new Setting("the database", text, _ -> {}));
+    return of(new Setting("the database", text, ignored -> {}));
   }
 
   /** A PostgreSQL URL, or the path of a SQLite file. */

@@ -201,7 +201,7 @@ final class UrlParameters {
       tls.addLibpqDefaults(environment);
       tls.check();
       return false;
-    } catch (SettingsInvalid _) {
+    } catch (SettingsInvalid e) {
       return true;
     }
   }

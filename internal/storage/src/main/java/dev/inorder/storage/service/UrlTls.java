@@ -111,7 +111,7 @@ record UrlTls(Setting setting, Map<String, String> parameters) {
   private static boolean isOtherPem(Path key) {
     try {
       return TextFile.read(key).matches("(?s).*BEGIN (RSA|EC|ENCRYPTED) PRIVATE KEY.*");
-    } catch (IOException _) {
+    } catch (IOException e) {
       return false;
     }
   }

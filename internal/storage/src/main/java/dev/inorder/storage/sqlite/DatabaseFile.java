@@ -85,7 +85,7 @@ record DatabaseFile(Path file, Schema schema, DatabaseLock lock, Consumer<Databa
     var statements = new Statements(connection, Dialect.SQLITE);
     migrate(connection, statements);
     // A process that was killed may have written commits that it did not come to sync.
-    var _ = Connections.checkpoint(connection);
+    Connections.checkpoint(connection);
     return new Ready(connection, opened(statements));
   }
 

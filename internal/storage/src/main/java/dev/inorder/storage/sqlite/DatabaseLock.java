@@ -66,7 +66,7 @@ record DatabaseLock(Path file, FileChannel channel) implements AutoCloseable {
   /** A command that runs as root must not leave a lock file that the service cannot open. */
   private void shareOwner(Path database) throws IOException {
     if (channel.size() == 0 && Files.exists(database)) {
-      var _ = FileOwner.of(database).tryToOwn(file);
+      FileOwner.of(database).tryToOwn(file);
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.service.Mutex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -29,6 +30,8 @@ final class FileUse {
   /** Every connection in WAL mode holds a shared lock on these bytes of the database. */
   private static final Range CONNECTED = new Range(0x4000_0002L, 510);
 
+  private static final Mutex LOCK = new Mutex();
+
   /** It also holds one on this byte of the -shm file beside the name that it opened. */
   private static final Range ATTACHED = new Range(128, 1);
 
@@ -47,16 +50,22 @@ final class FileUse {
 
   private record Range(long start, long length) {}
 
-  static synchronized void startServing(Path file) {
-    inode(file).ifPresent(inode -> SERVED.put(inode, file));
+  static void startServing(Path file) {
+    try (var held = LOCK.hold()) {
+      inode(file).ifPresent(inode -> SERVED.put(inode, file));
+    }
   }
 
-  static synchronized void stopServing(Path file) {
-    SERVED.values().removeIf(file::equals);
+  static void stopServing(Path file) {
+    try (var held = LOCK.hold()) {
+      SERVED.values().removeIf(file::equals);
+    }
   }
 
-  static synchronized boolean isServedHere(Path file) {
-    return servedAs(file).isPresent();
+  static boolean isServedHere(Path file) {
+    try (var held = LOCK.hold()) {
+      return servedAs(file).isPresent();
+    }
   }
 
   /**
@@ -64,21 +73,23 @@ final class FileUse {
    *
    * @throws DatabaseUnusable if it is open under another name, or was last served under one
    */
-  static synchronized void requireOwnLog(Path file) {
-    if (servedAs(file).isPresent()) {
-      if (!servedAs(file).equals(Optional.of(read(file, file::toRealPath)))) {
-        throw inUseElsewhere(file);
-      }
-    } else if (Files.isRegularFile(file) && read(file, () -> isInWalMode(file))) {
-      var index = Path.of(file + "-shm");
-      if (persists(file, () -> isLocked(file, CONNECTED) && !isAttached(index))) {
-        throw inUseElsewhere(file);
-      }
-      int names = read(file, () -> (Integer) Files.getAttribute(file, "unix:nlink"));
-      if (names > 1 && !DatabaseLock.wasServed(file)) {
-        throw new DatabaseUnusable(
-            "%s is one of %d hard links to a database, whose log is beside the name that its service uses; use that name, or remove the other links"
-                .formatted(file, names));
+  static void requireOwnLog(Path file) {
+    try (var held = LOCK.hold()) {
+      if (servedAs(file).isPresent()) {
+        if (!servedAs(file).equals(Optional.of(read(file, file::toRealPath)))) {
+          throw inUseElsewhere(file);
+        }
+      } else if (Files.isRegularFile(file) && read(file, () -> isInWalMode(file))) {
+        var index = Path.of(file + "-shm");
+        if (persists(file, () -> isLocked(file, CONNECTED) && !isAttached(index))) {
+          throw inUseElsewhere(file);
+        }
+        int names = read(file, () -> (Integer) Files.getAttribute(file, "unix:nlink"));
+        if (names > 1 && !DatabaseLock.wasServed(file)) {
+          throw new DatabaseUnusable(
+              "%s is one of %d hard links to a database, whose log is beside the name that its service uses; use that name, or remove the other links"
+                  .formatted(file, names));
+        }
       }
     }
   }
@@ -88,10 +99,12 @@ final class FileUse {
    *
    * @throws DatabaseUnusable if any process has it open
    */
-  static synchronized void requireUnused(Path file) {
-    requireOwnLog(file);
-    if (isServedHere(file) || persists(file, () -> isLocked(file, CONNECTED))) {
-      throw new DatabaseUnusable(file + " is in use by another process");
+  static void requireUnused(Path file) {
+    try (var held = LOCK.hold()) {
+      requireOwnLog(file);
+      if (isServedHere(file) || persists(file, () -> isLocked(file, CONNECTED))) {
+        throw new DatabaseUnusable(file + " is in use by another process");
+      }
     }
   }
 
@@ -121,16 +134,18 @@ final class FileUse {
     }
     try (var channel = FileChannel.open(file, READ, WRITE)) {
       return channel.tryLock(range.start, range.length, false) == null;
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException e) {
       return false;
     }
   }
 
   /** A backup's copy is not, until it is served. */
-  static synchronized boolean isInWalMode(Path file) throws IOException {
-    var format = ByteBuffer.allocate(1);
-    try (var channel = FileChannel.open(file)) {
-      return channel.read(format, FORMAT_AT) == 1 && format.get(0) == WAL_FORMAT;
+  static boolean isInWalMode(Path file) throws IOException {
+    try (var held = LOCK.hold()) {
+      var format = ByteBuffer.allocate(1);
+      try (var channel = FileChannel.open(file)) {
+        return channel.read(format, FORMAT_AT) == 1 && format.get(0) == WAL_FORMAT;
+      }
     }
   }
 
@@ -141,7 +156,7 @@ final class FileUse {
   private static Optional<Object> inode(Path file) {
     try {
       return Optional.ofNullable(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
-    } catch (IOException _) {
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

@@ -111,7 +111,7 @@ public final class FrozenFile implements FrozenDatabase {
     try {
       Identity.migrate(connection);
       var tx = new Statements(connection, Dialect.SQLITE);
-      var _ = Identity.find(tx).copied().keep(tx);
+      Identity.find(tx).copied().keep(tx);
     } finally {
       Connections.close(connection);
     }

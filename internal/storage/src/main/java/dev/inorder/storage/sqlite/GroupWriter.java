@@ -34,7 +34,7 @@ final class GroupWriter implements AutoCloseable {
   private static final Duration IDLE = Duration.ofMillis(200);
 
   private final BlockingQueue<PendingWrite<?>> queue = new ArrayBlockingQueue<>(LONGEST_QUEUE);
-  private final PendingWrite<Boolean> wakeUp = new PendingWrite<>(_ -> true);
+  private final PendingWrite<Boolean> wakeUp = new PendingWrite<>(ignored -> true);
   private final Connection connection;
   private final OpenFiles files;
   private final Checkpoints checkpoints;
@@ -227,7 +227,8 @@ final class GroupWriter implements AutoCloseable {
 
   private static boolean isBeyondRepair(Throwable cause) {
     return switch (cause) {
-      case Error _, DatabaseUnusable _ -> true;
+      case Error ignored -> true;
+      case DatabaseUnusable ignored -> true;
       case SqlFailure failure -> ResultCode.of(failure).isFailedSync();
       default -> false;
     };

@@ -19,7 +19,7 @@ final class PendingWrite<T> {
 
   /** Work that needs the writer's connection outside any transaction. */
   static <T> PendingWrite<T> betweenWrites(Supplier<T> work) {
-    var pending = new PendingWrite<T>(_ -> work.get());
+    var pending = new PendingWrite<T>(ignored -> work.get());
     pending.isBetweenWrites = true;
     return pending;
   }

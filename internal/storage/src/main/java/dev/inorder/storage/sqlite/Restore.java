@@ -168,7 +168,7 @@ public final class Restore {
     }
     Files.move(next, file, ATOMIC_MOVE);
     sync(file.toAbsolutePath().resolveSibling("."));
-    return new Restored(request.database, Optional.of(aside).filter(_ -> wasThere));
+    return new Restored(request.database, Optional.of(aside).filter(ignored -> wasThere));
   }
 
   /** Undoes {@link #replace}, however far that came. */

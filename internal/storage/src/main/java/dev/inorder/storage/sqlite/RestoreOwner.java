@@ -40,7 +40,7 @@ record RestoreOwner(FileOwner owner, boolean isCertain) {
     if (isCertain) {
       owner.own(file);
     } else {
-      var _ = owner.tryToOwn(file);
+      owner.tryToOwn(file);
     }
   }
 
@@ -56,12 +56,12 @@ record RestoreOwner(FileOwner owner, boolean isCertain) {
     var owner =
         recorded
             .filter(before -> !before.isRoot() && found.isRoot())
-            .filter(_ -> isEmpty || found.isGroupWritable())
+            .filter(ignored -> isEmpty || found.isGroupWritable())
             .orElseGet(found::ofNewFile);
     if (!Files.exists(folder)) {
       create(folder, owner);
     } else if (owner.user() != found.user() && !found.isGroupWritable()) {
-      var _ = owner.tryToOwn(folder);
+      owner.tryToOwn(folder);
     }
     return owner.user() != found.user() && found.isGroupWritable()
         ? new FileOwner(owner.user(), found.group(), found.ofNewFile().mode())
@@ -71,7 +71,7 @@ record RestoreOwner(FileOwner owner, boolean isCertain) {
   private static void create(Path folder, FileOwner owner) throws IOException {
     if (!Files.exists(folder)) {
       create(parent(folder), owner);
-      var _ = owner.tryToOwn(Files.createDirectories(folder));
+      owner.tryToOwn(Files.createDirectories(folder));
     }
   }
 

@@ -170,7 +170,7 @@ final class Scrubber implements AutoCloseable {
   private void checkpointBeside() {
     CompletableFuture<?> underWay = onWriter(checkpoints::beginBeside);
     // The writer deals with its failure.
-    underWay.handle((_, _) -> true).join();
+    underWay.handle((result, failure) -> true).join();
   }
 
   /** A failed sync stops the writer, since a later one may succeed without writing anything. */

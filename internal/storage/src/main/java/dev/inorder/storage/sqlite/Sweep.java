@@ -61,13 +61,13 @@ final class Sweep {
     if (cached == 0) {
       try {
         readLayout();
-      } catch (IOException _) {
+      } catch (IOException e) {
         // The file is changing. A step finds out whether anything is wrong with it.
       }
     }
     int upTo = Math.min(last, next + READ_AHEAD);
     file.seek((long) cached * pageSize);
-    var _ = file.read(new byte[(upTo - cached) * pageSize]);
+    file.read(new byte[(upTo - cached) * pageSize]);
     cached = upTo;
   }
 

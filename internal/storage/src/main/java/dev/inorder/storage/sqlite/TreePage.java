@@ -95,7 +95,7 @@ final class TreePage {
     long payload = type == TABLE_INTERIOR ? 0 : varint();
     require(payload >= 0, "a payload of negative length");
     if (type == TABLE_INTERIOR || type == TABLE_LEAF) {
-      var _ = varint();
+      varint();
     }
     int local = localPart(payload);
     int end = page.position() + local;

@@ -151,7 +151,7 @@ class FailoverTest {
   }
 
   private static Database open(String url) {
-    return PostgresDatabase.open(url, SCHEMA, InstantSource.system(), _ -> {});
+    return PostgresDatabase.open(url, SCHEMA, InstantSource.system(), ignored -> {});
   }
 
   private static int add(Database database) {

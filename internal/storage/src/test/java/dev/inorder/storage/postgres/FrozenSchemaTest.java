@@ -24,12 +24,13 @@ class FrozenSchemaTest {
   void fetchSizeFollowsTheLongestValue(int bytes, String fetched) {
     var place = PostgresServer.newPlace();
     var schema = new Schema(SERVICE, getClass(), List.of("001-note.sql"));
-    try (var database = PostgresDatabase.open(place, schema, InstantSource.system(), _ -> {})) {
+    try (var database =
+        PostgresDatabase.open(place, schema, InstantSource.system(), ignored -> {})) {
       database.write(
           tx -> tx.change("CREATE TABLE large AS SELECT repeat('x', " + bytes + ") AS body"));
     }
     try (var frozen = FrozenSchema.open(place, SERVICE, Map.of("large", "body", "absent", "body"));
-        var _ = frozen.rows(COUNT_FETCHED, row -> row.text(1));
+        var ignored = frozen.rows(COUNT_FETCHED, row -> row.text(1));
         var count = frozen.rows("SELECT current_setting('test.fetched')", row -> row.text(1))) {
       assertThat(count.present()).contains(fetched);
     }

@@ -36,7 +36,7 @@ final class MovingAddress implements AutoCloseable {
         Thread.startVirtualThread(() -> copy(client, server));
         Thread.startVirtualThread(() -> copy(server, client));
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The test has ended.
     }
   }
@@ -45,7 +45,7 @@ final class MovingAddress implements AutoCloseable {
     try (from;
         to) {
       from.getInputStream().transferTo(to.getOutputStream());
-    } catch (IOException _) {
+    } catch (IOException e) {
       // Either side has closed.
     }
   }

@@ -122,7 +122,7 @@ class PostgresDatabaseTest {
     var place = PostgresServer.newPlace();
     var starts =
         IntStream.range(0, 8)
-            .mapToObj(_ -> CompletableFuture.supplyAsync(() -> open(place, SECOND)))
+            .mapToObj(ignored -> CompletableFuture.supplyAsync(() -> open(place, SECOND)))
             .toList();
     var databases = starts.stream().map(CompletableFuture::join).toList();
     assertThat(databases.stream().map(Database::identity).distinct()).hasSize(1);
@@ -287,7 +287,7 @@ class PostgresDatabaseTest {
         var other = starting.join()) {
       assertThat(count(other)).isEqualTo(1);
       assertThat(events).containsOnlyOnce(new DatabaseEvent.Migrating(PostgresUrl.name(url), 1, 2));
-      assertThatThrownBy(() -> one.read(view -> view.find("SELECT pg_sleep(60)", _ -> true)))
+      assertThatThrownBy(() -> one.read(view -> view.find("SELECT pg_sleep(60)", ignored -> true)))
           .hasRootCauseInstanceOf(SocketTimeoutException.class);
     }
   }

@@ -151,7 +151,7 @@ class SetupTest {
   }
 
   private static PostgresDatabase open(String url) {
-    return PostgresDatabase.open(url, SCHEMA, InstantSource.system(), _ -> {});
+    return PostgresDatabase.open(url, SCHEMA, InstantSource.system(), ignored -> {});
   }
 
   private static String ask(Database database, String sql) {

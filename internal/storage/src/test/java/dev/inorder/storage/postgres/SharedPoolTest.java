@@ -68,7 +68,7 @@ class SharedPoolTest {
     var release = new CompletableFuture<Boolean>();
     var stuck =
         IntStream.range(0, 20)
-            .mapToObj(_ -> async(() -> hanging.read(_ -> release.join())))
+            .mapToObj(ignored -> async(() -> hanging.read(unused -> release.join())))
             .toList();
     try (var locker = DriverManager.getConnection(SERVER.url());
         var statement = locker.createStatement()) {
@@ -83,7 +83,7 @@ class SharedPoolTest {
       release.complete(true);
     }
     CompletableFuture.allOf(stuck.toArray(CompletableFuture[]::new))
-        .exceptionally(_ -> null)
+        .exceptionally(ignored -> null)
         .join();
     await().until(() -> hanging.fault().isEmpty());
   }
@@ -95,9 +95,9 @@ class SharedPoolTest {
 
     var reads =
         IntStream.range(0, SIZE - 2)
-            .mapToObj(_ ->
+            .mapToObj(ignored ->
                 async(() ->
-                    database.read(_ -> {
+                    database.read(unused -> {
                       allHoldOne.arriveAndAwaitAdvance();
                       return count(database);
                     })))
@@ -147,7 +147,7 @@ class SharedPoolTest {
   void restartRunsTheHookOfEverySchemaEvenIfIdle() {
     List<Database> hooked = new CopyOnWriteArrayList<>();
     var all = List.of(open("a"), open("b"), open("c"));
-    all.forEach(database -> database.onReconnect(_ -> hooked.add(database)));
+    all.forEach(database -> database.onReconnect(ignored -> hooked.add(database)));
 
     SERVER.crash();
     SERVER.start();
@@ -191,7 +191,7 @@ class SharedPoolTest {
   private Database open(String schema) {
     var url =
         "%1$s&ApplicationName=%2$s&currentSchema=%2$s_%3$s".formatted(SERVER.url(), name, schema);
-    var database = PostgresDatabase.open(url, pools, SCHEMA, InstantSource.system(), _ -> {});
+    var database = PostgresDatabase.open(url, pools, SCHEMA, InstantSource.system(), ignored -> {});
     opened.add(database);
     return database;
   }

@@ -1,5 +1,6 @@
 package dev.inorder.storage.postgres;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.PostgresServer;
@@ -57,7 +58,7 @@ class TlsSocketsTest {
     folder = temporary;
     var script = new ProcessBuilder("sh", "-ec", CERTIFICATES).directory(folder.toFile());
     var process = script.redirectErrorStream(true).start();
-    var output = process.inputReader().readAllAsString();
+    var output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
     server =
         PostgresServer.with(

@@ -177,7 +177,7 @@ class UpgradeLocksTest {
             schema,
             InstantSource.system(),
             event -> {
-              if (event instanceof DatabaseEvent.MigrationWarning(var _, var cause)) {
+              if (event instanceof DatabaseEvent.MigrationWarning(var name, var cause)) {
                 waits.add(cause);
               }
             })

@@ -23,8 +23,8 @@ class ArchivingTest {
     var clock = InstantSource.system();
     var schema = new Schema(77, ArchivingTest.class, List.of());
     var archive = new Archive("SELECT position, at FROM nothing", List.of(), List.of());
-    try (var database = SqliteDatabase.open(folder.resolve("a.db"), schema, clock, _ -> {});
-        var _ = new Archiving(database, archive, Duration.ofDays(1), clock, events::add)) {
+    try (var database = SqliteDatabase.open(folder.resolve("a.db"), schema, clock, ignored -> {});
+        var ignored = new Archiving(database, archive, Duration.ofDays(1), clock, events::add)) {
       assertThat(events.poll(20, TimeUnit.SECONDS))
           .isInstanceOf(DatabaseEvent.ArchivingFailed.class);
     }

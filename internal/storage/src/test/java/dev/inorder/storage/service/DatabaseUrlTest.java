@@ -212,6 +212,6 @@ class DatabaseUrlTest {
   private String read(String url, Map<String, String> variables) {
     var environment = new HashMap<>(variables);
     environment.put("HOME", home.toString());
-    return DatabaseUrl.toJdbc(new Setting("DB", url, _ -> {}), environment);
+    return DatabaseUrl.toJdbc(new Setting("DB", url, ignored -> {}), environment);
   }
 }

@@ -37,7 +37,7 @@ class CheckpointsTest {
 
   @Test
   void aLongLogBeginsAnewWhileWritesGoOnWithoutARest() throws SQLException {
-    try (var database = SqliteDatabase.open(file(), SCHEMA, InstantSource.system(), _ -> {});
+    try (var database = SqliteDatabase.open(file(), SCHEMA, InstantSource.system(), ignored -> {});
         var looking = DriverManager.getConnection("jdbc:sqlite:" + file())) {
       database.write(tx -> tx.change(WRITE_MUCH));
       assertThat(Connections.pagesOfLog(looking)).isGreaterThan(5_000);
@@ -94,7 +94,7 @@ class CheckpointsTest {
   }
 
   private Connection withLongLog() {
-    SqliteDatabase.open(file(), SCHEMA, InstantSource.system(), _ -> {}).close();
+    SqliteDatabase.open(file(), SCHEMA, InstantSource.system(), ignored -> {}).close();
     var writer = new Connections(file()).checkpointing();
     Connections.run(writer, WRITE_MUCH);
     return writer;
@@ -107,7 +107,7 @@ class CheckpointsTest {
             Proxy.newProxyInstance(
                 Connection.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                (_, method, _) -> {
+                (proxy, method, arguments) -> {
                   if (method.getName().equals("close")) {
                     return null;
                   }

@@ -87,7 +87,7 @@ class DatabaseTest {
       var gate = new CountDownLatch(1);
       try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
         var running = new CountDownLatch(1);
-        var _ =
+        var unused =
             callers.submit(() ->
                 database.write(tx -> {
                   running.countDown();
@@ -97,7 +97,7 @@ class DatabaseTest {
         var waiting = new CountDownLatch(50);
         for (int i = 0; i < 50; i++) {
           var name = "n" + i;
-          var _ =
+          var ignored =
               callers.submit(() -> {
                 waiting.countDown();
                 return insert(database, name, 1);
@@ -155,7 +155,7 @@ class DatabaseTest {
     try (var database = open(FIRST)) {
       assertThatThrownBy(() ->
               database.read(
-                  view -> view.list("INSERT INTO note VALUES ('a', 1) RETURNING 1", _ -> 1)))
+                  view -> view.list("INSERT INTO note VALUES ('a', 1) RETURNING 1", ignored -> 1)))
           .hasMessageContaining("storage failure during a read");
       assertThat(names(database)).isEmpty();
     }
@@ -163,7 +163,7 @@ class DatabaseTest {
 
   @Test
   void aSecondOpenerIsToldThatTheDatabaseIsInUse() {
-    try (var _ = open(FIRST)) {
+    try (var ignored = open(FIRST)) {
       assertThatThrownBy(() -> open(FIRST))
           .isInstanceOf(DatabaseUnusable.class)
           .hasMessageContaining("is in use by another process");
@@ -174,7 +174,7 @@ class DatabaseTest {
   void anotherNameOfTheSameFileIsTheSameDatabase() throws IOException {
     open(FIRST).close();
     var link = Files.createSymbolicLink(folder.resolve("link.db"), file());
-    try (var _ = open(FIRST)) {
+    try (var ignored = open(FIRST)) {
       assertThatThrownBy(() -> open(link))
           .isInstanceOf(DatabaseUnusable.class)
           .hasMessageContaining("is in use by another process");
@@ -296,7 +296,7 @@ class DatabaseTest {
   @Test
   void aWriteInsideAWriteIsRefused() {
     try (var database = open(FIRST)) {
-      assertThatThrownBy(() -> database.write(_ -> insert(database, "a", 1)))
+      assertThatThrownBy(() -> database.write(ignored -> insert(database, "a", 1)))
           .hasMessageContaining("nested writes are not supported");
     }
   }

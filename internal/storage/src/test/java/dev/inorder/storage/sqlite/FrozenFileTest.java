@@ -42,7 +42,7 @@ class FrozenFileTest {
     try (var server = new Server(file)) {
       assertThat(server.beginsLogAnew()).isTrue();
       try (var before = FrozenFile.open(file, 77);
-          var _ = before.later()) {
+          var ignored = before.later()) {
         assertThat(server.beginsLogAnew()).isFalse();
       }
       assertThat(server.beginsLogAnew()).isTrue();
@@ -52,7 +52,7 @@ class FrozenFileTest {
   @Test
   void whatWasDamagedSinceItWasOpenedIsNamed() throws IOException {
     var file = folder.resolve("large.db");
-    try (var database = SqliteDatabase.open(file, SCHEMA, InstantSource.system(), _ -> {})) {
+    try (var database = SqliteDatabase.open(file, SCHEMA, InstantSource.system(), ignored -> {})) {
       database.write(tx -> tx.change(FILL));
     }
     try (var frozen = FrozenFile.open(file, 77)) {
@@ -71,7 +71,7 @@ class FrozenFileTest {
   @Test
   void aQueryThatCannotBeAskedIsNoEmptyAnswer() {
     var file = folder.resolve("note.db");
-    SqliteDatabase.open(file, SCHEMA, InstantSource.system(), _ -> {}).close();
+    SqliteDatabase.open(file, SCHEMA, InstantSource.system(), ignored -> {}).close();
     try (var frozen = FrozenFile.open(file, 77)) {
       assertUnusable("no such table", () -> frozen.rows("SELECT 1 FROM other", row -> row.text(1)));
     }
@@ -80,7 +80,7 @@ class FrozenFileTest {
   @Test
   void whatCannotBeLookedThroughIsNotSound() {
     var file = folder.resolve("note.db");
-    SqliteDatabase.open(file, SCHEMA, InstantSource.system(), _ -> {}).close();
+    SqliteDatabase.open(file, SCHEMA, InstantSource.system(), ignored -> {}).close();
     var frozen = FrozenFile.open(file, 77);
     assertThat(frozen.soundness()).isEqualTo("ok");
     frozen.close();

@@ -140,7 +140,7 @@ class GroupWriterTest {
   void afterAnErrorOfTheMachineNothingIsWrittenAnyMore() {
     try (var database = open()) {
       Function<Transaction, String> failing =
-          _ -> {
+          ignored -> {
             throw new OutOfMemoryError("made up");
           };
       var answers = together(database, List.of(note("a"), failing));
@@ -246,7 +246,7 @@ class GroupWriterTest {
   private static void hold(Database database, CountDownLatch gate) {
     var held = new CountDownLatch(1);
     Function<Transaction, String> holding =
-        _ -> {
+        ignored -> {
           held.countDown();
           awaitOpen(gate);
           return "held";

@@ -25,7 +25,7 @@ final class RefusingDriver {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (_, method, arguments) -> call(real, method, arguments)));
+            (ignored, method, arguments) -> call(real, method, arguments)));
   }
 
   private Object call(Object real, Method method, Object[] arguments) throws Throwable {

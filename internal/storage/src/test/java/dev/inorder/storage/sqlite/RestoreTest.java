@@ -99,7 +99,7 @@ class RestoreTest {
   @Test
   void symbolicLinkStaysAndItsTargetIsRestored() throws IOException {
     var link = Files.createSymbolicLink(folder.resolve("link.db"), file.getFileName());
-    try (var _ = open(link)) {
+    try (var ignored = open(link)) {
       assertThatThrownBy(() -> Restore.one(copy, link, 77)).hasMessageContaining("is in use");
     }
     Restore.one(copy, link, 77);
@@ -125,7 +125,7 @@ class RestoreTest {
     List<ThrowingCallable> uses =
         List.of(
             () -> open(link), () -> FrozenFile.open(link, 77), () -> Restore.one(copy, link, 77));
-    try (var _ = open(file)) {
+    try (var ignored = open(file)) {
       uses.forEach(use -> assertThatThrownBy(use).hasMessageContaining("is in use"));
     }
     uses.forEach(use -> assertThatThrownBy(use).hasMessageContaining("one of 2 hard links"));
@@ -161,7 +161,7 @@ class RestoreTest {
     public static void main(String[] arguments) throws IOException, SQLException {
       try (var connection = DriverManager.getConnection("jdbc:sqlite:" + arguments[0])) {
         System.out.println(Connections.ask(connection, "SELECT count(*) FROM note"));
-        var _ = System.in.read();
+        System.in.read();
       }
     }
   }
@@ -200,7 +200,8 @@ class RestoreTest {
   void restoreAsRootGivesAnEmptyVolumeToTheService(int volumeUser, String name) throws IOException {
     var volume = Files.createDirectory(folder.resolve("volume"));
     new FileOwner(volumeUser, volumeUser, 0755).own(volume);
-    var recorded = Optional.of(new FileOwner(10001, 10001, 0600)).filter(_ -> volumeUser == 0);
+    var recorded =
+        Optional.of(new FileOwner(10001, 10001, 0600)).filter(ignored -> volumeUser == 0);
 
     Restore.all(List.of(new Restore.Request(copy, volume.resolve(name), 77, recorded)));
 
@@ -229,7 +230,7 @@ class RestoreTest {
   private Path snapshotWithLog() throws IOException {
     var snapshot = folder.resolve("snapshot.db");
     try (var database = open(file)) {
-      var _ = database.write(tx -> tx.change("INSERT INTO note (name, size) VALUES ('c', 1)"));
+      database.write(tx -> tx.change("INSERT INTO note (name, size) VALUES ('c', 1)"));
       Files.copy(file, snapshot);
       Files.copy(Path.of(file + "-wal"), Path.of(snapshot + "-wal"));
     }
@@ -264,12 +265,12 @@ class RestoreTest {
 
   private void insert(String name) {
     try (var database = open(file)) {
-      var _ = database.write(tx -> tx.change("INSERT INTO note (name, size) VALUES (?, 1)", name));
+      database.write(tx -> tx.change("INSERT INTO note (name, size) VALUES (?, 1)", name));
     }
   }
 
   private static Database open(Path file) {
-    return SqliteDatabase.open(file, SCHEMA, InstantSource.system(), _ -> {});
+    return SqliteDatabase.open(file, SCHEMA, InstantSource.system(), ignored -> {});
   }
 
   private static List<String> names(Path file) {

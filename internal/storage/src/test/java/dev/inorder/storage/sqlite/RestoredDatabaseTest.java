@@ -81,8 +81,8 @@ class RestoredDatabaseTest {
   @Test
   void aDatabaseOfBeforeIsTakenAsItIs() throws IOException {
     try (var database = SqliteDatabase.open(file, FIRST, InstantSource.system(), events::add)) {
-      var _ = database.write(tx -> tx.change("ALTER TABLE identity DROP COLUMN openings"));
-      var _ = database.write(tx -> tx.change("ALTER TABLE identity DROP COLUMN incarnation"));
+      database.write(tx -> tx.change("ALTER TABLE identity DROP COLUMN openings"));
+      database.write(tx -> tx.change("ALTER TABLE identity DROP COLUMN incarnation"));
     }
     Files.writeString(Path.of(file + ".lock"), first.identity() + "\n");
     assertThat(serve(SECOND)).isEqualTo(first);

@@ -272,7 +272,7 @@ class ScrubTest {
   }
 
   private SqliteDatabase open() {
-    return SqliteDatabase.open(file(), SCHEMA, InstantSource.system(), _ -> {});
+    return SqliteDatabase.open(file(), SCHEMA, InstantSource.system(), ignored -> {});
   }
 
   private Connection connect() throws SQLException {

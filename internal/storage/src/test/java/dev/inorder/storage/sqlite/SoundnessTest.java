@@ -68,6 +68,6 @@ class SoundnessTest {
   }
 
   private Database open() {
-    return SqliteDatabase.open(file, SCHEMA, InstantSource.system(), _ -> {});
+    return SqliteDatabase.open(file, SCHEMA, InstantSource.system(), ignored -> {});
   }
 }

@@ -51,6 +51,7 @@ class UnusableFilesTest {
   }
 
   private Database open() {
-    return SqliteDatabase.open(folder.resolve("note.db"), SCHEMA, InstantSource.system(), _ -> {});
+    return SqliteDatabase.open(
+        folder.resolve("note.db"), SCHEMA, InstantSource.system(), ignored -> {});
   }
 }

@@ -58,15 +58,16 @@ record Settlement(Schedule schedule, DispatchPolicy policy) {
       var retries = outcome.retries();
       switch (outcome) {
         // A flow without a turn has nothing else behind the cursor, so it needs none.
-        case DispatchPolicy.Unchanged _, DispatchPolicy.Accepted _
-            when !stored.containsKey(flow) -> {}
-        case DispatchPolicy.Unchanged _ ->
+        case DispatchPolicy.Unchanged ignored when !stored.containsKey(flow) -> {}
+        case DispatchPolicy.Accepted ignored when !stored.containsKey(flow) -> {}
+        case DispatchPolicy.Unchanged ignored ->
             next.add(new Turn(flow, turn.readyAt(), retries, turn.inFlight(), turn.sentThrough()));
-        case DispatchPolicy.Accepted _, DispatchPolicy.Ready _ ->
-            next.add(schedule.next(flow, retries));
-        case DispatchPolicy.InFlight(_, var until, _, long seq) ->
+        case DispatchPolicy.Accepted ignored -> next.add(schedule.next(flow, retries));
+        case DispatchPolicy.Ready ignored -> next.add(schedule.next(flow, retries));
+        case DispatchPolicy.InFlight(var ignored, var until, var events, long seq) ->
             next.add(new Turn(flow, until, retries, 0, seq));
-        case DispatchPolicy.BackingOff(_, var until) -> next.add(new Turn(flow, until, retries));
+        case DispatchPolicy.BackingOff(var ignored, var until) ->
+            next.add(new Turn(flow, until, retries));
       }
     }
     schedule.turns.settle(next, schedule.now);

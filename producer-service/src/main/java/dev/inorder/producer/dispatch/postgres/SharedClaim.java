@@ -218,7 +218,8 @@ final class SharedClaim extends Batch {
             HEADS,
             row ->
                 Map.entry(
-                    new FlowId(row.text(3)), row.optionalText(2).map(_ -> OutboxTable.entry(row))),
+                    new FlowId(row.text(3)),
+                    row.optionalText(2).map(ignored -> OutboxTable.entry(row))),
             TextArray.of(flows, FlowId::value),
             schedule.holdsTyped(),
             room,

@@ -62,11 +62,10 @@ public final class SharedDispatch implements Dispatch {
     this.database = database;
     this.clock = clock;
     this.lease = lease;
-    var _ =
-        change(schedule -> {
-          schedule.noteAsked();
-          return schedule.close();
-        });
+    change(schedule -> {
+      schedule.noteAsked();
+      return schedule.close();
+    });
   }
 
   private record Claimed(
@@ -124,11 +123,10 @@ public final class SharedDispatch implements Dispatch {
 
   @Override
   public void sendAgain(Set<FlowId> flows) {
-    var _ =
-        change(schedule -> {
-          settlement(schedule).recall(flows);
-          return schedule.close();
-        });
+    change(schedule -> {
+      settlement(schedule).recall(flows);
+      return schedule.close();
+    });
     happened.raise();
   }
 

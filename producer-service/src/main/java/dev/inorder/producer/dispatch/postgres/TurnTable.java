@@ -153,7 +153,7 @@ final class TurnTable {
   /** Ends the wait of up to a number of turns, and returns how many those were. */
   int makeReady(Instant now, int limit) {
     isChanged = true;
-    due.replaceAll((_, at) -> at.isAfter(now) ? now : at);
+    due.replaceAll((ignored, at) -> at.isAfter(now) ? now : at);
     return tx.change(MAKE_READY, now.toEpochMilli(), limit);
   }
 

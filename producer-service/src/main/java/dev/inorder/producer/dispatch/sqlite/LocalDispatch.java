@@ -2,6 +2,7 @@ package dev.inorder.producer.dispatch.sqlite;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.Elapsed;
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.kit.service.SteadyClock;
 import dev.inorder.producer.dispatch.Claim;
@@ -25,6 +26,7 @@ import java.util.random.RandomGenerator;
 /** The dispatch of an outbox that this process alone has. Whose turn it is it keeps in memory. */
 public final class LocalDispatch implements Dispatch {
   private final Outbox outbox;
+  private final Mutex lock = new Mutex();
   private final InstantSource clock;
 
   /** Leases and pauses end by it. */
@@ -62,9 +64,11 @@ public final class LocalDispatch implements Dispatch {
   }
 
   @Override
-  public synchronized void capabilityChanged() {
-    scan.recheckHold();
-    happened.raise();
+  public void capabilityChanged() {
+    try (var held = lock.hold()) {
+      scan.recheckHold();
+      happened.raise();
+    }
   }
 
   @Override
@@ -95,36 +99,44 @@ public final class LocalDispatch implements Dispatch {
   }
 
   @Override
-  public synchronized void sendAgain(Set<FlowId> flows) {
-    turns.quarantine(Set.copyOf(outbox.quarantinedFlows()));
-    var policy = policy();
-    flows.forEach(flow -> turns.recall(flow, policy));
-    happened.raise();
+  public void sendAgain(Set<FlowId> flows) {
+    try (var held = lock.hold()) {
+      turns.quarantine(Set.copyOf(outbox.quarantinedFlows()));
+      var policy = policy();
+      flows.forEach(flow -> turns.recall(flow, policy));
+      happened.raise();
+    }
   }
 
   @Override
   public Delivery delivery(FlowId flow) {
     boolean isHeld = outbox.holdsTypedEvents() && outbox.typedFlows(Set.of(flow)).contains(flow);
-    synchronized (this) {
+    try (var held = lock.hold()) {
       return new Delivery(
           turns.attempts(flow), turns.waits.hasInFlight(flow), silentSince(), failure, isHeld);
     }
   }
 
   @Override
-  public synchronized Optional<String> failure() {
-    return failure;
+  public Optional<String> failure() {
+    try (var held = lock.hold()) {
+      return failure;
+    }
   }
 
   @Override
-  public synchronized Optional<Instant> silentSince() {
-    boolean isSilent = asking == 0 && Elapsed.exceeds(SILENCE, lastAsked, clock.instant());
-    return isSilent ? Optional.of(lastAsked) : Optional.empty();
+  public Optional<Instant> silentSince() {
+    try (var held = lock.hold()) {
+      boolean isSilent = asking == 0 && Elapsed.exceeds(SILENCE, lastAsked, clock.instant());
+      return isSilent ? Optional.of(lastAsked) : Optional.empty();
+    }
   }
 
   @Override
-  public synchronized int quarantinedFlows() {
-    return turns.quarantinedFlows();
+  public int quarantinedFlows() {
+    try (var held = lock.hold()) {
+      return turns.quarantinedFlows();
+    }
   }
 
   @Override
@@ -137,46 +149,54 @@ public final class LocalDispatch implements Dispatch {
     return new DispatchPolicy(time.instant(), random);
   }
 
-  private synchronized void ask(int change) {
-    asking += change;
-    lastAsked = clock.instant();
-  }
-
-  private synchronized List<OutboxEntry> claimNow(String claim, int limit) {
-    var policy = policy();
-    lastAsked = clock.instant();
-    turns.passTo(policy);
-    if (turns.waits.eventsInFlight() >= IN_FLIGHT_LIMIT) {
-      return List.of();
-    }
-    try {
-      return scan.fill(claim, policy.now().plus(lease), limit);
-    } catch (RuntimeException e) {
-      // A report without receipts returns what was leased so far.
-      var nothing = new Outbox.Kept(List.of(), 0, List.of(), List.of(), List.of());
-      turns.report(new Report(Optional.of(claim), List.of(), Optional.empty()), nothing, policy);
-      throw e;
+  private void ask(int change) {
+    try (var held = lock.hold()) {
+      asking += change;
+      lastAsked = clock.instant();
     }
   }
 
-  private synchronized Reported settle(Report report, Outbox.Kept kept, DispatchPolicy policy) {
-    turns.passTo(policy);
-    // Where the lease holds, only a refusal changes which flows are kept back.
-    if (report.claim().filter(turns::holds).isEmpty()
-        || report.receipts().stream().anyMatch(Receipt.Quarantine.class::isInstance)) {
-      turns.quarantine(Set.copyOf(outbox.quarantinedFlows()));
+  private List<OutboxEntry> claimNow(String claim, int limit) {
+    try (var held = lock.hold()) {
+      var policy = policy();
+      lastAsked = clock.instant();
+      turns.passTo(policy);
+      if (turns.waits.eventsInFlight() >= IN_FLIGHT_LIMIT) {
+        return List.of();
+      }
+      try {
+        return scan.fill(claim, policy.now().plus(lease), limit);
+      } catch (RuntimeException e) {
+        // A report without receipts returns what was leased so far.
+        var nothing = new Outbox.Kept(List.of(), 0, List.of(), List.of(), List.of());
+        turns.report(new Report(Optional.of(claim), List.of(), Optional.empty()), nothing, policy);
+        throw e;
+      }
     }
-    turns.report(report, kept, policy);
-    failure = report.failureAfter(failure);
-    return new Reported(report.claim().filter(turns::isExpired).isPresent(), kept);
+  }
+
+  private Reported settle(Report report, Outbox.Kept kept, DispatchPolicy policy) {
+    try (var held = lock.hold()) {
+      turns.passTo(policy);
+      // Where the lease holds, only a refusal changes which flows are kept back.
+      if (report.claim().filter(turns::holds).isEmpty()
+          || report.receipts().stream().anyMatch(Receipt.Quarantine.class::isInstance)) {
+        turns.quarantine(Set.copyOf(outbox.quarantinedFlows()));
+      }
+      turns.report(report, kept, policy);
+      failure = report.failureAfter(failure);
+      return new Reported(report.claim().filter(turns::isExpired).isPresent(), kept);
+    }
   }
 
   /** The wait until a lease or a pause is over, if that is sooner. */
-  private synchronized Duration untilNext(Duration patience) {
-    return turns
-        .next()
-        .map(next -> Duration.between(time.instant(), next))
-        .filter(pause -> pause.compareTo(patience) < 0)
-        .orElse(patience);
+  private Duration untilNext(Duration patience) {
+    try (var held = lock.hold()) {
+      return turns
+          .next()
+          .map(next -> Duration.between(time.instant(), next))
+          .filter(pause -> pause.compareTo(patience) < 0)
+          .orElse(patience);
+    }
   }
 }

@@ -131,14 +131,15 @@ final class Turns {
 
   private void store(FlowId flow, Outcome outcome) {
     retries.compute(
-        flow, (_, _) -> outcome.retries().equals(Retries.NONE) ? null : outcome.retries());
+        flow, (id, before) -> outcome.retries().equals(Retries.NONE) ? null : outcome.retries());
     if (quarantined.contains(flow)) {
       return;
     }
     switch (outcome) {
-      case DispatchPolicy.Unchanged _, DispatchPolicy.Accepted _ -> finish(flow);
+      case DispatchPolicy.Unchanged ignored -> finish(flow);
+      case DispatchPolicy.Accepted ignored -> finish(flow);
       case DispatchPolicy.InFlight sent -> waits.begin(flow, sent.until(), sent.events());
-      case DispatchPolicy.Ready _ -> makeReady(flow);
+      case DispatchPolicy.Ready ignored -> makeReady(flow);
       case DispatchPolicy.BackingOff backoff -> waits.begin(flow, backoff.until(), Set.of());
     }
   }
@@ -200,6 +201,6 @@ final class Turns {
   }
 
   private SequencedSet<FlowId> flowsIn(Queue queue) {
-    return ready.computeIfAbsent(queue, _ -> new LinkedHashSet<>());
+    return ready.computeIfAbsent(queue, ignored -> new LinkedHashSet<>());
   }
 }

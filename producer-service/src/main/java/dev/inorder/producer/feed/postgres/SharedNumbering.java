@@ -119,7 +119,7 @@ public final class SharedNumbering implements Numbering {
 
   public SharedNumbering(Database database) {
     this.database = database;
-    database.onReconnect(_ -> searched = "");
+    database.onReconnect(ignored -> searched = "");
   }
 
   private record State(long head, OpenSpans open, Visibility seen, long lastPosition) {

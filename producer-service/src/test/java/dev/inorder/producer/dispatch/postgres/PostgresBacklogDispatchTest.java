@@ -56,7 +56,7 @@ class PostgresBacklogDispatchTest extends BacklogDispatchContract {
     super(
         counted(
             PostgresDatabase.open(
-                server.place(), ProducerSchema.POSTGRES, InstantSource.system(), _ -> {})));
+                server.place(), ProducerSchema.POSTGRES, InstantSource.system(), ignored -> {})));
   }
 
   /** Statistics are absent, from an outbox without a backlog, or current. */
@@ -135,7 +135,7 @@ class PostgresBacklogDispatchTest extends BacklogDispatchContract {
         Proxy.newProxyInstance(
             Database.class.getClassLoader(),
             new Class<?>[] {Database.class},
-            (_, method, arguments) ->
+            (ignored, method, arguments) ->
                 method.getName().equals("writeReadCommitted")
                     ? database.writeReadCommitted(
                         tx -> count(tx, (Function<Transaction, Object>) arguments[0]))

@@ -25,7 +25,7 @@ import java.util.function.Function;
 public final class PostgresDispatchFixture implements DispatchFixture {
   final String place = PostgresServer.newPlace();
   private final Database database =
-      PostgresDatabase.open(place, ProducerSchema.POSTGRES, InstantSource.system(), _ -> {});
+      PostgresDatabase.open(place, ProducerSchema.POSTGRES, InstantSource.system(), ignored -> {});
   private long writesUntilFailure = -1;
 
   @Override
@@ -40,7 +40,7 @@ public final class PostgresDispatchFixture implements DispatchFixture {
             Proxy.newProxyInstance(
                 Database.class.getClassLoader(),
                 new Class<?>[] {Database.class},
-                (_, method, arguments) -> invoke(method, arguments));
+                (ignored, method, arguments) -> invoke(method, arguments));
     return new SharedDispatch(failing, clock, lease);
   }
 
@@ -51,12 +51,11 @@ public final class PostgresDispatchFixture implements DispatchFixture {
 
   @Override
   public void commit(List<Event> events, InstantSource clock, Runnable beforeCommit) {
-    var _ =
-        database.write(tx -> {
-          OutboxTable.append(tx, events.stream().map(Samples::committed).toList(), clock.instant());
-          beforeCommit.run();
-          return events;
-        });
+    database.write(tx -> {
+      OutboxTable.append(tx, events.stream().map(Samples::committed).toList(), clock.instant());
+      beforeCommit.run();
+      return events;
+    });
   }
 
   @Override
@@ -79,7 +78,7 @@ public final class PostgresDispatchFixture implements DispatchFixture {
     if (method.getName().startsWith("write") && writesUntilFailure-- == 0) {
       var work = (Function<Transaction, Object>) arguments[0];
       arguments[0] =
-          work.andThen(_ -> {
+          work.andThen(ignored -> {
             throw new Rollback();
           });
     }

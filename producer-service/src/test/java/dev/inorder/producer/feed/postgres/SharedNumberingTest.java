@@ -31,7 +31,7 @@ class SharedNumberingTest {
 
   private final String url = PostgresServer.newPlace();
   private final Database database =
-      PostgresDatabase.open(url, ProducerSchema.POSTGRES, InstantSource.system(), _ -> {});
+      PostgresDatabase.open(url, ProducerSchema.POSTGRES, InstantSource.system(), ignored -> {});
   private final SharedNumbering numbering = new SharedNumbering(database);
   private final List<Connection> sessions = new ArrayList<>();
 
@@ -126,7 +126,7 @@ class SharedNumberingTest {
     }
     for (int step = 0; step < 400; step++) {
       var session = sessions.get(random.nextInt(sessions.size()));
-      var own = open.computeIfAbsent(session, _ -> new ArrayList<>());
+      var own = open.computeIfAbsent(session, ignored -> new ArrayList<>());
       int action = random.nextInt(10);
       if (action < 4) {
         append(session, "e" + step);

@@ -88,7 +88,7 @@ class TuningTest {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> database.fault().orElse("").contains("is unlogged"));
-      assertThatThrownBy(() -> database.write(_ -> true)).hasMessageContaining("SET LOGGED");
+      assertThatThrownBy(() -> database.write(ignored -> true)).hasMessageContaining("SET LOGGED");
 
       execute(remedy(database.fault().orElseThrow()));
       await().until(() -> database.fault().isEmpty());
@@ -114,7 +114,8 @@ class TuningTest {
   }
 
   private Database open() {
-    return PostgresDatabase.open(url, ProducerSchema.POSTGRES, InstantSource.system(), _ -> {});
+    return PostgresDatabase.open(
+        url, ProducerSchema.POSTGRES, InstantSource.system(), ignored -> {});
   }
 
   private void execute(String sql) throws SQLException {

@@ -105,7 +105,7 @@ public final class HttpPairing implements Fence, AutoCloseable {
   private void renew() {
     try {
       offer();
-    } catch (PeerFailed _) {
+    } catch (PeerFailed e) {
       // Claims, deliveries and probes meet the same outage, and report it.
     }
   }
@@ -133,7 +133,7 @@ public final class HttpPairing implements Fence, AutoCloseable {
             reply
                 .text("code")
                 .filter(TOKEN_CODES::contains)
-                .map(_ -> reply.failed("from the consumer").getMessage());
+                .map(ignored -> reply.failed("from the consumer").getMessage());
         id = text(reply, "consumer");
       } finally {
         // Also if the consumer is down: a relay that waits for it keeps others from its place.

@@ -56,7 +56,7 @@ final class BrokerFailure {
 
   /** The first cause says most: what wraps it says where. */
   private static String reason(Throwable e) {
-    var first = causes(e).reduce((_, cause) -> cause).orElse(e);
+    var first = causes(e).reduce((ignored, cause) -> cause).orElse(e);
     var remedy =
         first instanceof RecordTooLargeException
             ? " Check max.request.size and the topic's max.message.bytes."

@@ -1,5 +1,6 @@
 package dev.inorder.relay.transport.kafka;
 
+import dev.inorder.kit.service.Mutex;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -8,6 +9,7 @@ import org.apache.kafka.common.KafkaException;
 /** A client of Kafka that is opened when it is needed, and anew after it has failed. */
 final class Client<T> implements AutoCloseable {
   private final Supplier<T> open;
+  private final Mutex lock = new Mutex();
   private final Consumer<T> end;
   private Optional<T> current = Optional.empty();
   private boolean closed;
@@ -22,31 +24,39 @@ final class Client<T> implements AutoCloseable {
    *
    * @throws KafkaException if none can be opened, as after the end
    */
-  synchronized T get() {
-    if (closed) {
-      throw new KafkaException("closed");
+  T get() {
+    try (var held = lock.hold()) {
+      if (closed) {
+        throw new KafkaException("closed");
+      }
+      if (current.isEmpty()) {
+        current = Optional.of(open.get());
+      }
+      return current.get();
     }
-    if (current.isEmpty()) {
-      current = Optional.of(open.get());
-    }
-    return current.get();
   }
 
   /** Lets go of one that failed. */
-  synchronized void drop() {
-    var failed = current;
-    current = Optional.empty();
-    failed.ifPresent(end);
+  void drop() {
+    try (var held = lock.hold()) {
+      var failed = current;
+      current = Optional.empty();
+      failed.ifPresent(end);
+    }
   }
 
   /** Does something to the one that is open, if any. */
-  synchronized void ifOpen(Consumer<T> act) {
-    current.ifPresent(act);
+  void ifOpen(Consumer<T> act) {
+    try (var held = lock.hold()) {
+      current.ifPresent(act);
+    }
   }
 
   @Override
-  public synchronized void close() {
-    closed = true;
-    drop();
+  public void close() {
+    try (var held = lock.hold()) {
+      closed = true;
+      drop();
+    }
   }
 }

@@ -59,7 +59,7 @@ public record Topic(String servers, String name, Map<String, String> client) {
   public Optional<String> fault() {
     try {
       var writer = new ProducerConfig(toWrite());
-      var _ = new ConsumerConfig(toRead());
+      var unused = new ConsumerConfig(toRead());
       var codec = writer.getString(ProducerConfig.COMPRESSION_TYPE_CONFIG);
       return Set.of("none", "gzip").contains(codec)
           ? jaasFault(writer)

@@ -2,6 +2,7 @@ package dev.inorder.relay.transport.kafka;
 
 import dev.inorder.event.EventId;
 import dev.inorder.event.RelayWord;
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Inbox;
@@ -35,6 +36,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(40);
 
   private final Topic topic;
+  private final Mutex lock = new Mutex();
   private final Client<Admin> admin;
   private final Client<Producer<String, String>> client;
   private final Consumer<RelayEvent> events;
@@ -86,10 +88,10 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   public List<Receipt> deliver(List<ClaimedEvent> claimed, Duration longest) {
     long begin = System.nanoTime();
     var producer = reach();
-    var writes = claimed.stream().map(_ -> new CompletableFuture<RecordMetadata>()).toList();
+    var writes = claimed.stream().map(ignored -> new CompletableFuture<RecordMetadata>()).toList();
     try {
       for (int i = 0; i < claimed.size(); i++) {
-        var _ =
+        var unused =
             producer.send(EventRecord.of(claimed.get(i), topic.name()), completing(writes.get(i)));
       }
       await(writes, longest.minusNanos(System.nanoTime() - begin));
@@ -109,21 +111,26 @@ public final class TopicInbox implements Inbox, AutoCloseable {
     return receipts(claimed, writes);
   }
 
-  private synchronized void recordFailure(List<Receipt> receipts, PeerFailed failure) {
-    var failed = receipts.stream().filter(receipt -> receipt.result() != RelayWord.SENT).toList();
-    if (!failed.isEmpty()) {
-      unwritten =
-          Optional.of(new Unwritten(failed.getFirst().event().eventId(), System.nanoTime()));
-      events.accept(new RelayEvent.NotWritten(failed.size(), String.valueOf(failure.getMessage())));
+  private void recordFailure(List<Receipt> receipts, PeerFailed failure) {
+    try (var held = lock.hold()) {
+      var failed = receipts.stream().filter(receipt -> receipt.result() != RelayWord.SENT).toList();
+      if (!failed.isEmpty()) {
+        unwritten =
+            Optional.of(new Unwritten(failed.getFirst().event().eventId(), System.nanoTime()));
+        events.accept(
+            new RelayEvent.NotWritten(failed.size(), String.valueOf(failure.getMessage())));
+      }
     }
   }
 
-  private synchronized void clearFailure(List<ClaimedEvent> written) {
-    if (unwritten.orElse(null) instanceof Unwritten(var id, long since)
-        && (System.nanoTime() - since > FAILURE_LIFETIME.toNanos()
-            || written.stream().anyMatch(event -> event.eventId().equals(id)))) {
-      unwritten = Optional.empty();
-      events.accept(new RelayEvent.Answered(side()));
+  private void clearFailure(List<ClaimedEvent> written) {
+    try (var held = lock.hold()) {
+      if (unwritten.orElse(null) instanceof Unwritten(var id, long since)
+          && (System.nanoTime() - since > FAILURE_LIFETIME.toNanos()
+              || written.stream().anyMatch(event -> event.eventId().equals(id)))) {
+        unwritten = Optional.empty();
+        events.accept(new RelayEvent.Answered(side()));
+      }
     }
   }
 

@@ -80,25 +80,23 @@ public final class TopicTransport implements Transport, AutoCloseable {
 
   @Override
   public void hold() {
-    var _ =
-        ask(consumer -> {
-          consumer.pause(consumer.assignment());
-          var early = consumer.poll(Duration.ZERO);
-          // Of a partition that came to us just now: it has to come again.
-          early
-              .partitions()
-              .forEach(part -> consumer.seek(part, early.records(part).getFirst().offset()));
-          return early;
-        });
+    ask(consumer -> {
+      consumer.pause(consumer.assignment());
+      var early = consumer.poll(Duration.ZERO);
+      // Of a partition that came to us just now: it has to come again.
+      early
+          .partitions()
+          .forEach(part -> consumer.seek(part, early.records(part).getFirst().offset()));
+      return early;
+    });
   }
 
   @Override
   public void finish() {
-    var _ =
-        ask(consumer -> {
-          consumer.commitSync();
-          return consumer;
-        });
+    ask(consumer -> {
+      consumer.commitSync();
+      return consumer;
+    });
   }
 
   @Override

@@ -69,7 +69,7 @@ class FailingConsumerTest {
             relay.step();
             return Duration.ZERO;
           };
-      try (var _ = Loop.start("relay", withoutPauses, stumbled::add)) {
+      try (var ignored = Loop.start("relay", withoutPauses, stumbled::add)) {
         await().until(outbox.waiting::isEmpty);
       }
     }
@@ -80,7 +80,7 @@ class FailingConsumerTest {
   @ValueSource(ints = {302, 401, 404, 410})
   void aConsumerThatIsMisconfiguredIsNotHammeredAndNothingIsSetAside(int status) {
     try (var producer = new ScriptedServer(outbox);
-        var consumer = new ScriptedServer(_ -> Answer.problem(status, "{}"))) {
+        var consumer = new ScriptedServer(ignored -> Answer.problem(status, "{}"))) {
       var relay = relay(producer, consumer);
       var pause = Duration.ZERO;
       for (int step = 0; step < 12; step++) {
@@ -98,7 +98,7 @@ class FailingConsumerTest {
   void aConsumerThatSaysWhenToComeBackIsObeyed() {
     var busy = new Answer(503, "text/plain", Map.of("Retry-After", "7"), "");
     try (var producer = new ScriptedServer(outbox);
-        var consumer = new ScriptedServer(_ -> busy)) {
+        var consumer = new ScriptedServer(ignored -> busy)) {
       assertThat(relay(producer, consumer).step()).isEqualTo(Duration.ofSeconds(7));
     }
   }
@@ -111,7 +111,7 @@ class FailingConsumerTest {
             new Answer(status, "text/html", Map.of(), "<html>No</html>"),
             Answer.json(status, "{\"code\":\"id_conflict\"}"),
             Answer.problem(status, "{\"code\":\"invalid_request\"}"))) {
-      try (var consumer = new ScriptedServer(_ -> error)) {
+      try (var consumer = new ScriptedServer(ignored -> error)) {
         var delivery =
             new Deliverer(new HttpInbox(contact(consumer.url()), Optional::empty), () -> 0)
                 .deliver(List.of(A1), Duration.ofSeconds(8));
@@ -142,7 +142,7 @@ class FailingConsumerTest {
         new HttpOutbox(contact(producer.url()), Optional::empty),
         deliverer,
         new Random(1),
-        _ -> {});
+        ignored -> {});
   }
 
   private static Answer accept(Asked asked) {

@@ -53,7 +53,7 @@ class HttpInboxTest {
 
   @Test
   void aBatchGoesOutByteForByteInItsOrder() {
-    try (var server = new ScriptedServer(_ -> accepted(EVENTS))) {
+    try (var server = new ScriptedServer(ignored -> accepted(EVENTS))) {
       assertThat(results(deliver(server))).containsOnly(RelayWord.ACCEPTED).hasSize(3);
       var bodies = EVENTS.stream().map(ClaimedEvent::body).collect(Collectors.joining(","));
       assertThat(server.asked)
@@ -75,7 +75,7 @@ class HttpInboxTest {
             Optional.empty(),
             Optional.empty(),
             new Origin(Optional.of(source), Optional.of(mark)));
-    try (var server = new ScriptedServer(_ -> accepted(List.of(event)))) {
+    try (var server = new ScriptedServer(ignored -> accepted(List.of(event)))) {
       new HttpInbox(contact(server.url()), Optional::empty).deliver(List.of(event), LONGEST);
       assertThat(server.asked.getFirst().path())
           .isEqualTo("/inbox/batch?source=" + source + "&mark=1.7.A1");
@@ -85,7 +85,7 @@ class HttpInboxTest {
   /** One by one and together; without a secret there is no seal. */
   @Test
   void aDeliveryIsSealedOverItsVeryBytes() {
-    try (var server = new ScriptedServer(_ -> accepted(EVENTS))) {
+    try (var server = new ScriptedServer(ignored -> accepted(EVENTS))) {
       deliver(server);
       assertThat(server.seals).isEmpty();
 
@@ -106,7 +106,7 @@ class HttpInboxTest {
   @Test
   void tracesGoBesideTheEventsInTheirOrder() {
     var events = List.of(EVENTS.get(0), traced(EVENTS.get(1)));
-    try (var server = new ScriptedServer(_ -> accepted(events))) {
+    try (var server = new ScriptedServer(ignored -> accepted(events))) {
       new HttpInbox(contact(server.url()), Optional::empty).deliver(events, LONGEST);
       assertThat(server.asked.getFirst().body())
           .endsWith(events.get(1).body() + "],\"traceparents\":[null,\"" + TRACE + "\"]}");
@@ -116,7 +116,7 @@ class HttpInboxTest {
   @Test
   void theTraceOfAnEventByItselfIsAHeader() {
     var event = traced(EVENTS.getFirst());
-    try (var server = new ScriptedServer(_ -> Answer.json(202, element(event)))) {
+    try (var server = new ScriptedServer(ignored -> Answer.json(202, element(event)))) {
       new HttpInbox(contact(server.url()), Optional::empty).deliver(event, LONGEST);
       assertThat(server.asked).containsExactly(new Asked("/inbox", event.body()));
       assertThat(server.traceparents).containsExactly(TRACE.value());
@@ -126,7 +126,7 @@ class HttpInboxTest {
   @Test
   void commitTimesGoBesideTheEventsWhereTheSignatureCoversThem() {
     var events = List.of(EVENTS.get(0), EVENTS.get(1).committed(TIME));
-    try (var server = new ScriptedServer(_ -> accepted(events))) {
+    try (var server = new ScriptedServer(ignored -> accepted(events))) {
       var inbox = new HttpInbox(signed(server), Optional::empty);
       inbox.deliver(events, LONGEST);
       inbox.deliver(events.get(1), LONGEST);
@@ -171,7 +171,7 @@ class HttpInboxTest {
     var times = new HttpCommitTimes(now::get);
     var refusal = Answer.problem(400, "{\"code\":\"invalid_request\",\"detail\":\"committed_at\"}");
     List<Boolean> offered = new ArrayList<>();
-    try (var server = new ScriptedServer(_ -> refusal);
+    try (var server = new ScriptedServer(ignored -> refusal);
         var client = new ServiceClient(contact(server.url()))) {
       for (var later : List.of(Duration.ZERO, Duration.ofSeconds(1), HttpCommitTimes.OMITTED_FOR)) {
         now.updateAndGet(time -> time.plus(later));
@@ -195,7 +195,7 @@ class HttpInboxTest {
   @Test
   void whoseEventsAreNotTakenIsKnownByTheWord() {
     var answer = Answer.json(403, "{\"code\":\"unknown_source\"}");
-    try (var server = new ScriptedServer(_ -> answer)) {
+    try (var server = new ScriptedServer(ignored -> answer)) {
       assertThatThrownBy(() -> deliver(server))
           .isInstanceOfSatisfying(
               PeerFailed.class, e -> assertThat(e.kind()).isEqualTo(Kind.UNKNOWN_SOURCE));
@@ -213,7 +213,7 @@ class HttpInboxTest {
     var headers = Map.of("Location", "/inbox/elsewhere", "Retry-After", "0");
     for (var status : statuses.split(" ", -1)) {
       var answer = new Answer(Integer.parseInt(status), "application/json", headers, "{}");
-      try (var server = new ScriptedServer(_ -> answer)) {
+      try (var server = new ScriptedServer(ignored -> answer)) {
         assertThatThrownBy(() -> deliver(server))
             .hasMessageContaining("status " + status)
             .isInstanceOfSatisfying(PeerFailed.class, e -> assertThat(e.kind()).isEqualTo(kind));
@@ -225,7 +225,7 @@ class HttpInboxTest {
   @Test
   void aTimeThatTheConsumerNamesIsHandedOn() {
     var headers = Map.of("Retry-After", "7");
-    try (var server = new ScriptedServer(_ -> new Answer(503, "text/plain", headers, ""))) {
+    try (var server = new ScriptedServer(ignored -> new Answer(503, "text/plain", headers, ""))) {
       assertThatThrownBy(() -> deliver(server))
           .isInstanceOfSatisfying(
               PeerFailed.class, e -> assertThat(e.retryAfter()).contains(Duration.ofSeconds(7)));
@@ -235,21 +235,21 @@ class HttpInboxTest {
   @Test
   void aPageInPlaceOfAnAnswerIsNotBelieved() {
     var page = "<html>Welcome to the hotel's network</html>";
-    assertFails(_ -> new Answer(200, "text/html", Map.of(), page));
-    assertFails(_ -> Answer.json(200, page));
-    assertFails(_ -> new Answer(200, "text/html", Map.of(), accepted(EVENTS).body()));
+    assertFails(ignored -> new Answer(200, "text/html", Map.of(), page));
+    assertFails(ignored -> Answer.json(200, page));
+    assertFails(ignored -> new Answer(200, "text/html", Map.of(), accepted(EVENTS).body()));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"{}", "[]", "{\"results\":[]}", "{\"results\":{}}", "null"})
   void anAnswerToOtherEventsIsNotBelieved(String body) {
-    assertFails(_ -> Answer.json(200, body));
+    assertFails(ignored -> Answer.json(200, body));
   }
 
   @Test
   void aConsumerThatIsNotThereIsAFailedTry() throws IOException {
     int port;
-    try (var socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = socket.getLocalPort();
     }
     var inbox = new HttpInbox(contact(URI.create("http://127.0.0.1:" + port)), Optional::empty);
@@ -267,7 +267,7 @@ class HttpInboxTest {
         "nonsense\r\n\r\n"
       })
   void aConnectionThatIsCutIsAFailedTry(String beginning) throws Exception {
-    try (var socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var server =
           Thread.ofVirtual()
               .start(() -> {
@@ -303,7 +303,7 @@ class HttpInboxTest {
             Optional.empty(),
             Optional.empty(),
             Origin.UNKNOWN);
-    try (var socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var inbox =
           new HttpInbox(
               contact(URI.create("http://127.0.0.1:" + socket.getLocalPort())), Optional::empty);
@@ -350,7 +350,7 @@ class HttpInboxTest {
     var asked = new CountDownLatch(1);
     var answer = new CountDownLatch(1);
     try (var server =
-        new ScriptedServer(_ -> {
+        new ScriptedServer(ignored -> {
           asked.countDown();
           answer.await();
           return accepted(EVENTS);
@@ -373,7 +373,7 @@ class HttpInboxTest {
 
   private static RelayWord alone(Answer answer) {
     var event = EVENTS.getFirst();
-    try (var server = new ScriptedServer(_ -> answer)) {
+    try (var server = new ScriptedServer(ignored -> answer)) {
       var receipt = new HttpInbox(contact(server.url()), Optional::empty).deliver(event, LONGEST);
       assertThat(server.asked).containsExactly(new Asked("/inbox", event.body()));
       return receipt.result();

@@ -41,7 +41,7 @@ class HttpOutboxTest {
         "seq":1,"digest":"%s","body":"%s"}]}\
         """
             .formatted(event.digest(), body);
-    try (var server = new ScriptedServer(_ -> Answer.json(200, answer));
+    try (var server = new ScriptedServer(ignored -> Answer.json(200, answer));
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       assertThat(outbox.claim(7, PATIENCE))
           .isEqualTo(new Claim("c1", Duration.ofSeconds(10), List.of(event), true));
@@ -68,7 +68,7 @@ class HttpOutboxTest {
         "digest":"%s","body":"{}","traceparent":%s}]}\
         """
             .formatted(event.digest(), trace);
-    try (var server = new ScriptedServer(_ -> Answer.json(200, answer));
+    try (var server = new ScriptedServer(ignored -> Answer.json(200, answer));
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       assertThat(outbox.claim(7, PATIENCE).events().getFirst().trace().isPresent())
           .isEqualTo(isOne);
@@ -87,7 +87,7 @@ class HttpOutboxTest {
         "{\"claim\":\"c1\",\"lease_ms\":9,\"goes_on\":true,\"events\":[{\"event_id\":\"A1\"}]}"
       })
   void anAnswerThatIsNoClaimIsAFailedTry(String answer) {
-    try (var server = new ScriptedServer(_ -> Answer.json(200, answer));
+    try (var server = new ScriptedServer(ignored -> Answer.json(200, answer));
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       assertThatThrownBy(() -> outbox.claim(7, PATIENCE)).isInstanceOf(PeerFailed.class);
     }
@@ -100,7 +100,8 @@ class HttpOutboxTest {
         List.of(
             new Receipt(events.getFirst(), RelayWord.DUPLICATE),
             new Receipt(events.getLast(), RelayWord.ID_CONFLICT));
-    try (var server = new ScriptedServer(_ -> Answer.json(200, "{\"kept\":2,\"left_out\":[]}"));
+    try (var server =
+            new ScriptedServer(ignored -> Answer.json(200, "{\"kept\":2,\"left_out\":[]}"));
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       var report = new Report(Optional.of("c1"), receipts, Optional.empty());
       assertThat(outbox.report(report)).isEqualTo(ReportResult.KEPT);
@@ -122,7 +123,7 @@ class HttpOutboxTest {
     var event =
         Events.step("A", 1).from(new Origin(Optional.of(new SourceId(source)), Optional.empty()));
     var receipts = List.of(new Receipt(event, RelayWord.RETURNED));
-    try (var server = new ScriptedServer(_ -> Answer.json(200, "{\"kept\":1}"));
+    try (var server = new ScriptedServer(ignored -> Answer.json(200, "{\"kept\":1}"));
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       outbox.report(new Report(Optional.empty(), receipts, Optional.empty()));
       assertThat(server.asked.getFirst().body()).startsWith("{\"source\":\"" + source + "\",");
@@ -133,7 +134,7 @@ class HttpOutboxTest {
   void aReportSaysWhyTheConsumerFailedAsFarAsTheProducerTakesIt() {
     var receipts = List.of(new Receipt(Events.claimed(1).getFirst(), RelayWord.RETURNED));
     var report = new Report(Optional.empty(), receipts, Optional.of("x".repeat(501)));
-    try (var server = new ScriptedServer(_ -> Answer.json(200, "{\"kept\":1}"));
+    try (var server = new ScriptedServer(ignored -> Answer.json(200, "{\"kept\":1}"));
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       outbox.report(report);
       assertThat(server.asked.getFirst().body())
@@ -146,7 +147,7 @@ class HttpOutboxTest {
   void theProducerSaysWhetherTheLeaseWasOver(String word, ReportResult expected) {
     var receipts = List.of(new Receipt(Events.claimed(1).getFirst(), RelayWord.RETURNED));
     var answer = "{\"result\":\"%s\",\"kept\":1,\"left_out\":[]}".formatted(word);
-    try (var server = new ScriptedServer(_ -> Answer.json(200, answer));
+    try (var server = new ScriptedServer(ignored -> Answer.json(200, answer));
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       assertThat(outbox.report(new Report(Optional.of("c1"), receipts, Optional.empty())))
           .isEqualTo(expected);
@@ -170,7 +171,7 @@ class HttpOutboxTest {
     var asked = new CountDownLatch(1);
     var answer = new CountDownLatch(1);
     try (var server =
-        new ScriptedServer(_ -> {
+        new ScriptedServer(ignored -> {
           asked.countDown();
           answer.await();
           return Answer.json(200, "{}");
@@ -188,7 +189,7 @@ class HttpOutboxTest {
 
   private static void assertNotReported(Answer answer) {
     var events = Events.claimed(1);
-    try (var server = new ScriptedServer(_ -> answer);
+    try (var server = new ScriptedServer(ignored -> answer);
         var outbox = new HttpOutbox(contact(server.url()), Optional::empty)) {
       var receipts = List.of(new Receipt(events.getFirst(), RelayWord.ACCEPTED));
       assertThatThrownBy(

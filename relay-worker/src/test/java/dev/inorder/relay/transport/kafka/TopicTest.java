@@ -42,13 +42,14 @@ class TopicTest {
 
   private final List<RelayEvent> events = new ArrayList<>();
   private final MockConsumer<String, String> consumer = new MockConsumer<>("earliest");
-  private final TopicTransport transport = new TopicTransport(TOPIC, _ -> consumer, events::add);
+  private final TopicTransport transport =
+      new TopicTransport(TOPIC, ignored -> consumer, events::add);
 
   @Test
   void whatTheBrokerHasIsSentAndNotAccepted() {
     var producer = producer(true);
     var receipts =
-        new TopicInbox(TOPIC, _ -> producer, events::add)
+        new TopicInbox(TOPIC, ignored -> producer, events::add)
             .deliver(Events.claimed(2), Duration.ofSeconds(1));
     assertThat(receipts).extracting(Receipt::result).containsOnly(RelayWord.SENT);
     assertThat(producer.history()).extracting(ProducerRecord::key).containsExactly("A", "A");
@@ -60,7 +61,7 @@ class TopicTest {
     var inbox =
         new TopicInbox(
             TOPIC,
-            _ -> {
+            ignored -> {
               opened.add(producer(false));
               return opened.getLast();
             },
@@ -89,7 +90,7 @@ class TopicTest {
           }
         };
     var receipts =
-        new TopicInbox(TOPIC, _ -> producer, events::add)
+        new TopicInbox(TOPIC, ignored -> producer, events::add)
             .deliver(Events.ofFlows(3), Duration.ofMillis(1));
     assertThat(receipts)
         .extracting(Receipt::result)
@@ -151,7 +152,7 @@ class TopicTest {
     var leaving =
         new TopicTransport(
             TOPIC,
-            _ -> {
+            ignored -> {
               opened.add(new MockConsumer<>("earliest"));
               return opened.getLast();
             },

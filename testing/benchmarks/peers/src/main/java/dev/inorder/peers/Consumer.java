@@ -60,7 +60,7 @@ final class Consumer {
   }
 
   void handle(Step step) {
-    transaction.executeWithoutResult(_ -> {
+    transaction.executeWithoutResult(ignored -> {
       if (database.update(RECEIVE, step.eventId()) > 0) {
         apply(database, step);
       }
@@ -70,7 +70,7 @@ final class Consumer {
   /** Handles a batch in one transaction, and deduplicates it in one statement. */
   void handleAll(List<Step> steps) {
     Object ids = steps.stream().map(Step::eventId).toArray(String[]::new);
-    transaction.executeWithoutResult(_ -> {
+    transaction.executeWithoutResult(ignored -> {
       var fresh = new HashSet<>(database.queryForList(RECEIVE_ALL, String.class, ids));
       for (var step : steps) {
         if (fresh.remove(step.eventId())) {

@@ -57,7 +57,7 @@ final class Embedded {
 
     @Override
     public void advance(Step step) {
-      transaction.executeWithoutResult(_ -> {
+      transaction.executeWithoutResult(ignored -> {
         database.execute((Connection connection) -> producer.write(connection, step));
         outbox.append(step.flow(), "step." + step.kind(), step);
       });

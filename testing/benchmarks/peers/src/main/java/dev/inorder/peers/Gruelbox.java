@@ -48,7 +48,7 @@ final class Gruelbox implements Peer {
         TransactionOutbox.builder()
             .transactionManager(transactions)
             .persistor(Persistor.forDialect(Dialect.POSTGRESQL_9))
-            .instantiator(Instantiator.using(_ -> delivery))
+            .instantiator(Instantiator.using(ignored -> delivery))
             .submitter(Submitter.withExecutor(Executors.newFixedThreadPool(WORKERS)))
             .serializeMdc(false)
             .build();

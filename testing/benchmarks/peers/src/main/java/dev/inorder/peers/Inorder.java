@@ -67,7 +67,7 @@ final class Inorder implements Peer {
   static Peer withNotifications() {
     for (var url : Consumer.URLS) {
       var stock = pool(url);
-      var _ = Notifications.start(stock, List.of(startWorker(stock)));
+      var unused = Notifications.start(stock, List.of(startWorker(stock)));
     }
     var peer = new Inorder(new Outbox()::append);
     peer.afterCommit = Notifications.start(peer.connections, List.of())::committed;
@@ -89,7 +89,7 @@ final class Inorder implements Peer {
 
   @Override
   public void advance(Step step) {
-    transaction.executeWithoutResult(_ ->
+    transaction.executeWithoutResult(ignored ->
         database.execute((Connection connection) -> {
           int written = producer.write(connection, step);
           append.run(connection, step.flow(), "step." + step.kind(), step.json());

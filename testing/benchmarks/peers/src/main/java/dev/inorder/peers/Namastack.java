@@ -43,7 +43,7 @@ class Namastack implements Peer {
 
   @Override
   public void advance(Step step) {
-    transaction.executeWithoutResult(_ -> {
+    transaction.executeWithoutResult(ignored -> {
       database.execute((Connection connection) -> producer.write(connection, step));
       outbox.schedule(step, step.flow());
     });

@@ -41,7 +41,7 @@ public final class Stand implements AutoCloseable {
 
   private Stand(TempFolder folder, Surroundings surroundings) {
     this.folder = folder;
-    this.stack = new Stack(surroundings, (_, line) -> keep(line));
+    this.stack = new Stack(surroundings, (ignored, line) -> keep(line));
     this.databases = service -> stack.database(service).toString();
   }
 

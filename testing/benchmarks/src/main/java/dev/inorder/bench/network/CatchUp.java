@@ -39,7 +39,7 @@ final class CatchUp {
   private List<Target> compare() {
     int batches = network.scaled(SMALL / BATCH, 2);
     reader.awaitApplied(producer);
-    var _ = catchUp("warm-up", 2 * batches);
+    catchUp("warm-up", 2 * batches);
     var small = catchUp("small", batches);
     var large = catchUp("large", 10 * batches);
     reader.verify(producer);

@@ -105,7 +105,7 @@ final class Saga {
     try (var threads = Executors.newCachedThreadPool()) {
       List<Future<?>> parts = new ArrayList<>();
       steps.forEach(step -> parts.add(threads.submit(() -> handle(step))));
-      IntStream.range(0, CALLERS).forEach(_ -> parts.add(threads.submit(() -> place(left))));
+      IntStream.range(0, CALLERS).forEach(ignored -> parts.add(threads.submit(() -> place(left))));
       parts.add(threads.submit(this::sampleConnections));
       try {
         orders.await("SELECT count(*) FROM outbox.outbox", 2L * count);

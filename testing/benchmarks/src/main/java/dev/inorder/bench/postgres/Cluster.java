@@ -96,7 +96,7 @@ public final class Cluster implements AutoCloseable {
   private static double cpuSeconds(ProcessHandle process) {
     try {
       return Usage.of(process.pid()).cpuSeconds();
-    } catch (UncheckedIOException _) {
+    } catch (UncheckedIOException e) {
       return 0; // It has just exited, so the postmaster accounts for it.
     }
   }

@@ -56,7 +56,7 @@ final class EventCosts {
       totals
           .put("commits", totals.get("commits") - events - batches)
           .put("handler_commits", (double) batches);
-      totals.values().replaceAll((_, total) -> total / events);
+      totals.values().replaceAll((ignored, total) -> total / events);
       return totals;
     }
   }

@@ -178,7 +178,7 @@ public final class PeerComparison {
               p99.add(nanos.getValueAtPercentile(99) / 1e3);
               return nanos.getValueAtPercentile(50) / 1e3;
             });
-    var _ = latencies("p99" + condition, all, count, _ -> p99.remove());
+    latencies("p99" + condition, all, count, ignored -> p99.remove());
     return p50;
   }
 
@@ -219,7 +219,7 @@ public final class PeerComparison {
   private void slowFlush(List<Entrant> all) {
     all.forEach(each -> each.cluster().delayFlushes(Duration.ofMillis(1)));
     throughput("throughput, 64 callers" + SLOW_FLUSH, all, 64, FEW_ROUNDS);
-    var _ = latency(SLOW_FLUSH, all, FEW_ROUNDS);
+    latency(SLOW_FLUSH, all, FEW_ROUNDS);
     all.forEach(each -> each.cluster().delayFlushes(Duration.ZERO));
   }
 
@@ -244,7 +244,7 @@ public final class PeerComparison {
   private void backlog(List<Entrant> all) {
     summary.begin("backlog");
     Queue<Double> rates = new ArrayDeque<>(all.stream().map(this::drain).toList());
-    compare(all, new Rounds<>(all, 1, _ -> rates.remove(), out), Comparator.naturalOrder());
+    compare(all, new Rounds<>(all, 1, ignored -> rates.remove(), out), Comparator.naturalOrder());
   }
 
   /**

@@ -44,8 +44,8 @@ public record PostgresCosts(Path checkout, double scale, PrintStream out) {
         var driver = new Driver(inorder)) {
       long end = System.nanoTime() + (long) (Turns.WARM_UP_SECONDS * scale * 1e9);
       while (System.nanoTime() < end) {
-        var _ = driver.throughput(CALLERS, Clients.flows(9_000 * scale));
-        var _ = driver.throughput(4, Clients.flows(1_500 * scale));
+        driver.throughput(CALLERS, Clients.flows(9_000 * scale));
+        driver.throughput(4, Clients.flows(1_500 * scale));
       }
       for (int callers : List.of(4, CALLERS)) {
         out.printf(" %d callers%n", callers);

@@ -46,14 +46,13 @@ public final class Turns implements AutoCloseable {
   }
 
   void warmUp(List<Integer> callerCounts, double seconds) {
-    var _ =
-        turn(() -> {
-          long end = System.nanoTime() + (long) (seconds * 1e9);
-          do {
-            callerCounts.forEach(this::load);
-          } while (System.nanoTime() < end);
-          return rates;
-        });
+    turn(() -> {
+      long end = System.nanoTime() + (long) (seconds * 1e9);
+      do {
+        callerCounts.forEach(this::load);
+      } while (System.nanoTime() < end);
+      return rates;
+    });
   }
 
   double throughput(int callers) {
@@ -103,7 +102,7 @@ public final class Turns implements AutoCloseable {
    */
   void begin() {
     Signals.resume(contender.pids());
-    var _ = driver.throughput(16, MIN_FLOWS);
+    driver.throughput(16, MIN_FLOWS);
     for (int seconds = 1; seconds <= SETTLING_LIMIT; seconds++) {
       if (driver.throughput(16, MIN_FLOWS / 4) * seconds
           > MIN_FLOWS / 4.0 * Clients.STEPS_OF_A_FLOW) {

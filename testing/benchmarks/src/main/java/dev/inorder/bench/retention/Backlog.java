@@ -66,7 +66,7 @@ final class Backlog {
     deleting.pipe.resume();
     long leftAtKill = kill();
     drain();
-    var _ = deleting.pipe.stand.finish();
+    deleting.pipe.stand.finish();
     setup.print("check passes");
     var name = "backlog on %s: ".formatted(setup.engineName());
     return List.of(
@@ -85,7 +85,7 @@ final class Backlog {
         "seeded %,d events in %.0f s; retention %s", events, secondsSince(begin), retention);
     contender.pipe.start(retention);
     for (int i = 0; i < setup.scaled(WARM_UP_TURNS, 1); i++) {
-      var _ = load(contender);
+      load(contender);
     }
     contender.pipe.suspend();
   }
@@ -123,7 +123,7 @@ final class Backlog {
 
   private Turn load(Contender contender) {
     // Not measured: timeouts that expired during the suspension cause reconnects and backoff.
-    var _ = saturate(contender, 0.2);
+    saturate(contender, 0.2);
     var nanos = new Histogram(3);
     try (var load = new FixedRate(contender.pipe.stand.url(Service.PRODUCER), contender.ids)) {
       // The first second lets batch sizes adapt.

@@ -52,18 +52,18 @@ final class Sink implements AutoCloseable {
         var socket = server.accept();
         Thread.startVirtualThread(() -> serve(socket));
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The server was closed.
     }
   }
 
   private void serve(Socket socket) {
     try (var connection = new Connection(socket)) {
-      connection.serve(_ -> {
+      connection.serve(ignored -> {
         received.incrementAndGet();
         return 200;
       });
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The consumer has closed the connection.
     }
   }

@@ -72,11 +72,11 @@ final class Soak {
         }
       }
       for (var caller : callers) {
-        var _ = Clients.result(caller);
+        Clients.result(caller);
       }
       sink.await(events.get());
     }
-    var _ = pipe.stand.finish();
+    pipe.stand.finish();
     var name = "soak on %s: ".formatted(setup.engineName());
     var steady =
         Target.atLeast(name + "periods that ended on schedule", (double) onTime, PERIODS - 1);

@@ -117,7 +117,7 @@ public final class SubscriptionCosts {
         case BACKLOG -> backlog(subscribed);
       }
     }
-    var _ = stand.finish();
+    stand.finish();
   }
 
   private double eventsPerSecond(Mode mode) {

@@ -35,7 +35,7 @@ final class TakeSubscriber extends Subscriber {
     isClosed = true;
     try {
       worker.join();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     session.execute("DROP TABLE public.handled");

@@ -77,7 +77,7 @@ final class WebhookSubscriber extends Subscriber {
         var socket = server.accept();
         Thread.startVirtualThread(() -> serve(socket));
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The server was closed.
     }
   }
@@ -85,7 +85,7 @@ final class WebhookSubscriber extends Subscriber {
   private void serve(Socket socket) {
     try (var connection = new Connection(socket)) {
       connection.serve(this::status);
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The consumer has closed the connection.
     }
   }

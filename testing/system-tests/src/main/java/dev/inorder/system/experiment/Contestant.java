@@ -16,13 +16,13 @@ public record Contestant(Process process) implements AutoCloseable {
   public record Request(URI url, String path, String body) {}
 
   /** The process itself: URL, path and body are its arguments. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     var client = new Client(URI.create(arguments[0]));
     client.get("/health/live");
-    IO.println(READY);
-    IO.readln();
+    System.out.println(READY);
+    System.in.read();
     var reply = client.post(arguments[1], arguments[2]);
-    IO.println(answer(reply));
+    System.out.println(answer(reply));
   }
 
   /** Starts one; it may not be connected yet. */

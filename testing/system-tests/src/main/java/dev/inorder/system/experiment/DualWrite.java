@@ -22,7 +22,7 @@ public record DualWrite(int code, int claimed, Disk disk) implements Finding {
   public static void main(String[] arguments) {
     var database =
         SqliteDatabase.open(
-            Path.of(arguments[0]), ProducerSchema.SQLITE, InstantSource.system(), _ -> {});
+            Path.of(arguments[0]), ProducerSchema.SQLITE, InstantSource.system(), ignored -> {});
     database.write(tx ->
         tx.change("INSERT INTO flow (flow_id, seq, state, amount) VALUES ('A', 1, 'reserved', 3)"));
     Runtime.getRuntime().halt(CODE);

@@ -42,7 +42,7 @@ public final class ExperimentCommand implements Callable<Integer> {
   /** The system property {@code inorder.home} names the folder of the build. */
   public static void main(String[] arguments) {
     var command = new CommandLine(new ExperimentCommand());
-    command.setExecutionExceptionHandler((failure, _, _) -> {
+    command.setExecutionExceptionHandler((failure, line, parsed) -> {
       command.getErr().println("inorder: " + failure.getMessage());
       return FAILED;
     });

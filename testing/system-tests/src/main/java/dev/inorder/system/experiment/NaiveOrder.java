@@ -22,7 +22,7 @@ public record NaiveOrder(List<String> answers, List<String> projection) implemen
     var file = trial.folder().resolve("naive.db");
     var steps = Step.of("A", Trial.AMOUNT);
     var arriving = List.of(steps.get(2), steps.get(0), steps.get(1), steps.get(2));
-    try (var database = SqliteDatabase.open(file, SCHEMA, InstantSource.system(), _ -> {})) {
+    try (var database = SqliteDatabase.open(file, SCHEMA, InstantSource.system(), ignored -> {})) {
       var answers = arriving.stream().map(step -> database.write(tx -> receive(tx, step))).toList();
       return new NaiveOrder(
           answers, new Tables(file).rows("SELECT flow_id, last_seq, state, held FROM projection"));

@@ -62,7 +62,9 @@ public record Race(List<String> answers, Disk disk) implements Finding {
     trial.startServices();
     trial.restartApplying();
     var relays =
-        IntStream.range(0, CONTESTANTS).mapToObj(_ -> trial.stack().startAnotherRelay()).toList();
+        IntStream.range(0, CONTESTANTS)
+            .mapToObj(ignored -> trial.stack().startAnotherRelay())
+            .toList();
     relays.forEach(RunningService::url);
     IntStream.range(0, FLOWS)
         .parallel()

@@ -31,7 +31,7 @@ public interface Services {
   default Tables tables(Service service) {
     return switch (storage(service)) {
       case LocalFile(var file) -> new Tables(file);
-      case Storage.Server(var url, _) -> new Tables(url);
+      case Storage.Server(var url, var pools) -> new Tables(url);
     };
   }
 

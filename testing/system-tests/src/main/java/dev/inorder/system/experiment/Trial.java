@@ -136,7 +136,7 @@ public final class Trial implements Services, AutoCloseable {
     return Awaitility.await()
         .atMost(LONGEST_WAIT)
         .pollDelay(Duration.ofMillis(10))
-        .pollInterval((polls, _) -> Duration.ofMillis(Math.min(10 + 2 * polls, 100)))
+        .pollInterval((polls, previous) -> Duration.ofMillis(Math.min(10 + 2 * polls, 100)))
         .ignoreExceptionsInstanceOf(Exception.class);
   }
 
@@ -144,7 +144,7 @@ public final class Trial implements Services, AutoCloseable {
   static void withoutAnswer(Runnable request) {
     try {
       request.run();
-    } catch (UncheckedIOException _) {
+    } catch (UncheckedIOException e) {
       // What became of it is what the databases say.
     }
   }

@@ -60,12 +60,12 @@ class ForwardProxyTest {
       var url = URI.create(URL);
       var command =
           new Client(
-              url, Proxies.select(new Settings(variables), url), new ObjectMapper(), _ -> {});
+              url, Proxies.select(new Settings(variables), url), new ObjectMapper(), ignored -> {});
       var advance =
           "{\"event_id\":\"A1\",\"expected_seq\":0,\"kind\":\"reserved\",\"schema\":1,\"payload\":{\"amount\":3}}";
       assertThat(command.post("/flows/A/advance", advance).status()).isEqualTo(201);
 
-      try (var _ = Served.relay(producer.port(), consumer.port(), variables)) {
+      try (var ignored = Served.relay(producer.port(), consumer.port(), variables)) {
         var inbox = new Client(URI.create("http://127.0.0.1:" + consumer.port()));
         await().until(() -> inbox.get("/inbox/A1").status() == 200);
       }

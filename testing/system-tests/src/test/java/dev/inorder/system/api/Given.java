@@ -24,7 +24,7 @@ record Given(int status, String type, String text) {
           type.equals("text/event-stream")
               ? String.join("\n", reader.lines().takeWhile(line -> !line.isEmpty()).toList())
                   + "\n\n"
-              : reader.readAllAsString();
+              : new String(body.readAllBytes(), StandardCharsets.UTF_8);
       return new Given(response.statusCode(), type, text);
     }
   }

@@ -187,8 +187,8 @@ class RecoveryAfterDeletionTest extends CommandStack {
     var clock = InstantSource.system();
     try (var database =
         engine == Engine.SQLITE
-            ? SqliteDatabase.open(Path.of(place), ConsumerSchema.SQLITE, clock, _ -> {})
-            : PostgresDatabase.open(place, ConsumerSchema.POSTGRES, clock, _ -> {})) {
+            ? SqliteDatabase.open(Path.of(place), ConsumerSchema.SQLITE, clock, ignored -> {})
+            : PostgresDatabase.open(place, ConsumerSchema.POSTGRES, clock, ignored -> {})) {
       int moved =
           database.write(tx -> SqlInboxArchive.ARCHIVE.rules().getFirst().move(tx, List.of(flow)));
       assertThat(moved).isPositive();

@@ -50,7 +50,7 @@ class RelayAndReadersTest {
                 producer)) {
       send(producer, "PUT", "/flow-types/order", "{'type':'order'}");
       try (var consumer = start(pushed);
-          var _ = Served.relay(producer.port(), consumer.port())) {
+          var relay = Served.relay(producer.port(), consumer.port())) {
         send(consumer, "PUT", "/flow-types/order", "{'type':'order'}");
         assertThat(advance(producer, "A1", "")).isEqualTo("applied");
         send(

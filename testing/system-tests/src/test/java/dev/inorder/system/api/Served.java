@@ -34,7 +34,7 @@ public record Served(int port, List<Route> routes, Runnable stop) implements Aut
           .collect(
               toMap(
                   identity(),
-                  _ ->
+                  ignored ->
                       "write:%1$s,relay:%1$s,operate:%1$s,feed:payments:%1$s,read:%2$s"
                           .formatted(TOKEN, READER)));
 

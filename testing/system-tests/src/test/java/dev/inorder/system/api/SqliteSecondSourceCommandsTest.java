@@ -72,7 +72,7 @@ class SqliteSecondSourceCommandsTest extends SecondSourceCommandsContract {
     var place = PostgresServer.newPlace();
     var from = new Storage.LocalFile(backup.resolve("consumer.db"));
     new Migration(ConsumerSchema.SQLITE, ConsumerSchema.POSTGRES)
-        .run(from, new Storage.Server(place), _ -> {});
+        .run(from, new Storage.Server(place), ignored -> {});
 
     settings.put("CONSUMER_DB", place);
     var migrated = keep(Served.consumer(folder, 1000, settings));

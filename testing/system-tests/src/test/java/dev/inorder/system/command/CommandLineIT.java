@@ -136,7 +136,8 @@ class CommandLineIT {
 
   @Test
   void oneRoundOfTheRelayIsOneWordAndItsExitCode() throws Exception {
-    try (var stack = new Stack(Surroundings.closed(StackTest.HOME, folder), (_, _) -> {})) {
+    try (var stack =
+        new Stack(Surroundings.closed(StackTest.HOME, folder), (service, line) -> {})) {
       stack.start(Service.PRODUCER);
       stack.start(Service.CONSUMER);
       var producer = stack.client(Service.PRODUCER);
@@ -190,7 +191,8 @@ class CommandLineIT {
 
   @Test
   void tailPrintsWhatHappensToAFlowAsItHappens() throws Exception {
-    try (var stack = new Stack(Surroundings.closed(StackTest.HOME, folder), (_, _) -> {})) {
+    try (var stack =
+        new Stack(Surroundings.closed(StackTest.HOME, folder), (service, line) -> {})) {
       stack.start(Service.PRODUCER);
       var producer = stack.client(Service.PRODUCER);
       var steps = Step.of("A", 3);
@@ -210,7 +212,8 @@ class CommandLineIT {
 
   @Test
   void tailEndsWhenNobodyReadsItAnyMore() throws Exception {
-    try (var stack = new Stack(Surroundings.closed(StackTest.HOME, folder), (_, _) -> {})) {
+    try (var stack =
+        new Stack(Surroundings.closed(StackTest.HOME, folder), (service, line) -> {})) {
       stack.start(Service.PRODUCER);
       var producer = stack.client(Service.PRODUCER);
       var read = List.of("bash", "-c", "'%s' tail | head -n 1".formatted(COMMAND));
@@ -288,7 +291,7 @@ class CommandLineIT {
             folder.resolve("data/producer.db"),
             ProducerSchema.SQLITE,
             InstantSource.system(),
-            _ -> {})
+            ignored -> {})
         .close();
   }
 
@@ -297,7 +300,8 @@ class CommandLineIT {
     var producer = folder.resolve("p.db");
     var consumer = folder.resolve("c.db");
     try (var database =
-        SqliteDatabase.open(producer, ProducerSchema.SQLITE, InstantSource.system(), _ -> {})) {
+        SqliteDatabase.open(
+            producer, ProducerSchema.SQLITE, InstantSource.system(), ignored -> {})) {
       database.write(tx ->
           tx.change(
               "INSERT INTO flow (flow_id, seq, state, amount) VALUES ('A', 1, 'reserved', 3)"));
@@ -308,7 +312,8 @@ class CommandLineIT {
     assertThat(missing.exitCode()).isEqualTo(2);
     assertThat(run("check", "--producer-db", ".").output()).contains(". is not a file");
 
-    SqliteDatabase.open(consumer, ConsumerSchema.SQLITE, InstantSource.system(), _ -> {}).close();
+    SqliteDatabase.open(consumer, ConsumerSchema.SQLITE, InstantSource.system(), ignored -> {})
+        .close();
     var wrong = run("check", "--producer-db", "p.db", "--consumer-db", "c.db");
     assertThat(wrong.output())
         .contains("flow does not match outbox: A: the row has seq 1, reserved, amount 3")

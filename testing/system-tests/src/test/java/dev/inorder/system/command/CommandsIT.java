@@ -35,7 +35,7 @@ class CommandsIT {
   @BeforeAll
   static void start(@TempDir Path folder) {
     var surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
-    stack = new Stack(surroundings, (_, _) -> {}).startAll();
+    stack = new Stack(surroundings, (service, line) -> {}).startAll();
   }
 
   @Test

@@ -108,7 +108,7 @@ class NodeCommandsIT {
     sql(owner, script);
     sql(owner, script);
 
-    try (var _ = start(as("service", owner))) {
+    try (var ignored = start(as("service", owner))) {
       sql(as("app", owner), "SELECT outbox.append('A', 'order.placed', '{}')");
 
       await()
@@ -173,7 +173,7 @@ class NodeCommandsIT {
 
     assertThatThrownBy(() -> sql(owner, run("schema").ok()))
         .hasMessageContaining("belongs to the role app");
-    try (var _ = start(owner)) {
+    try (var ignored = start(owner)) {
       assertThat(
               sql(owner, "SELECT tablename FROM pg_tables WHERE schemaname = 'inbox_order_desk'"))
           .isEmpty();

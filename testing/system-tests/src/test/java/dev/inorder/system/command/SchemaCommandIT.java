@@ -320,7 +320,7 @@ class SchemaCommandIT extends StackTest {
 
   private static PostgresDatabase open(String url, String schema, String service) {
     return PostgresDatabase.open(
-        in(url, schema), schemaOf(service), InstantSource.system(), _ -> {});
+        in(url, schema), schemaOf(service), InstantSource.system(), ignored -> {});
   }
 
   private static Schema schemaOf(String service) {

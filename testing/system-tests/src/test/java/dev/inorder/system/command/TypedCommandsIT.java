@@ -34,7 +34,7 @@ class TypedCommandsIT {
   @BeforeAll
   static void start(@TempDir Path data) throws IOException {
     stack =
-        new Stack(Surroundings.closed(StackTest.HOME, data).forAShortLife(), (_, _) -> {})
+        new Stack(Surroundings.closed(StackTest.HOME, data).forAShortLife(), (service, line) -> {})
             .startAll();
     run("types", "register", Files.writeString(data.resolve("note.yaml"), NOTE).toString()).ok();
   }

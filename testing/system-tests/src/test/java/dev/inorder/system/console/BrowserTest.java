@@ -18,12 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Looks at the console of the three programs. They and the browser are started once for all. */
 abstract class BrowserTest extends PageTest implements Services {
-  Stack stack = new Stack(Surroundings.closed(StackTest.HOME, Path.of("")), (_, _) -> {});
+  Stack stack = new Stack(Surroundings.closed(StackTest.HOME, Path.of("")), (service, line) -> {});
 
   @BeforeAll
   void start(@TempDir Path folder) {
     var surroundings = Surroundings.closed(StackTest.HOME, folder).with(settings());
-    stack = new Stack(surroundings.forAShortLife(), (_, _) -> {});
+    stack = new Stack(surroundings.forAShortLife(), (service, line) -> {});
     stack.startAll();
   }
 

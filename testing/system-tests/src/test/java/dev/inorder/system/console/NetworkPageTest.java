@@ -40,7 +40,7 @@ abstract class NetworkPageTest extends PageTest {
   private final HttpServer other;
 
   NetworkPageTest() throws IOException {
-    other = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     other.createContext("/hook", this::receive);
     other.createContext("/", exchange -> respond(exchange, 502, "<title>Bad Gateway</title>"));
     other.start();

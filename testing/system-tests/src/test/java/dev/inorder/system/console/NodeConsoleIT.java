@@ -136,7 +136,7 @@ class NodeConsoleIT extends NetworkPageTest {
     var payments = node("payments", upstream("orders", orders.producer()));
     IntStream.range(100, 155).forEach(n -> orders.append("A" + n, "placed", EMPTY));
     orders.append("long", "placed", EMPTY);
-    IntStream.range(0, 24).forEach(_ -> orders.append("long", "noted", EMPTY));
+    IntStream.range(0, 24).forEach(ignored -> orders.append("long", "noted", EMPTY));
     open(payments, "#source=orders");
     awaitText("#more", "first 50 flows");
     browser.type("#starts-with", "lo");

@@ -45,7 +45,8 @@ class PathPrefixIT extends PageTest {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     var stack =
-        new Stack(Surroundings.closed(StackTest.HOME, folder).forAShortLife(), (_, _) -> {});
+        new Stack(
+            Surroundings.closed(StackTest.HOME, folder).forAShortLife(), (service, line) -> {});
     started.push(stack);
     stack.start(Service.PRODUCER);
     stack.start(Service.CONSUMER);
@@ -119,13 +120,12 @@ class PathPrefixIT extends PageTest {
 
   @Test
   void javaClientAndAnUpstreamUseAUrlWithAPath(@TempDir Path folder) {
-    var _ =
-        ProducerClient.builder(URI.create(producer))
-            .build()
-            .advance(NewEvent.of("U", "log.noted", "{}").withEventId("U1"));
+    ProducerClient.builder(URI.create(producer))
+        .build()
+        .advance(NewEvent.of("U", "log.noted", "{}").withEventId("U1"));
     try (var node =
         new NodeProcess(
-            "audit", Surroundings.closed(StackTest.HOME, folder).forAShortLife(), _ -> {})) {
+            "audit", Surroundings.closed(StackTest.HOME, folder).forAShortLife(), ignored -> {})) {
       node.configure("upstreams: { orders: { url: '%s', from: beginning } }".formatted(producer));
       node.start(Map.of());
       StackTest.await().until(() -> node.consumer().get("/inbox/U1?source=orders").status() == 200);

@@ -72,7 +72,7 @@ class RelayMapIT extends NetworkPageTest {
     var routes =
         service.routes().stream()
             .filter(route -> !route.path().matches("/(readers|upstreams|parked).*"));
-    return closedLater(HttpServer.start("127.0.0.1", 0, routes.toList(), _ -> {})).port();
+    return closedLater(HttpServer.start("127.0.0.1", 0, routes.toList(), ignored -> {})).port();
   }
 
   private void openRelay(int producer, int consumer) {

@@ -45,7 +45,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   private final HttpServer receiver;
 
   SubscriptionConsoleIT() throws IOException {
-    receiver = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.createContext("/", this::receive);
     receiver.start();
   }
@@ -173,7 +173,7 @@ class SubscriptionConsoleIT extends BrowserTest {
     refused.add("W#1");
     appendEvents("twin", "W", 1);
     var surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
-    try (var second = new Stack(surroundings, (_, _) -> {})) {
+    try (var second = new Stack(surroundings, (service, line) -> {})) {
       second.startAll().kill(Service.RELAY);
       var producer = second.client(Service.PRODUCER);
       var source = producer.get("/epoch").body().path("source").asText();

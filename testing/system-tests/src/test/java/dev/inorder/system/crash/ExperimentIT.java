@@ -167,7 +167,7 @@ class ExperimentIT {
   private static JsonNode live(String scenario) {
     return RESULTS.computeIfAbsent(
         scenario,
-        _ -> {
+        ignored -> {
           var experiment = new Experiment(StackTest.HOME, System.out);
           try (experiment) {
             experiment.run(List.of(scenario));

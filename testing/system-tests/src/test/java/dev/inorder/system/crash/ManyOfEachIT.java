@@ -103,7 +103,7 @@ class ManyOfEachIT {
       var next = new AtomicInteger(first);
       var clients =
           IntStream.range(0, CLIENTS)
-              .mapToObj(_ -> threads.submit(() -> advance(next, first + FLOWS)))
+              .mapToObj(ignored -> threads.submit(() -> advance(next, first + FLOWS)))
               .toList();
       await().pollInterval(Duration.ofMillis(10)).until(() -> client.told().size() >= half);
       midst.run();

@@ -51,7 +51,7 @@ class ManyRelaysIT extends StackTest {
     await().until(() -> explain("A").path("attempts").asInt() == 1);
     signal("STOP", stopped);
     signal("CONT", stack.process(Service.CONSUMER));
-    IntStream.range(0, 5).forEach(_ -> startRelay());
+    IntStream.range(0, 5).forEach(ignored -> startRelay());
     for (int i = 0; i < 20; i++) {
       Step.of("B" + i + "-", AMOUNT).forEach(this::advance);
     }
@@ -72,9 +72,9 @@ class ManyRelaysIT extends StackTest {
   @Test
   @Tag("extended")
   void whateverIsKilledThreeRelaysBringEveryStepOnceAndInOrder() throws Exception {
-    stack = new Stack(Surroundings.closed(HOME, emptied(STORM)), (_, line) -> log.add(line));
+    stack = new Stack(Surroundings.closed(HOME, emptied(STORM)), (ignored, line) -> log.add(line));
     startServices();
-    IntStream.range(0, 3).forEach(_ -> startRelay());
+    IntStream.range(0, 3).forEach(ignored -> startRelay());
     SampleFlow.registerTypes(producer(), consumer());
     int scripts = SampleFlow.Script.values().length;
     int flows =
@@ -87,7 +87,7 @@ class ManyRelaysIT extends StackTest {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var clients =
           IntStream.range(0, CLIENTS)
-              .mapToObj(_ -> threads.submit(() -> advanceFlows(next, flows)))
+              .mapToObj(ignored -> threads.submit(() -> advanceFlows(next, flows)))
               .toList();
       var random = new Random(Long.getLong("inorder.seed", 1));
       while (!clients.stream().allMatch(Future::isDone)) {

@@ -136,7 +136,7 @@ class SubscriptionCrashIT {
     drain();
     System.out.printf(
         "%d kills of %s in %d s, %d events%n",
-        rounds, List.of(Victim.values()), killing.toSeconds(), events(_ -> true).size());
+        rounds, List.of(Victim.values()), killing.toSeconds(), events(ignored -> true).size());
   }
 
   private void kill(Victim victim) {
@@ -171,7 +171,7 @@ class SubscriptionCrashIT {
     for (var running : clients) {
       running.get();
     }
-    long events = events(_ -> true).size();
+    long events = events(ignored -> true).size();
     var slowly = await().pollInterval(Duration.ofMillis(200));
     slowly.until(() -> check().counted(Report.Count.APPLIED) == events);
     for (var name : subscriptions) {
@@ -185,7 +185,7 @@ class SubscriptionCrashIT {
   private List<String> judgeReceivers() throws IOException {
     var some = events(event -> SOME_KINDS.contains(event.kind().value()));
     var faults = new ArrayList<>(new Judge(some).ofReceiver(ReceiverLog.read(log("some"))));
-    faults.addAll(new Judge(events(_ -> true)).ofReceiver(ReceiverLog.read(log("all"))));
+    faults.addAll(new Judge(events(ignored -> true)).ofReceiver(ReceiverLog.read(log("all"))));
     return faults;
   }
 

@@ -47,12 +47,12 @@ class FailingDiskIT {
   void mount() throws IOException {
     disk = SmallDisk.mount(folder);
     var surroundings = Surroundings.closed(StackTest.HOME, disk.root()).forAShortLife();
-    stack = new Stack(surroundings, (_, line) -> log.add(line));
+    stack = new Stack(surroundings, (ignored, line) -> log.add(line));
   }
 
   @AfterEach
   void unmount() throws IOException {
-    try (var _ = disk) {
+    try (var ignored = disk) {
       stack.close();
     }
   }
@@ -81,7 +81,7 @@ class FailingDiskIT {
     List<String> taken = new ArrayList<>();
     assertThat(ask(service, "A")).matches("20[12] .*");
 
-    try (var _ = fault.begin(disk, stack.database(service), stack.process(service).pid())) {
+    try (var ignored = fault.begin(disk, stack.database(service), stack.process(service).pid())) {
       var refused = askUntilRefused(service, taken);
       if (fault.isSurvived()) {
         assertThat(refused).isEqualTo("503 storage_unavailable");
@@ -126,7 +126,8 @@ class FailingDiskIT {
     List<String> taken = new ArrayList<>();
     ask(Service.PRODUCER, "A");
     var log = Path.of(stack.database(Service.PRODUCER) + "-wal");
-    try (var _ = FailingCall.next("pwrite64", write, stack.process(Service.PRODUCER).pid(), log)) {
+    try (var ignored =
+        FailingCall.next("pwrite64", write, stack.process(Service.PRODUCER).pid(), log)) {
       askUntilRefused(Service.PRODUCER, taken);
     }
     assertThat(exitCode(Service.PRODUCER)).isEqualTo(BROKEN);

@@ -20,11 +20,11 @@ enum Remnant {
       case NOTHING -> List.of();
       case ALL -> unsynced;
       case THE_FIRST -> unsynced.subList(0, random.nextInt(unsynced.size() + 1));
-      case SOME -> unsynced.stream().filter(_ -> random.nextBoolean()).toList();
+      case SOME -> unsynced.stream().filter(ignored -> random.nextBoolean()).toList();
       case MOST_SECTORS ->
           unsynced.stream()
               .<Change>flatMap(Change::sectors)
-              .filter(_ -> random.nextInt(ONE_IS_LOST_OF) > 0)
+              .filter(ignored -> random.nextInt(ONE_IS_LOST_OF) > 0)
               .toList();
     };
   }

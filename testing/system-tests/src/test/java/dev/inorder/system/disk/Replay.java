@@ -83,7 +83,7 @@ final class Replay {
 
   private List<Fault> faults(Path image) {
     var producer = image.resolve(RecordedProducer.DATABASE);
-    try (var _ = open(producer, ProducerSchema.SQLITE)) {
+    try (var ignored = open(producer, ProducerSchema.SQLITE)) {
       return LedgerCheck.of(new LocalFile(producer), new LocalFile(consumer), acknowledged)
           .faults();
     } catch (DatabaseUnusable e) {
@@ -92,6 +92,6 @@ final class Replay {
   }
 
   private static Database open(Path file, Schema schema) {
-    return SqliteDatabase.open(file, schema, InstantSource.system(), _ -> {});
+    return SqliteDatabase.open(file, schema, InstantSource.system(), ignored -> {});
   }
 }

@@ -1,5 +1,7 @@
 package dev.inorder.system.disk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -46,7 +48,7 @@ final class SmallDisk implements AutoCloseable {
       }
     } catch (FileSystemException e) {
       throw e;
-    } catch (IOException _) {
+    } catch (IOException e) {
       // That is what it was filled for.
     }
   }
@@ -94,7 +96,7 @@ final class SmallDisk implements AutoCloseable {
 
   private static String run(String... command) throws IOException {
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    var output = process.inputReader().readAllAsString().strip();
+    var output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
     try {
       if (process.waitFor() != 0) {
         throw new IOException(List.of(command) + ": " + output);

@@ -159,7 +159,9 @@ final class ShopJudge {
   private List<String> brokenTraces() {
     Map<String, Set<String>> traces = new HashMap<>();
     for (var row : everywhere(TRACES)) {
-      traces.computeIfAbsent(row.split(" ", 2)[0], _ -> new HashSet<>()).add(row.split(" ", 2)[1]);
+      traces
+          .computeIfAbsent(row.split(" ", 2)[0], ignored -> new HashSet<>())
+          .add(row.split(" ", 2)[1]);
     }
     Set<String> seen = new HashSet<>(Set.of("null"));
     return traces.entrySet().stream()

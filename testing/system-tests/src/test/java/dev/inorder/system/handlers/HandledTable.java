@@ -53,7 +53,7 @@ public final class HandledTable {
       while (System.in.read() >= 0) {
         shouldHold = true;
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The test is gone.
     }
     System.exit(0);

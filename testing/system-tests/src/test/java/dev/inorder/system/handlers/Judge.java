@@ -69,7 +69,7 @@ public final class Judge {
         faults.add("before its predecessor: " + key);
       } else if (entry.previousSeq() != wanted.previousSeq) {
         faults.add("wrong previous_seq: " + request);
-      } else if (!requests.computeIfAbsent(key, _ -> request).equals(request)) {
+      } else if (!requests.computeIfAbsent(key, ignored -> request).equals(request)) {
         faults.add("changed when repeated: " + request);
       }
       if (entry.isAcknowledgement()) {

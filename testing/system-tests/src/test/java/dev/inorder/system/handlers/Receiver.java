@@ -49,12 +49,13 @@ public final class Receiver implements AutoCloseable {
   public static void main(String[] arguments) throws IOException {
     var random = new Random(Long.parseLong(arguments[2]));
     Predicate<String> accepts =
-        _ -> {
+        ignored -> {
           System.out.println(Handler.BUSY);
           LockSupport.parkNanos(Duration.ofMillis(random.nextInt(20)).toNanos());
           return random.nextInt(FAILS_ONE_IN) != 0;
         };
-    try (var _ = new Receiver(Integer.parseInt(arguments[0]), Path.of(arguments[1]), accepts)) {
+    try (var ignored =
+        new Receiver(Integer.parseInt(arguments[0]), Path.of(arguments[1]), accepts)) {
       System.in.transferTo(OutputStream.nullOutputStream());
     }
   }

@@ -197,7 +197,8 @@ class PostgresOperationsIT extends StackTest {
   }
 
   private static void open(String url) {
-    PostgresDatabase.open(url, ProducerSchema.POSTGRES, InstantSource.system(), _ -> {}).close();
+    PostgresDatabase.open(url, ProducerSchema.POSTGRES, InstantSource.system(), ignored -> {})
+        .close();
   }
 
   private static void assertNoSessionState(PgBouncer pooler) throws SQLException {

@@ -65,7 +65,7 @@ class RestoreIT extends StackTest {
     stack.start(Service.RELAY);
     SampleFlow.registerTypes(producer(), consumer());
     var threads = Executors.newVirtualThreadPerTaskExecutor();
-    IntStream.range(0, CLIENTS).forEach(_ -> clients.add(threads.submit(this::advanceFlows)));
+    IntStream.range(0, CLIENTS).forEach(ignored -> clients.add(threads.submit(this::advanceFlows)));
     threads.shutdown();
     awaitToldAfter(0);
     backups.take();

@@ -35,7 +35,7 @@ class TlsTest {
     var pem = PemFiles.make(folder, "server", algorithm);
     var entrance = EntranceSettings.read(settings(pem.certificate(), pem.key()), "X", 0);
     var route = Route.post(Role.ANYBODY, "/echo", it -> answer(it.json(100)));
-    try (var server = HttpServer.start(entrance, List.of(route), _ -> {})) {
+    try (var server = HttpServer.start(entrance, List.of(route), ignored -> {})) {
       var url = URI.create("https://127.0.0.1:%d/echo".formatted(server.port())).toURL();
       assertThatThrownBy(() -> url.openConnection().connect())
           .isInstanceOf(SSLHandshakeException.class);
@@ -55,8 +55,8 @@ class TlsTest {
   void probeByAnAddressThatTheCertificateLacksIsAnswered() throws Exception {
     var pem = PemFiles.make(folder, "server", "EC");
     var entrance = EntranceSettings.read(settings(pem.certificate(), pem.key()), "X", 0);
-    var route = Route.get(Role.ANYBODY, "/probe", _ -> answer(new byte[0]));
-    try (var server = HttpServer.start(entrance, List.of(route), _ -> {});
+    var route = Route.get(Role.ANYBODY, "/probe", ignored -> answer(new byte[0]));
+    try (var server = HttpServer.start(entrance, List.of(route), ignored -> {});
         var socket =
             Authorities.read(pem.certificate())
                 .sockets()

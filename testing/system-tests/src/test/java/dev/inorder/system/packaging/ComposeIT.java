@@ -231,7 +231,7 @@ class ComposeIT {
     var isDone = new AtomicBoolean();
     try (var threads = Executors.newFixedThreadPool(4)) {
       Runnable caller = () -> advanceUntil(isDone, flows, callers);
-      var asked = IntStream.range(0, 4).mapToObj(_ -> runAsync(caller, threads)).toList();
+      var asked = IntStream.range(0, 4).mapToObj(ignored -> runAsync(caller, threads)).toList();
       try {
         await().until(() -> callers.told().size() > 100);
         stopCleanly();

@@ -124,7 +124,7 @@ final class ComposeStack implements AutoCloseable {
     var image = DockerImageName.parse(victim.getConfig().getImage());
     try (var killer = new GenericContainer<>(image)) {
       killer
-          .withImagePullPolicy(_ -> false)
+          .withImagePullPolicy(ignored -> false)
           .withStartupCheckStrategy(new OneShotStartupCheckStrategy())
           .withCreateContainerCmdModifier(command ->
               command

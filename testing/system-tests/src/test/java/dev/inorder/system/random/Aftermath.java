@@ -42,7 +42,7 @@ final class Aftermath {
     stage
         .deletingLists()
         .forEach((name, list) ->
-            stage.awaitNone("retention empties " + name, () -> surplus(list), _ -> true));
+            stage.awaitNone("retention empties " + name, () -> surplus(list), ignored -> true));
   }
 
   /** Only erasures may stay, and the events that were stored and applied last. */

@@ -172,7 +172,7 @@ final class Application implements AutoCloseable {
               "%s: %s with %s: %s".formatted(database.name(), e.getSQLState(), settings, message));
         }
         LockSupport.parkNanos(PACE.toNanos());
-      } catch (InterruptedException _) {
+      } catch (InterruptedException e) {
         return;
       }
     }

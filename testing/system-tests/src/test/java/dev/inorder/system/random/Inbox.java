@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +47,10 @@ record Inbox(
                     <= applied.computeIfAbsent(
                         event.flowId(), flow -> projection(flow).path("last_seq").asLong()))
             .toList();
-    return old.stream().gather(Gatherers.windowFixed(BATCH)).flatMap(this::deliver).toList();
+    return Stream.iterate(0, from -> from < old.size(), from -> from + BATCH)
+        .map(from -> old.subList(from, Math.min(from + BATCH, old.size())))
+        .flatMap(this::deliver)
+        .toList();
   }
 
   @Override

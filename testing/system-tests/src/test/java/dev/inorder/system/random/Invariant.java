@@ -18,22 +18,22 @@ import java.util.stream.Stream;
  * constant with a function that lists faults, and a predicate for the faults that waiting may cure.
  */
 enum Invariant {
-  APPENDS_ARE_NOT_REFUSED(Stage::refusals, _ -> false),
-  SERVICES_ARE_READY(Invariant::unready, _ -> true),
+  APPENDS_ARE_NOT_REFUSED(Stage::refusals, ignored -> false),
+  SERVICES_ARE_READY(Invariant::unready, ignored -> true),
   NO_FLOW_IS_BEHIND_OR_DIVERGED(
       world -> ofEach(world.added, Invariant::unapplied), fault -> fault.startsWith("unapplied")),
   WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER(
       world -> ofEach(world.added, source -> tableFaults(world, source)), Invariant::isLoss),
   RECEIVER_GETS_EACH_ENTRY_IN_ORDER(
       world -> ofEach(world.added, source -> receiverFaults(world, source)), Invariant::isLoss),
-  SUBSCRIPTIONS_HAVE_NO_LAG(Invariant::lagging, _ -> true),
+  SUBSCRIPTIONS_HAVE_NO_LAG(Invariant::lagging, ignored -> true),
   ERASURES_FINISH(
       world ->
           ofEach(
               world.added,
               source -> Aftermath.unfinishedErasures(source.database(), source.producer())),
-      _ -> true),
-  CHECK_PASSES(world -> ofEach(world.added, source -> findings(world, source)), _ -> false);
+      ignored -> true),
+  CHECK_PASSES(world -> ofEach(world.added, source -> findings(world, source)), ignored -> false);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Faults<World> faults;

@@ -19,28 +19,28 @@ import java.util.stream.Stream;
 
 /** What must hold in the {@link Network} after each round, in the manner of {@link Invariant}. */
 enum NetworkInvariant {
-  APPENDS_ARE_NOT_REFUSED(Stage::refusals, _ -> false),
-  NODES_ARE_READY(NetworkInvariant::unready, _ -> true),
+  APPENDS_ARE_NOT_REFUSED(Stage::refusals, ignored -> false),
+  NODES_ARE_READY(NetworkInvariant::unready, ignored -> true),
   /** Each worker books the next entry with its row, so when none is missing the saga is over. */
   WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER(NetworkInvariant::tableFaults, Invariant::isLoss),
   RECEIVER_GETS_EACH_ENTRY_IN_ORDER(NetworkInvariant::receiverFaults, Invariant::isLoss),
   READERS_HAVE_NO_LAG_AND_NOTHING_PARKED(
-      network -> ofEach(network.edges, NetworkInvariant::behind), _ -> true),
+      network -> ofEach(network.edges, NetworkInvariant::behind), ignored -> true),
   SUBSCRIPTIONS_HAVE_NO_LAG(
       network -> ofEach(network.peers, peer -> Stage.lagging(peer.consumer(), peer.subscriptions)),
-      _ -> true),
+      ignored -> true),
   PRODUCERS_LEARN_OF_ALL_PROGRESS(
-      network -> ofEach(network.edges, NetworkInvariant::unreported), _ -> true),
+      network -> ofEach(network.edges, NetworkInvariant::unreported), ignored -> true),
   ERASURES_FINISH(
       network ->
           ofEach(
               List.of(network.orders, network.payments, network.shipping),
               peer -> Aftermath.unfinishedErasures(peer.database(), peer.producer())),
-      _ -> true),
-  PROGRESS_IS_NEVER_OVERSTATED(NetworkInvariant::overstated, _ -> false),
-  CHECK_PASSES(network -> ofEach(network.peers, peer -> peer.errorsOf("check")), _ -> false),
+      ignored -> true),
+  PROGRESS_IS_NEVER_OVERSTATED(NetworkInvariant::overstated, ignored -> false),
+  CHECK_PASSES(network -> ofEach(network.peers, peer -> peer.errorsOf("check")), ignored -> false),
   CHECK_PASSES_AGAINST_EACH_UPSTREAM(
-      network -> ofEach(network.edges, NetworkInvariant::findings), _ -> false);
+      network -> ofEach(network.edges, NetworkInvariant::findings), ignored -> false);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Faults<Network> faults;
@@ -123,7 +123,7 @@ enum NetworkInvariant {
           for (var entry : log) {
             var flow = new FlowId(entry.flow());
             long before = Math.max(entry.seq() - 1, start.before.getOrDefault(flow, 0L));
-            skipped.computeIfPresent(flow, (_, seq) -> Math.min(seq, before));
+            skipped.computeIfPresent(flow, (ignored, seq) -> Math.min(seq, before));
           }
         });
     return edge.events().stream()

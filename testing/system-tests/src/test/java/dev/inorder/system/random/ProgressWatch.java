@@ -86,7 +86,7 @@ final class ProgressWatch implements AutoCloseable {
           .database()
           .run("SELECT flow_id FROM outbox.outbox ORDER BY position DESC LIMIT 1")
           .forEach(flow -> compare(edge, new FlowId(flow)).ifPresent(faults::add));
-    } catch (SQLException | UncheckedIOException _) {
+    } catch (SQLException | UncheckedIOException e) {
       // A node or its database is down.
     }
     LockSupport.parkNanos(PACE.toNanos());

@@ -66,7 +66,7 @@ class RandomNetworkIT {
   void readerThatCommitsTheCursorSeparatelyLosesEntries() {
     play.run(
         1,
-        _ -> {
+        ignored -> {
           network.peers.forEach(Peer::keepEverything);
           network.start();
           NetworkInvariant.READERS_HAVE_NO_LAG_AND_NOTHING_PARKED.await(network);

@@ -49,7 +49,7 @@ final class Replays implements AutoCloseable {
         Collections.shuffle(events, random);
         var results = inbox.replay(events.stream().limit(EVENTS).toList());
         duplicates.addAndGet(Collections.frequency(results, "duplicate"));
-      } catch (Exception _) {
+      } catch (Exception e) {
         // A service or its database is down.
       }
       LockSupport.parkNanos(PACE.toNanos());

@@ -110,7 +110,7 @@ abstract class Stage {
               .map(flow -> "%s is not reached: %s".formatted(flow, inbox.projection(flow.getKey())))
               .toList();
         };
-    awaitNone(inbox + " applies the entries", behind, _ -> true);
+    awaitNone(inbox + " applies the entries", behind, ignored -> true);
   }
 
   void awaitErased(Inbox inbox, FlowId flow) {
@@ -138,7 +138,7 @@ abstract class Stage {
     receivers.add(
         own(new Slot(random, seed -> new Handler(Receiver.class, port, receiverLog, seed))));
     var timer = own(Executors.newSingleThreadScheduledExecutor());
-    var _ =
+    var unused =
         timer.scheduleWithFixedDelay(() -> resumeWebhook(consumer), 0, 500, TimeUnit.MILLISECONDS);
     return Receiver.webhook(port);
   }
@@ -198,7 +198,7 @@ abstract class Stage {
             last.set(permanent.isEmpty() ? found : permanent);
             return found.isEmpty() || !permanent.isEmpty();
           });
-    } catch (ConditionTimeoutException _) {
+    } catch (ConditionTimeoutException e) {
       // The faults that remain say more than the timeout does.
     }
     var found = last.get();
@@ -257,7 +257,7 @@ abstract class Stage {
           && consumer.get(path).body().path("reason").asText().contains("was restored")) {
         consumer.post(path + "/resume", SIGNATURE);
       }
-    } catch (RuntimeException _) {
+    } catch (RuntimeException e) {
       // The consumer is being restarted.
     }
   }

@@ -23,7 +23,7 @@ record RawAnswer(String bytes) {
 
   /** Sends bytes, and says that there are no more. */
   static RawAnswer to(int port, String bytes) throws IOException {
-    try (var socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
+    try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(TOO_LONG_MS);
       var answer = new StringBuilder();
       try {

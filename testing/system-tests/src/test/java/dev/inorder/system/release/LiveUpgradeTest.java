@@ -103,7 +103,7 @@ class LiveUpgradeTest {
   @MethodSource("schemas")
   void everyMigrationLocksOnlyWhatWasLockedBeforeIt(Schema schema) throws SQLException {
     var url = PostgresServer.newPlace();
-    PostgresDatabase.open(url, upTo(schema, 1), InstantSource.system(), _ -> {}).close();
+    PostgresDatabase.open(url, upTo(schema, 1), InstantSource.system(), ignored -> {}).close();
     try (var connection = DriverManager.getConnection(url);
         var statement = connection.createStatement()) {
       connection.setAutoCommit(false);

@@ -266,6 +266,6 @@ class MixedVersionsIT {
   }
 
   private static void log(String name, Version version, String line) {
-    IO.println(version + " " + name + " | " + line);
+    System.out.println(version + " " + name + " | " + line);
   }
 }

@@ -85,7 +85,7 @@ final class ConsumerSide implements AutoCloseable {
 
   void registerTypes() {
     SampleFlow.TYPES.forEach(
-        new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, clock, _ -> {})::register);
+        new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, clock, ignored -> {})::register);
     if (parts.looksAgain()) {
       wakeAll();
     }
@@ -111,7 +111,7 @@ final class ConsumerSide implements AutoCloseable {
   }
 
   private Database open() {
-    var opened = SqliteDatabase.open(file, ConsumerSchema.SQLITE, clock, _ -> {});
+    var opened = SqliteDatabase.open(file, ConsumerSchema.SQLITE, clock, ignored -> {});
     new SqlSchemas(opened).supportUndecided(Set.of(1));
     return opened;
   }
@@ -119,11 +119,11 @@ final class ConsumerSide implements AutoCloseable {
   private static String json(ReceiveOutcome outcome) {
     return switch (outcome) {
       case Accepted(var event) -> json(outcome, event.eventId() + "", event.digest().value());
-      case Duplicate(var event, var digest, _) -> json(outcome, event + "", digest.value());
-      case IdConflict(var event, _) -> json(outcome, event.eventId() + "", "");
-      case SequenceConflict(var event, _) -> json(outcome, event.eventId() + "", "");
+      case Duplicate(var event, var digest, var state) -> json(outcome, event + "", digest.value());
+      case IdConflict(var event, var difference) -> json(outcome, event.eventId() + "", "");
+      case SequenceConflict(var event, var holder) -> json(outcome, event.eventId() + "", "");
       case InboxFull(var event) -> json(outcome, event + "", "");
-      case InvalidEvent _ -> throw new IllegalStateException("a stored body is no event");
+      case InvalidEvent ignored -> throw new IllegalStateException("a stored body is no event");
     };
   }
 

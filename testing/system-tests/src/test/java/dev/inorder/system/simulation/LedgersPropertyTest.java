@@ -131,7 +131,10 @@ class LedgersPropertyTest {
         case Action.RestartProducer() -> world.restartProducer();
         case Action.RestartConsumer() -> world.restartConsumer();
         case Action.Pass(var millis) -> world.clock().pass(Duration.ofMillis(millis));
-        case Action.Deliver _, Action.DeliverTwice _, Action.Drop _, Action.Report _ -> {}
+        case Action.Deliver ignored -> {}
+        case Action.DeliverTwice ignored -> {}
+        case Action.Drop ignored -> {}
+        case Action.Report ignored -> {}
       }
     }
 

@@ -58,7 +58,7 @@ final class Model {
     if (!follows(steps, wish)) {
       return "invalid_transition";
     }
-    committed.computeIfAbsent(flow(wish), _ -> new ArrayList<>()).add(wish);
+    committed.computeIfAbsent(flow(wish), ignored -> new ArrayList<>()).add(wish);
     committedById.put(wish.eventId().value(), wish);
     return "committed";
   }
@@ -69,7 +69,7 @@ final class Model {
     if (known != null) {
       return known.body().equals(event.body()) ? "duplicate" : "id_conflict";
     }
-    var flow = inbox.computeIfAbsent(flow(event), _ -> new TreeMap<>());
+    var flow = inbox.computeIfAbsent(flow(event), ignored -> new TreeMap<>());
     if (flow.putIfAbsent(event.seq(), event) != null) {
       return "sequence_conflict";
     }
@@ -88,7 +88,7 @@ final class Model {
   /** What applying a flow comes to: how many steps, and the word on which it stops. */
   String apply(String flow) {
     int steps = 0;
-    var done = applied.computeIfAbsent(flow, _ -> new ArrayList<>());
+    var done = applied.computeIfAbsent(flow, ignored -> new ArrayList<>());
     for (var next = next(flow, done); next.isPresent(); next = next(flow, done)) {
       if (!isDecoded(next.get()) || !follows(done, next.get())) {
         return steps + " blocked";

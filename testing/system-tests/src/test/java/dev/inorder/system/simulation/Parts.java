@@ -44,7 +44,7 @@ interface Parts {
   }
 
   default Applier applier(Database consumer) {
-    return new SqlApplier(consumer, InstantSource.fixed(Instant.EPOCH), _ -> {});
+    return new SqlApplier(consumer, InstantSource.fixed(Instant.EPOCH), ignored -> {});
   }
 
   /** What a relay makes of the consumer's answer. */

@@ -27,7 +27,7 @@ final class ProducerSide implements AutoCloseable {
     this.random = random;
     this.database = open();
     // The simulation carries no progress, so the consumer's capability is given.
-    var _ = database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
+    database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
     this.flows = parts.flows(database);
     this.claims = parts.claims(parts.outbox(database), clock, random);
   }
@@ -43,7 +43,8 @@ final class ProducerSide implements AutoCloseable {
   /** Registers the types, and stores the consumer's capability: progress is not simulated. */
   void enableTypes() {
     SampleFlow.TYPES.forEach(
-        new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, clock, _ -> {})::register);
+        new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, clock, ignored -> {})
+            ::register);
     database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
   }
 
@@ -61,6 +62,6 @@ final class ProducerSide implements AutoCloseable {
   }
 
   private Database open() {
-    return SqliteDatabase.open(file, ProducerSchema.SQLITE, clock, _ -> {});
+    return SqliteDatabase.open(file, ProducerSchema.SQLITE, clock, ignored -> {});
   }
 }

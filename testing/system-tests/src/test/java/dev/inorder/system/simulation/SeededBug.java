@@ -40,7 +40,7 @@ enum SeededBug implements Parts {
       return new AlteredFlows(
           producer,
           (request, outcome) -> {
-            if (outcome instanceof Committed(var event, _, _) && now(event)) {
+            if (outcome instanceof Committed(var event, var flow, var trace) && now(event)) {
               producer.write(tx ->
                   tx.change("DELETE FROM outbox WHERE event_id = ?", event.eventId().value()));
             }
@@ -55,7 +55,7 @@ enum SeededBug implements Parts {
       return new AlteredFlows(
           producer,
           (request, outcome) -> {
-            if (outcome instanceof Committed(var event, _, _) && now(event)) {
+            if (outcome instanceof Committed(var event, var flow, var trace) && now(event)) {
               producer.write(tx -> undo(tx, event));
             }
             return outcome;
@@ -82,7 +82,7 @@ enum SeededBug implements Parts {
       return new AlteredFlows(
           producer,
           (request, outcome) ->
-              outcome instanceof Existing(_, var flow) ? new Stale(flow.seq()) : outcome);
+              outcome instanceof Existing(var event, var flow) ? new Stale(flow.seq()) : outcome);
     }
   },
   /** Another event under a known id is taken for a retry. */
@@ -295,7 +295,7 @@ enum SeededBug implements Parts {
     public Applier applier(Database consumer) {
       return (flow, most) -> {
         var run = REAL.applier(consumer).apply(flow, most);
-        if (run.stopped() instanceof StepOutcome.Blocked(var event, _, _)) {
+        if (run.stopped() instanceof StepOutcome.Blocked(var event, var seq, var reason)) {
           consumer.write(tx -> {
             tx.change(
                 "UPDATE inbox SET state = 'applied', reason = NULL WHERE event_id = ?",

@@ -32,7 +32,7 @@ final class Simulation {
     var scripts = Stream.generate(() -> script(random)).limit(1L + random.nextInt(3)).toList();
     this.clients = new Clients(scripts, random.nextInt(3) == 0 ? 2 : 9);
     this.relays =
-        IntStream.rangeClosed(0, random.nextInt(3)).mapToObj(_ -> new RelayPlace()).toList();
+        IntStream.rangeClosed(0, random.nextInt(3)).mapToObj(ignored -> new RelayPlace()).toList();
     this.isDisputed = random.nextInt(4) == 0;
   }
 
@@ -49,14 +49,14 @@ final class Simulation {
     void step() {
       try {
         relay.step();
-      } catch (Wire.SenderDied _) {
+      } catch (Wire.SenderDied e) {
         world.trace().add("a relay is dead, another one starts");
         relay = start();
       }
     }
 
     private Relay start() {
-      return new Relay(wire, new Deliverer(wire, () -> 0), random, _ -> {});
+      return new Relay(wire, new Deliverer(wire, () -> 0), random, ignored -> {});
     }
   }
 

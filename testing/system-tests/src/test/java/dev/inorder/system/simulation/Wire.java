@@ -70,9 +70,9 @@ final class Wire implements Outbox, Inbox {
             world.advance(wish);
             return true;
           });
-    } catch (PeerFailed _) {
+    } catch (PeerFailed e) {
       world.advance(wish);
-    } catch (SenderDied _) {
+    } catch (SenderDied e) {
       trace("a client is dead, nobody asks again");
     }
   }

@@ -21,14 +21,14 @@ import java.util.function.Supplier;
  * HTTP/1.1 over plain sockets, a virtual thread for each connection.
  */
 public final class FaultProxy implements AutoCloseable {
-  private static final InetAddress HOST = InetAddress.ofLiteral("127.0.0.1");
+  private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 
   private final Supplier<URI> service;
   private final Set<Socket> callers = ConcurrentHashMap.newKeySet();
   private final List<Message> asked = new CopyOnWriteArrayList<>();
   private final List<Played> played = new CopyOnWriteArrayList<>();
   private final List<IOException> broken = new CopyOnWriteArrayList<>();
-  private volatile Plan plan = _ -> Optional.empty();
+  private volatile Plan plan = ignored -> Optional.empty();
   private volatile ServerSocket door;
 
   /**
@@ -69,7 +69,7 @@ public final class FaultProxy implements AutoCloseable {
 
   /** Lets everybody in and everything through from now on. */
   void heal() {
-    follow(_ -> Optional.empty());
+    follow(ignored -> Optional.empty());
     if (door.isClosed()) {
       door = open(address());
     }
@@ -135,7 +135,7 @@ public final class FaultProxy implements AutoCloseable {
         var caller = opened.accept();
         callers.add(caller);
         Thread.ofVirtual().start(() -> serve(caller));
-      } catch (IOException _) {
+      } catch (IOException e) {
         // The door was closed.
       }
     }
@@ -146,7 +146,7 @@ public final class FaultProxy implements AutoCloseable {
       caller.setTcpNoDelay(true);
       var in = new BufferedInputStream(caller.getInputStream());
       while (!caller.isClosed() && handle(in, caller)) {}
-    } catch (IOException | UncheckedIOException _) {
+    } catch (IOException | UncheckedIOException e) {
       // The caller is gone, or the service does not answer: the caller's connection ends, too.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

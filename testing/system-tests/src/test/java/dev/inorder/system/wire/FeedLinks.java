@@ -28,7 +28,7 @@ public final class FeedLinks implements AutoCloseable {
 
     private Link(FaultProxy proxy) {
       this.proxy = proxy;
-      proxy.follow(_ -> faultOfNext());
+      proxy.follow(ignored -> faultOfNext());
     }
 
     public String url() {

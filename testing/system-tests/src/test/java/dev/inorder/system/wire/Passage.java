@@ -101,7 +101,7 @@ final class Passage {
     caller.setSoTimeout(Math.toIntExact(time.toMillis()));
     try {
       return caller.getInputStream().read() < 0;
-    } catch (SocketTimeoutException _) {
+    } catch (SocketTimeoutException e) {
       return false;
     }
   }

@@ -110,7 +110,7 @@ class SlowWireIT extends WireTest {
         Map.of(
             "RELAY_PRODUCER_URL", wire.producer().url().toString(),
             "RELAY_CONSUMER_URL", wire.consumer().url().toString());
-    try (var _ = wire.anotherRelay(direct)) {
+    try (var ignored = wire.anotherRelay(direct)) {
       Trial.await("the other relay to deliver", () -> wire.accepted("A") == Sign.STEPS);
       wire.commit("B");
       Trial.await("the other relay to go on", () -> wire.accepted("B") == Sign.STEPS);
@@ -138,7 +138,7 @@ class SlowWireIT extends WireTest {
         waiting.add(socket);
         socket.connect(address, 200);
       }
-    } catch (SocketTimeoutException _) {
+    } catch (SocketTimeoutException e) {
       // Whoever comes now is not answered at all.
     }
   }

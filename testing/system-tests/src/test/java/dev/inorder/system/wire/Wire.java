@@ -46,7 +46,7 @@ final class Wire implements Services, AutoCloseable {
   Wire(Path folder, Map<String, String> databases) {
     this.databases = databases;
     this.surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
-    this.stack = new Stack(surroundings, (_, _) -> {});
+    this.stack = new Stack(surroundings, (service, line) -> {});
   }
 
   /** Starts the programs and waits until the relay carries. */
@@ -66,7 +66,7 @@ final class Wire implements Services, AutoCloseable {
   /** Starts one more relay; whoever asks for it closes it. */
   RunningService anotherRelay(Map<String, String> settings) {
     var in = surroundings.with(Map.of("RELAY_PORT", "0")).with(settings);
-    return RunningService.start(Service.RELAY, in, _ -> {});
+    return RunningService.start(Service.RELAY, in, ignored -> {});
   }
 
   @Override
@@ -135,7 +135,7 @@ final class Wire implements Services, AutoCloseable {
 
   /** Nothing but passing. */
   static FaultProxy.Plan none() {
-    return _ -> Optional.empty();
+    return ignored -> Optional.empty();
   }
 
   /** Waits until the relay is not ready for a reason, or ready where that is empty. */

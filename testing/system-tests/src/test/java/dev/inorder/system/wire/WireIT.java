@@ -162,7 +162,7 @@ class WireIT extends WireTest {
 
   @Test
   void eventThatAProxyRefusesIsDeliveredOnceTheProxyIsFixed() {
-    wire.commitForOneClaim("Q", none(), _ -> Optional.of(Refusal.TOO_LARGE));
+    wire.commitForOneClaim("Q", none(), ignored -> Optional.of(Refusal.TOO_LARGE));
     wire.awaitHealth("request to the consumer failed: status 413");
     assertThat(wire.inInbox("Q")).isZero();
     wire.heal();

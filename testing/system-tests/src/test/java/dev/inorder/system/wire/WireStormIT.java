@@ -39,8 +39,8 @@ class WireStormIT {
     try (var wire = new Wire(folder)) {
       wire.start();
       var client = new PatientClient(() -> new Client(URI.create(wire.producerSide().url())));
-      try (var _ = wire.anotherRelay(wire.relaySettings());
-          var _ = wire.anotherRelay(wire.relaySettings())) {
+      try (var secondRelay = wire.anotherRelay(wire.relaySettings());
+          var thirdRelay = wire.anotherRelay(wire.relaySettings())) {
         wire.producerSide().follow(storm);
         wire.consumerSide().follow(storm);
         advanceUntilThrough(wire, storm, client);
@@ -60,7 +60,7 @@ class WireStormIT {
     try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
       var running =
           IntStream.range(0, CLIENTS)
-              .mapToObj(_ -> clients.submit(() -> advanceFlows(wire, storm, client)))
+              .mapToObj(ignored -> clients.submit(() -> advanceFlows(wire, storm, client)))
               .toList();
       for (var thread : running) {
         thread.get();

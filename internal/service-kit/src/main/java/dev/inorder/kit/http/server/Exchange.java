@@ -103,9 +103,9 @@ record Exchange(
   private Problem problem(Route route, Throwable failure) {
     return switch (failure) {
       case Refused refused -> refused.problem();
-      case StorageUnavailable _ ->
+      case StorageUnavailable ignored ->
           ProblemCode.STORAGE_UNAVAILABLE.problem("nothing was written; retry the request later");
-      case CommitUnknown _ -> {
+      case CommitUnknown ignored -> {
         var detail =
             "the write may or may not have been committed; retry with the same event_id to get the stored outcome";
         yield ProblemCode.COMMIT_UNKNOWN.problem(detail);

@@ -242,7 +242,7 @@ public final class HttpServer implements AutoCloseable {
     configuration.setHeaderCacheSize(0);
     configuration.setIdleTimeout(IDLE_CONNECTION.toMillis());
     configuration.addCustomizer(new HeadRules());
-    configuration.addCustomizer((request, _) -> withoutMethodOverride(request));
+    configuration.addCustomizer((request, ignored) -> withoutMethodOverride(request));
   }
 
   /** Javalin would take the header for the method of the request. */

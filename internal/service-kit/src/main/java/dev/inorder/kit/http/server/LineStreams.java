@@ -68,7 +68,7 @@ final class LineStreams implements AutoCloseable {
   private synchronized void stopWaiting() {
     waiting.remove(Thread.currentThread());
     // Whoever was interrupted has still to answer.
-    boolean _ = Thread.interrupted();
+    Thread.interrupted();
   }
 
   static Refused stopping() {
@@ -109,8 +109,8 @@ final class LineStreams implements AutoCloseable {
      */
     private Refused reason(IOException e) throws IOException {
       return switch (e.getCause()) {
-        case InterruptedException _ -> stopping();
-        case TimeoutException _ -> {
+        case InterruptedException ignored -> stopping();
+        case TimeoutException ignored -> {
           var detail = "the NDJSON stream was idle for %d ms".formatted(silence.toMillis());
           yield new Refused(ProblemCode.REQUEST_TIMEOUT.problem(detail));
         }

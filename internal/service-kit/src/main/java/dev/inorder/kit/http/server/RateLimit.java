@@ -27,7 +27,7 @@ final class RateLimit extends DoSHandler {
   RateLimit(int most, Consumer<HttpEvent> events) {
     super(
         ID_FROM_REMOTE_ADDRESS,
-        _ -> Turn.now(most),
+        ignored -> Turn.now(most),
         (request, response, callback) -> {
           events.accept(new HttpEvent.TooMany());
           var rule =

@@ -17,7 +17,7 @@ class HttpAnswerMemoryTest {
   @Test
   void aLongOneTooManyIsRefusedUntilTheOthersAreTaken() throws IOException {
     try (var things = Things.startWithMemory(new ResponseMemory(Things.LONG))) {
-      try (var _ = leftUnread(things, GET)) {
+      try (var ignored = leftUnread(things, GET)) {
         RawClient.ask(things.port(), GET).isProblem(503, "storage_unavailable");
         var shorter = GET.replace("/long", "/things");
         assertThat(RawClient.ask(things.port(), shorter).status()).isEqualTo(200);
@@ -29,7 +29,7 @@ class HttpAnswerMemoryTest {
   @Test
   void whoeverReadsNothingKeepsNobodyFromHearingWhatWasDone() throws IOException {
     try (var things = Things.startWithMemory(new ResponseMemory(Things.LONG));
-        var _ = leftUnread(things, GET)) {
+        var ignored = leftUnread(things, GET)) {
       assertThat(RawClient.ask(things.port(), POST).status()).isEqualTo(200);
     }
   }
@@ -38,7 +38,7 @@ class HttpAnswerMemoryTest {
   @Test
   void whatWasDoneIsNotSaidToBeUndone() throws IOException {
     try (var things = Things.startWithMemory(new ResponseMemory(Things.LONG));
-        var _ = leftUnread(things, POST)) {
+        var ignored = leftUnread(things, POST)) {
       RawClient.ask(things.port(), POST).isProblem(503, "commit_unknown");
     }
   }

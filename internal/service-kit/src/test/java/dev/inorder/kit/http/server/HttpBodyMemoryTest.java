@@ -108,7 +108,7 @@ class HttpBodyMemoryTest {
   @Test
   void whoeverIsToStopWaitsForNoRoom() {
     var memory = new BodyMemory(100, LONG_ENOUGH, NONE);
-    try (var _ = place(memory, 100)) {
+    try (var ignored = place(memory, 100)) {
       Thread.currentThread().interrupt();
       assertRefused(() -> place(memory, 100));
       assertThat(Thread.interrupted()).isTrue();
@@ -179,7 +179,7 @@ class HttpBodyMemoryTest {
       throws InterruptedException {
     var failure = new AtomicReference<Throwable>();
     var second = Thread.ofPlatform().unstarted(taking);
-    second.setUncaughtExceptionHandler((_, e) -> failure.set(e));
+    second.setUncaughtExceptionHandler((ignored, e) -> failure.set(e));
     second.start();
     await().until(second::getState, Set.of(TIMED_WAITING, TERMINATED)::contains);
     assertThat(second.getState()).isEqualTo(TIMED_WAITING);

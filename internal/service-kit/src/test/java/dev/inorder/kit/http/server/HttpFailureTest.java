@@ -61,7 +61,7 @@ class HttpFailureTest {
   void aStreamThatFailsEndsAndOnlyAFailureOfOurCodeIsToldToUs() throws IOException {
     var failure = new IllegalStateException("a secret of the service");
     for (var cause : List.of(new StorageUnavailable("too many reads"), failure)) {
-      var answer = asking(_ -> Response.events(_ -> failWith(cause)));
+      var answer = asking(ignored -> Response.events(unused -> failWith(cause)));
       assertThat(answer.status()).isEqualTo(200);
       assertThat(answer.body()).doesNotContain("secret");
     }
@@ -70,9 +70,9 @@ class HttpFailureTest {
 
   @Test
   void whoeverStillWaitsAtTheStopMayAskAgain() throws IOException {
-    var answer = asking(_ -> interrupted()).isProblem(503, "storage_unavailable");
+    var answer = asking(ignored -> interrupted()).isProblem(503, "storage_unavailable");
     assertThat(answer.body()).contains("the service is stopping");
-    assertThat(asking(_ -> Response.events(_ -> interrupted())).status()).isEqualTo(200);
+    assertThat(asking(ignored -> Response.events(unused -> interrupted())).status()).isEqualTo(200);
     assertThat(failures()).isEmpty();
   }
 
@@ -81,7 +81,7 @@ class HttpFailureTest {
   }
 
   private RawClient.Response failing(Throwable failure) throws IOException {
-    return asking(_ -> failWith(failure));
+    return asking(ignored -> failWith(failure));
   }
 
   private RawClient.Response asking(Route.Endpoint endpoint) throws IOException {

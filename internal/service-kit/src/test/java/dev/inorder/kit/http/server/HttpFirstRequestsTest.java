@@ -26,7 +26,7 @@ class HttpFirstRequestsTest {
             }
           };
       for (var answer :
-          threads.invokeAll(IntStream.range(0, CLIENTS).mapToObj(_ -> first).toList())) {
+          threads.invokeAll(IntStream.range(0, CLIENTS).mapToObj(ignored -> first).toList())) {
         assertThat(answer.get()).isEqualTo(200);
       }
     }

@@ -177,7 +177,7 @@ class HttpLinesTest {
   }
 
   private boolean isDeaf() throws IOException {
-    try (var _ = RawClient.to(things.port())) {
+    try (var ignored = RawClient.to(things.port())) {
       return false;
     } catch (ConnectException e) {
       return true;

@@ -86,7 +86,7 @@ class HttpStopTest {
   }
 
   private boolean isDeaf() throws IOException {
-    try (var _ = RawClient.to(things.port())) {
+    try (var ignored = RawClient.to(things.port())) {
       return false;
     } catch (ConnectException e) {
       return true;

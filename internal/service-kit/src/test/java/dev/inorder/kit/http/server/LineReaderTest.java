@@ -73,7 +73,7 @@ class LineReaderTest {
     var first = one.next();
     var second = other.next();
 
-    assertThatThrownBy(() -> one.process(first, _ -> other.process(second, List::size)))
+    assertThatThrownBy(() -> one.process(first, ignored -> other.process(second, List::size)))
         .isInstanceOf(Refused.class);
     int processed = other.process(second, List::size);
     assertThat(processed).isEqualTo(1);

@@ -38,7 +38,7 @@ final class RawClient implements AutoCloseable {
   /** One that has another address of this machine. */
   static RawClient from(String address, int port) throws IOException {
     var socket =
-        new Socket(InetAddress.ofLiteral("127.0.0.1"), port, InetAddress.ofLiteral(address), 0);
+        new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName(address), 0);
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(Math.toIntExact(LONGEST_SILENCE.toMillis()));
     return new RawClient(socket, new BufferedInputStream(socket.getInputStream()));

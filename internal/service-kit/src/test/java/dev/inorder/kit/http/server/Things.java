@@ -89,17 +89,17 @@ final class Things implements AutoCloseable {
             "/optional",
             request -> say("sent", request.optionalJson(LIMIT).isPresent())),
         Route.post(Role.ANYBODY, "/lines", request -> say("size", request.json(LIMIT).length))
-            .orLines(_ -> this::answer),
-        Route.get(Role.ANYBODY, "/held", _ -> hold()),
+            .orLines(ignored -> this::answer),
+        Route.get(Role.ANYBODY, "/held", ignored -> hold()),
         Route.post(
             Role.ANYBODY,
             "/waiting",
             request -> {
-              var _ =
-                  request.beginWait(Duration.ofMinutes(1), Role.FEED, request.json(LIMIT).length);
+              request.beginWait(Duration.ofMinutes(1), Role.FEED, request.json(LIMIT).length);
               return hold();
             }),
-        Route.get(Role.ANYBODY, "/long", _ -> Response.text(200, "text/plain", "x".repeat(LONG))),
+        Route.get(
+            Role.ANYBODY, "/long", ignored -> Response.text(200, "text/plain", "x".repeat(LONG))),
         Route.post(
             Role.WRITE,
             "/long",

@@ -23,7 +23,7 @@ public final class LiveWarnings implements AutoCloseable {
   public LiveWarnings(Statement statement, Consumer<String> listener) {
     this.statement = statement;
     this.listener = listener;
-    var _ =
+    var unused =
         timer.scheduleWithFixedDelay(this::passOn, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -34,7 +34,7 @@ public final class LiveWarnings implements AutoCloseable {
         last = next;
         listener.accept(String.valueOf(next.getMessage()));
       }
-    } catch (SQLException _) {
+    } catch (SQLException e) {
       // The statement's own thread reports why it failed.
     }
   }

@@ -62,7 +62,7 @@ public final class Sequences {
     // Another process may have raised it and used it since.
     tx.lock(sequence.name);
     if (used > lastValue(tx, sequence)) {
-      tx.find(SET, _ -> true, sequence.name, used);
+      tx.find(SET, ignored -> true, sequence.name, used);
     }
   }
 }

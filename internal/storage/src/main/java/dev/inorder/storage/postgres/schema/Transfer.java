@@ -134,11 +134,10 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
         throw new IllegalStateException(table + " has no primary key");
       }
     }
-    var _ =
-        to.write(tx -> {
-          Sequences.catchUp(tx, ofServer);
-          return true;
-        });
+    to.write(tx -> {
+      Sequences.catchUp(tx, ofServer);
+      return true;
+    });
   }
 
   private record Key(String name, String type) {}
@@ -165,16 +164,15 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
     if (beginning == Beginning.ANEW || hasIncarnation) {
       // With all that refers to it, which comes behind it.
       var tables = to.read(view -> view.list(STORAGE, row -> row.text(1), table.into));
-      var _ = to.write(tx -> tx.change("TRUNCATE %s CASCADE".formatted(String.join(",", tables))));
+      to.write(tx -> tx.change("TRUNCATE %s CASCADE".formatted(String.join(",", tables))));
     }
     var write = WRITE.formatted(table.into, String.join(", ", columns));
     for (var page = page(table, columns); !page.equals("[]"); page = page(table, columns)) {
       var rows = page;
-      var _ =
-          to.write(tx -> {
-            tx.defer(HAS_POSITIONS);
-            return tx.change(write, rows);
-          });
+      to.write(tx -> {
+        tx.defer(HAS_POSITIONS);
+        return tx.change(write, rows);
+      });
     }
     if (hasIncarnation) {
       takeIncarnation(table.into);
@@ -187,11 +185,10 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
     var columns = columns(table, table);
     var read = PAGE.formatted(named(columns), "SELECT * FROM " + table);
     var row = from.read(view -> view.one(read, found -> found.text(1)));
-    var _ =
-        to.write(tx -> {
-          tx.change("DELETE FROM %s WHERE one = 1".formatted(table));
-          return tx.change(WRITE.formatted(table, String.join(", ", columns)), row);
-        });
+    to.write(tx -> {
+      tx.change("DELETE FROM %s WHERE one = 1".formatted(table));
+      return tx.change(WRITE.formatted(table, String.join(", ", columns)), row);
+    });
   }
 
   /**
@@ -204,7 +201,7 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
         UPDATE %s SET incarnation = CASE incarnation WHEN ? THEN ? ELSE 'before ' || incarnation END\
         """
             .formatted(table);
-    var _ = to.write(tx -> tx.change(sql, from.incarnation(), to.incarnation()));
+    to.write(tx -> tx.change(sql, from.incarnation(), to.incarnation()));
   }
 
   /** The next rows as a JSON array, within a byte budget. */

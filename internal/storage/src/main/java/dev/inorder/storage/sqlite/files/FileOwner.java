@@ -104,7 +104,7 @@ public record FileOwner(int user, int group, int mode) {
       throws IOException {
     try {
       Files.setAttribute(file, attribute, value, options);
-    } catch (FileSystemException _) {
+    } catch (FileSystemException e) {
       // Only root may give a file away. The caller checks the result.
     }
   }
