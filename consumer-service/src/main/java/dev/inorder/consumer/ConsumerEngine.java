@@ -4,8 +4,8 @@ import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.source.SqlConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.store.SqlActivity;
-import dev.inorder.consumer.subscription.SqlWorkerRoles;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.SqlWebhookLeases;
 import dev.inorder.consumer.subscription.queue.WebhookLeases;
 import dev.inorder.kit.database.DatabaseEvent;
@@ -68,7 +68,7 @@ record ConsumerEngine(
             SqlInbox.onPostgres(database, settings.limits(), clock),
             SqlConsumerId.onServer(database),
             new Subscriptions.Policy(
-                settings.webhookHosts(), Optional.of(new SqlWorkerRoles(database))),
+                settings.webhookHosts(), Optional.of(new WorkerRoleStore(database))),
             new SqlWebhookLeases(database),
             Optional.of(new SqlActivity(database)));
       }

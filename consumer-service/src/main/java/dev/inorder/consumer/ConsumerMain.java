@@ -1,7 +1,7 @@
 package dev.inorder.consumer;
 
 import dev.inorder.consumer.store.ConsumerSchema;
-import dev.inorder.kit.service.ServiceProcess;
+import dev.inorder.kit.operations.ServiceProcess;
 import dev.inorder.storage.service.Migration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,11 +1,14 @@
 package dev.inorder.consumer;
 
 import dev.inorder.consumer.inbox.SignedRoutes;
+import dev.inorder.consumer.model.InboxTotals;
+import dev.inorder.consumer.registry.SourceRegistry;
+import dev.inorder.consumer.registry.SourceRouting;
 import dev.inorder.consumer.source.SourceRoutes;
-import dev.inorder.consumer.subscription.SqlSubscriptionStore;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.SubscriptionRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.consumer.subscription.queue.Runners;
 import dev.inorder.consumer.subscription.webhook.WebhookTargets;
@@ -15,8 +18,8 @@ import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowTypeRoutes;
+import dev.inorder.flowtypes.retention.DeletionStore;
 import dev.inorder.flowtypes.retention.DeletionTelemetry;
-import dev.inorder.flowtypes.retention.Deletions;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.ApiRoutes;
@@ -36,13 +39,16 @@ public final class ConsumerService implements AutoCloseable {
   /** Workers may listen to it (postgresql.md). */
   private static final String CHANNEL = "inorder_inbox";
 
-  private final SourcePipelines pipelines;
+  private final SourceRegistry<SourcePipeline> pipelines;
   private final Runners runners;
   private final UpstreamReaders upstreams;
   private final HttpServer server;
 
   private ConsumerService(
-      SourcePipelines pipelines, Runners runners, UpstreamReaders upstreams, HttpServer server) {
+      SourceRegistry<SourcePipeline> pipelines,
+      Runners runners,
+      UpstreamReaders upstreams,
+      HttpServer server) {
     this.upstreams = upstreams;
     this.runners = runners;
     this.pipelines = pipelines;
@@ -89,23 +95,16 @@ public final class ConsumerService implements AutoCloseable {
             runners,
             new DeletionTelemetry(kit),
             new CompletableFuture<>());
-    var pipelines = SourcePipelines.open(shared);
+    var first = SourcePipeline.open(settings.database(), shared);
+    var pipelines = new SourceRegistry<>(first, first::openBeside, kit.log());
     try {
+      pipelines.openAll(settings.sources(), settings.upstreams().all());
       FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
       var subscriptions = startSubscriptions(pipelines, shared, workers);
       shared.subscriptions().complete(subscriptions);
-      shared
-          .deletions()
-          .show(pipelines::deleting, clock)
-          .show(
-              "inorder.flows.started.at.base",
-              "Flows that began with a base in place of deleted events",
-              all -> all.stream().mapToLong(Deletions.Totals::startedAtBase).sum());
-      new ConsumerGauges(kit.registry(), clock)
-          .show(pipelines::totals, () -> pipelines.unusable().size());
-      DatabaseGauges.register(kit, pipelines::databases);
+      registerGauges(pipelines, shared);
       var upstreams = new UpstreamReaders(pipelines, subscriptions, shared);
-      var routing = new SourceRouting(pipelines);
+      var routing = new SourceRouting<>(pipelines);
       var routes =
           Route.join(
                   routing.routes(subscriptions),
@@ -132,8 +131,29 @@ public final class ConsumerService implements AutoCloseable {
     }
   }
 
+  private static void registerGauges(
+      SourceRegistry<SourcePipeline> pipelines, SourcePipeline.Shared shared) {
+    shared
+        .deletions()
+        .show(() -> pipelines.all().map(each -> each.deleting).toList(), shared.clock())
+        .show(
+            "inorder.flows.started.at.base",
+            "Flows that began with a base in place of deleted events",
+            all -> all.stream().mapToLong(DeletionStore.Totals::startedAtBase).sum());
+    new ConsumerGauges(shared.kit().registry(), shared.clock())
+        .show(
+            () ->
+                pipelines
+                    .each(each -> each.overview.totals())
+                    .reduce(InboxTotals::plus)
+                    .orElseThrow(),
+            () -> pipelines.unusable().size());
+    DatabaseGauges.register(
+        shared.kit(), () -> pipelines.all().map(SourcePipeline::database).toList());
+  }
+
   private static Map<String, Integer> healthDetails(
-      SourcePipelines pipelines, UpstreamReaders upstreams) {
+      SourceRegistry<SourcePipeline> pipelines, UpstreamReaders upstreams) {
     Map<String, Integer> details = new TreeMap<>(upstreams.details());
     details.put("unusable_sources", pipelines.unusable().size());
     details.values().removeIf(count -> count == 0);
@@ -141,12 +161,14 @@ public final class ConsumerService implements AutoCloseable {
   }
 
   private static Subscriptions startSubscriptions(
-      SourcePipelines pipelines, SourcePipeline.Shared shared, Predicate<String> workers) {
-    var engine = pipelines.firstEngine();
+      SourceRegistry<SourcePipeline> pipelines,
+      SourcePipeline.Shared shared,
+      Predicate<String> workers) {
+    var engine = pipelines.first().engine;
     var runners = shared.runners();
     var hosts = shared.settings().webhookHosts();
     var targets = new WebhookTargets(hosts, shared.settings().subscriptions());
-    var store = new SqlSubscriptionStore(engine.database(), shared.clock());
+    var store = new SubscriptionStore(engine.database(), shared.clock());
     var subscriptions = new Subscriptions(store, pipelines, engine.policy(), runners::changed);
     SubscriptionFile.declare(shared.settings().subscriptions(), subscriptions);
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
@@ -189,7 +211,8 @@ public final class ConsumerService implements AutoCloseable {
   @Override
   public void close() {
     upstreams.close();
-    pipelines.release();
+    // Long polls end first, so that they do not delay the stop.
+    pipelines.all().forEach(each -> each.feed.close());
     server.close();
     runners.close();
     pipelines.close();

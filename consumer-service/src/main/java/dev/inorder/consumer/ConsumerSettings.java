@@ -1,9 +1,9 @@
 package dev.inorder.consumer;
 
 import dev.inorder.consumer.inbox.InboxLimits;
-import dev.inorder.consumer.subscription.Definition;
 import dev.inorder.consumer.subscription.SubscriptionFile;
-import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.SealingSecret;
@@ -12,7 +12,7 @@ import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.retention.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.service.EntranceSettings;
+import dev.inorder.kit.http.EntranceSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;

@@ -1,16 +1,16 @@
 package dev.inorder.consumer;
 
 import dev.inorder.consumer.apply.ApplyEvent;
-import dev.inorder.consumer.apply.StepOutcome;
-import dev.inorder.consumer.inbox.EventContext;
-import dev.inorder.consumer.inbox.InboxEntry;
-import dev.inorder.consumer.inbox.ReceiveOutcome;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
-import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
-import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
-import dev.inorder.consumer.inbox.ReceiveOutcome.InvalidEvent;
-import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
+import dev.inorder.consumer.model.ReceiveOutcome.InboxFull;
+import dev.inorder.consumer.model.ReceiveOutcome.InvalidEvent;
+import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;

@@ -5,53 +5,49 @@ import dev.inorder.consumer.apply.ApplyLoop;
 import dev.inorder.consumer.apply.ApplyRoutes;
 import dev.inorder.consumer.apply.Applying;
 import dev.inorder.consumer.apply.SchemaRoutes;
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.apply.SqlSchemas;
-import dev.inorder.consumer.apply.StepOutcome;
-import dev.inorder.consumer.inbox.EventContext;
 import dev.inorder.consumer.inbox.InboxRoutes;
-import dev.inorder.consumer.inbox.ReceiveOutcome;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
-import dev.inorder.consumer.inspect.Overview;
 import dev.inorder.consumer.inspect.OverviewRoutes;
+import dev.inorder.consumer.inspect.OverviewStore;
 import dev.inorder.consumer.inspect.ProjectionRoutes;
-import dev.inorder.consumer.inspect.SqlOverview;
-import dev.inorder.consumer.inspect.SqlProjections;
+import dev.inorder.consumer.inspect.ProjectionStore;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.consumer.progress.ChangeFeed;
 import dev.inorder.consumer.progress.ChangeRoutes;
 import dev.inorder.consumer.progress.SqlChanges;
 import dev.inorder.consumer.progress.SqlInterventionChanges;
 import dev.inorder.consumer.progress.SqlUnhandled;
 import dev.inorder.consumer.progress.UnhandledFeed;
+import dev.inorder.consumer.recovery.InboxInterventionStore;
 import dev.inorder.consumer.recovery.InterventionRoutes;
-import dev.inorder.consumer.recovery.SqlInboxInterventions;
-import dev.inorder.consumer.recovery.SqlOperatorActions;
+import dev.inorder.consumer.registry.SourceRegistry;
 import dev.inorder.consumer.retention.SqlInboxLedger;
 import dev.inorder.consumer.retention.SqlSubscriptionHolds;
 import dev.inorder.consumer.source.IdentityRoutes;
-import dev.inorder.consumer.source.Origin;
-import dev.inorder.consumer.source.SqlOrigin;
+import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.consumer.subscription.SubscriptionFlowRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.Runners;
-import dev.inorder.consumer.subscription.queue.SourceQueue;
-import dev.inorder.consumer.subscription.queue.SqlSourceQueue;
+import dev.inorder.consumer.upstream.ParkingRoutes;
+import dev.inorder.consumer.upstream.ParkingStore;
 import dev.inorder.consumer.upstream.SqlShortcut;
-import dev.inorder.consumer.upstream.SqlUpstreamInbox;
-import dev.inorder.consumer.upstream.UpstreamInbox;
-import dev.inorder.consumer.upstream.parking.ParkingRoutes;
-import dev.inorder.consumer.upstream.parking.SqlParking;
+import dev.inorder.consumer.upstream.UpstreamStore;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
 import dev.inorder.flowtypes.retention.Deleting;
+import dev.inorder.flowtypes.retention.DeletionStore;
 import dev.inorder.flowtypes.retention.DeletionTelemetry;
-import dev.inorder.flowtypes.retention.Deletions;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
-import dev.inorder.flowtypes.retention.SqlDeletions;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.storage.Database;
@@ -70,19 +66,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** What belongs to one source, from its file up to its routes. */
-final class SourcePipeline implements AutoCloseable {
+final class SourcePipeline implements SourceRegistry.Pipeline {
   private static final Duration LONGEST_APPLY = Duration.ofSeconds(10);
 
   final ConsumerEngine engine;
-  final Origin origin;
-  final SqlFlowTypes types;
-  final SqlSourceQueue queue;
-  final Overview overview;
+  final OverviewStore overview;
   final ChangeFeed feed;
   final Deleting deleting;
   private final Shared shared;
   private final Database database;
-  private final SqlSchemas schemas;
+  private final QueueStore queue;
+  private final SqlFlowTypes types;
+  private final OriginStore origin;
+  private final SchemaStore schemas;
   private final SqlApplier applier;
   private final Optional<ApplyLoop> loop;
   private final Optional<Archiving> archiving;
@@ -112,18 +108,23 @@ final class SourcePipeline implements AutoCloseable {
     }
   }
 
+  /** Opens the pipeline of another source, in a file or schema beside this one. */
+  SourcePipeline openBeside(String key) {
+    return open(engine.storage().beside(key), shared);
+  }
+
   private SourcePipeline(ConsumerEngine engine, Shared shared) {
     this.engine = engine;
     this.shared = shared;
     var clock = shared.clock;
     var telemetry = shared.telemetry;
     database = engine.database();
-    schemas = new SqlSchemas(database);
+    schemas = new SchemaStore(database);
     schemas.supportUndecided(shared.settings.schemas());
-    origin = new SqlOrigin(database, clock);
+    origin = new OriginStore(database, clock);
     types = new SqlFlowTypes(database, LateSchemas.OMIT, clock, this::registered);
-    queue = new SqlSourceQueue(database, origin, clock, shared.runners::queued);
-    overview = new SqlOverview(database);
+    queue = new QueueStore(database, origin, clock, shared.runners::queued);
+    overview = new OverviewStore(database);
     feed = new ChangeFeed(new SqlInterventionChanges(database, new SqlChanges(database)));
     applier = new SqlApplier(database, clock, round -> applied(round, List.of()));
     deleting = new Deleting(deletions(), shared.settings.retention(), clock, shared.deletions);
@@ -147,16 +148,41 @@ final class SourcePipeline implements AutoCloseable {
     var unused = shared.subscriptions.thenRun(deleting::start);
   }
 
-  /** Whether it belongs to no source and has never accepted an event. */
-  boolean isUnused() {
+  @Override
+  public Database database() {
+    return database;
+  }
+
+  @Override
+  public OriginStore origin() {
+    return origin;
+  }
+
+  @Override
+  public SqlFlowTypes types() {
+    return types;
+  }
+
+  @Override
+  public QueueStore queue() {
+    return queue;
+  }
+
+  @Override
+  public boolean isShared() {
+    return engine.activity().isPresent();
+  }
+
+  @Override
+  public boolean isUnused() {
     return origin.source().isEmpty()
         && !origin.hasAnonymousEvents()
         && overview.totals().accepted() == 0;
   }
 
-  private Deletions deletions() {
+  private DeletionStore deletions() {
     var identity = database.identity();
-    return new SqlDeletions(
+    return new DeletionStore(
         database,
         () ->
             new SqlInboxLedger(
@@ -166,11 +192,11 @@ final class SourcePipeline implements AutoCloseable {
                 new SqlSubscriptionHolds(shared.subscriptions.join().list(), identity)));
   }
 
-  /** Its routes. They need the subscriptions, which exist only once the first pipeline does. */
-  List<Route> routes(Subscriptions subscriptions) {
+  @Override
+  public List<Route> routes(Subscriptions subscriptions) {
     var clock = shared.clock;
-    var actions = new SqlOperatorActions(database);
-    var interventions = new SqlInboxInterventions(database, applier, clock);
+    var actions = new OperatorActionStore(database);
+    var interventions = new InboxInterventionStore(database, applier, clock);
     var flows = new SubscriptionFlowRoutes(subscriptions, queue);
     var routes =
         Route.join(
@@ -180,9 +206,9 @@ final class SourcePipeline implements AutoCloseable {
             new OverviewRoutes(overview, clock).routes(),
             new RetentionRoutes(deleting, clock).routes(),
             new SchemaRoutes(schemas, clock, () -> loop.ifPresent(ApplyLoop::lookAgain)).routes(),
-            new ProjectionRoutes(new SqlProjections(database), types, flows::progressOf).routes(),
+            new ProjectionRoutes(new ProjectionStore(database), types, flows::progressOf).routes(),
             changeRoutes(subscriptions),
-            new ParkingRoutes(new SqlParking(database, clock)).routes(),
+            new ParkingRoutes(new ParkingStore(database, clock)).routes(),
             flows.routes());
     return new IdentityRoutes(engine.id()).around(routes.stream());
   }
@@ -204,7 +230,7 @@ final class SourcePipeline implements AutoCloseable {
     return new UnhandledFeed(() -> flows.list(subscriptions.list()));
   }
 
-  UpstreamInbox upstreamInbox(Subscriptions subscriptions) {
+  UpstreamStore upstreamInbox(Subscriptions subscriptions) {
     // Only SQL workers gain from the queue's shortcut, and they need PostgreSQL.
     var shortcut =
         new SqlShortcut(
@@ -221,7 +247,7 @@ final class SourcePipeline implements AutoCloseable {
                         "failed to apply events on arrival in {}; using separate transactions for a minute",
                         engine.storage().describe(),
                         cause));
-    return new SqlUpstreamInbox(
+    return new UpstreamStore(
         engine.inbox(),
         engine.storage().describe(),
         unhandled(subscriptions)::flows,
@@ -229,7 +255,7 @@ final class SourcePipeline implements AutoCloseable {
   }
 
   /** Announces a stored page, and returns when it is applied or after a timeout. */
-  void fetched(UpstreamInbox.Kept kept) throws InterruptedException {
+  void fetched(UpstreamStore.Kept kept) throws InterruptedException {
     shared.telemetry.on(kept.outcomes(), kept.contexts());
     Set<EventId> done = new HashSet<>();
     kept.applied()
@@ -250,7 +276,7 @@ final class SourcePipeline implements AutoCloseable {
     loop.ifPresent(apply -> apply.received(toApply(outcomes, voided, Set.of())));
   }
 
-  private void applied(ApplyEvent.Round round, List<SourceQueue.CaughtUp> caughtUp) {
+  private void applied(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {
     shared.telemetry.on(round);
     shared.runners.applied(caughtUp);
     feed.changed();

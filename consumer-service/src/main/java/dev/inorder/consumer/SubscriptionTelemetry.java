@@ -2,11 +2,11 @@ package dev.inorder.consumer;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.subscription.Subscription;
-import dev.inorder.consumer.subscription.SubscriptionEvent;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Attempt;
 import dev.inorder.consumer.subscription.queue.Backlog;
+import dev.inorder.consumer.subscription.queue.SubscriptionEvent;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.LogMembers;

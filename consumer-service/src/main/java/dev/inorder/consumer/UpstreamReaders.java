@@ -1,13 +1,14 @@
 package dev.inorder.consumer;
 
+import dev.inorder.consumer.registry.SourceRegistry;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.upstream.HttpFeed;
 import dev.inorder.consumer.upstream.HttpOwnFeed;
 import dev.inorder.consumer.upstream.Puller;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.consumer.upstream.UpstreamEvent;
-import dev.inorder.consumer.upstream.UpstreamInbox;
 import dev.inorder.consumer.upstream.UpstreamRoutes;
+import dev.inorder.consumer.upstream.UpstreamStore;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.Gauges;
@@ -23,13 +24,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The wiring of the upstreams: a puller for each, with its log lines and metrics. */
 final class UpstreamReaders implements AutoCloseable {
-  private final SourcePipelines pipelines;
+  private final SourceRegistry<SourcePipeline> pipelines;
   private final Subscriptions subscriptions;
   private final SourcePipeline.Shared shared;
   private final List<Puller> pullers = new CopyOnWriteArrayList<>();
 
   UpstreamReaders(
-      SourcePipelines pipelines, Subscriptions subscriptions, SourcePipeline.Shared shared) {
+      SourceRegistry<SourcePipeline> pipelines,
+      Subscriptions subscriptions,
+      SourcePipeline.Shared shared) {
     this.pipelines = pipelines;
     this.subscriptions = subscriptions;
     this.shared = shared;
@@ -74,7 +77,7 @@ final class UpstreamReaders implements AutoCloseable {
         "failing_upstreams",
         (int) statuses.stream().filter(status -> status.contact().failure().isPresent()).count(),
         "parked_flows",
-        (int) statuses.stream().mapToLong(UpstreamInbox.Status::parkedFlows).sum());
+        (int) statuses.stream().mapToLong(UpstreamStore.Status::parkedFlows).sum());
   }
 
   /** Why fetching fails, for each upstream where it does. */
@@ -100,11 +103,12 @@ final class UpstreamReaders implements AutoCloseable {
     return new PipelineTarget(pipelines, pipeline, pipeline.upstreamInbox(subscriptions));
   }
 
-  private record PipelineTarget(SourcePipelines all, SourcePipeline own, UpstreamInbox inbox)
+  private record PipelineTarget(
+      SourceRegistry<SourcePipeline> all, SourcePipeline own, UpstreamStore inbox)
       implements Puller.Target {
     @Override
     public FlowTypes types() {
-      return own.types;
+      return own.types();
     }
 
     @Override
@@ -119,7 +123,7 @@ final class UpstreamReaders implements AutoCloseable {
     }
 
     @Override
-    public void apply(UpstreamInbox.Kept kept) throws InterruptedException {
+    public void apply(UpstreamStore.Kept kept) throws InterruptedException {
       own.fetched(kept);
     }
   }
@@ -141,7 +145,7 @@ final class UpstreamReaders implements AutoCloseable {
             "inorder.flows.parked",
             "Flows whose next event the inbox cannot take from the upstream",
             tags,
-            UpstreamInbox.Status::parkedFlows);
+            UpstreamStore.Status::parkedFlows);
   }
 
   private void log(String name, UpstreamEvent event) {

@@ -1,4 +1,7 @@
-/** The consumer's entry point, settings, wiring and telemetry. Each package below is a feature. */
+/**
+ * The wiring of the consumer. ConsumerService builds what the process has once, and SourcePipeline
+ * what each source has.
+ */
 @NullMarked
 package dev.inorder.consumer;
 

@@ -7,13 +7,13 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.apply.SqlSchemas;
-import dev.inorder.consumer.inbox.EventContext;
-import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.event.Data;
 import dev.inorder.event.Event;
@@ -161,7 +161,7 @@ class ConsumerMigrationTest {
   }
 
   private static void receive(Database database, List<Event> events) {
-    new SqlSchemas(database).supportUndecided(Set.of(1));
+    new SchemaStore(database).supportUndecided(Set.of(1));
     var contexts = events.stream().collect(toMap(Event::eventId, ignored -> CONTEXT));
     SqlStores.inbox(database, InboxLimits.DEFAULT, CLOCK)
         .receive(events, contexts, Provenance.UNKNOWN);

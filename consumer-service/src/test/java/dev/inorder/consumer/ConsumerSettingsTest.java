@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.consumer.inbox.InboxLimits;
-import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Entrance;

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.store.ConsumerSchema;
-import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Entrance;

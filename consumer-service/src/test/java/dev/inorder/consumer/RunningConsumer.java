@@ -5,7 +5,7 @@ import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.inbox.InboxLimits;
-import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.Event;
 import dev.inorder.kit.http.Entrance;

@@ -1,14 +1,14 @@
 package dev.inorder.consumer;
 
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.apply.SqlSchemas;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.inspect.SqlOverview;
-import dev.inorder.consumer.inspect.SqlProjections;
+import dev.inorder.consumer.inspect.OverviewStore;
+import dev.inorder.consumer.inspect.ProjectionStore;
 import dev.inorder.consumer.progress.SqlChanges;
-import dev.inorder.consumer.recovery.SqlOperatorActions;
 import dev.inorder.consumer.store.ConsumerSchema;
+import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.storage.Database;
@@ -41,11 +41,11 @@ public final class SqlStores {
     return new Store(
         inbox(database, limits, clock),
         new SqlApplier(database, clock, ignored -> {}),
-        new SqlProjections(database),
+        new ProjectionStore(database),
         new SqlChanges(database),
-        new SqlSchemas(database),
-        new SqlOverview(database),
-        new SqlOperatorActions(database),
+        new SchemaStore(database),
+        new OverviewStore(database),
+        new OperatorActionStore(database),
         database::close);
   }
 

@@ -1,12 +1,12 @@
 package dev.inorder.consumer;
 
 import dev.inorder.consumer.apply.Applier;
-import dev.inorder.consumer.apply.Schemas;
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.inspect.Overview;
-import dev.inorder.consumer.inspect.Projections;
+import dev.inorder.consumer.inspect.OverviewStore;
+import dev.inorder.consumer.inspect.ProjectionStore;
 import dev.inorder.consumer.progress.Changes;
-import dev.inorder.consumer.recovery.OperatorActions;
+import dev.inorder.consumer.store.OperatorActionStore;
 
 /**
  * One store behind its seven ports.
@@ -16,9 +16,9 @@ import dev.inorder.consumer.recovery.OperatorActions;
 public record Store(
     Inbox inbox,
     Applier applier,
-    Projections projections,
+    ProjectionStore projections,
     Changes changes,
-    Schemas schemas,
-    Overview overview,
-    OperatorActions acts,
+    SchemaStore schemas,
+    OverviewStore overview,
+    OperatorActionStore acts,
     Runnable closing) {}

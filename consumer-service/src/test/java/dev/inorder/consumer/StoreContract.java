@@ -3,19 +3,19 @@ package dev.inorder.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.apply.Applier;
-import dev.inorder.consumer.apply.ApplyRun;
-import dev.inorder.consumer.apply.Effect;
-import dev.inorder.consumer.apply.Schemas;
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxLimits;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.inspect.FlowProgress;
-import dev.inorder.consumer.inspect.Overview;
-import dev.inorder.consumer.inspect.Projections;
+import dev.inorder.consumer.inspect.OverviewStore;
+import dev.inorder.consumer.inspect.ProjectionStore;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.FlowProgress;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.progress.Changes;
-import dev.inorder.consumer.recovery.OperatorActions;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -67,7 +67,7 @@ public abstract class StoreContract {
     return store.applier();
   }
 
-  public final Projections projections() {
+  public final ProjectionStore projections() {
     return store.projections();
   }
 
@@ -75,15 +75,15 @@ public abstract class StoreContract {
     return store.changes();
   }
 
-  public final Schemas schemas() {
+  public final SchemaStore schemas() {
     return store.schemas();
   }
 
-  public final OperatorActions acts() {
+  public final OperatorActionStore acts() {
     return store.acts();
   }
 
-  public final Overview overview() {
+  public final OverviewStore overview() {
     return store.overview();
   }
 

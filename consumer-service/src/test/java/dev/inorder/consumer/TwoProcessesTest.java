@@ -5,14 +5,14 @@ import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.apply.Applier;
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.apply.SqlSchemas;
-import dev.inorder.consumer.apply.Stall;
-import dev.inorder.consumer.apply.StallTable;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.Stall;
 import dev.inorder.consumer.store.SqlActivity;
+import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.Engine;
@@ -40,7 +40,7 @@ class TwoProcessesTest {
 
   @BeforeEach
   void decodeTheFirstSchema() {
-    new SqlSchemas(one).supportUndecided(Set.of(1));
+    new SchemaStore(one).supportUndecided(Set.of(1));
   }
 
   @AfterEach
@@ -74,7 +74,7 @@ class TwoProcessesTest {
 
     assertThat(activity.readyFlows(0, marks.inbox())).containsExactly(new FlowId("left"));
 
-    new SqlSchemas(one).supportUndecided(Set.of(2));
+    new SchemaStore(one).supportUndecided(Set.of(2));
     assertThat(activity.marks().decisions()).isNotEqualTo(marks.decisions());
   }
 

@@ -12,16 +12,15 @@ import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output;
+import dev.inorder.launcher.terminal.Text;
 import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** {@code ./inorder}. */
@@ -69,11 +68,6 @@ public final class InorderCommand {
     System.exit(prepare(commands(arguments), arguments).execute(arguments));
   }
 
-  /** The folder of the build, which the system property {@code inorder.home} names. */
-  public static Path home() {
-    return Path.of(System.getProperty("inorder.home", ".")).toAbsolutePath();
-  }
-
   /** Runs a command line of these commands, and returns its exit code. */
   public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
     return prepare(commands(arguments), arguments).setOut(out).setErr(err).execute(arguments);
@@ -116,7 +110,7 @@ public final class InorderCommand {
   private static CommandLine prepare(CommandLine commands, String... arguments) {
     commands.setExpandAtFiles(namesArgumentFile(List.of(arguments)));
     commands.setCaseInsensitiveEnumValuesAllowed(true);
-    commands.registerConverter(Path.class, InorderCommand::path);
+    commands.registerConverter(Path.class, Text::path);
     commands.setParameterExceptionHandler((wrong, ignored) -> {
       var asked = wrong.getCommandLine().getCommandSpec().qualifiedName();
       commands
@@ -130,16 +124,6 @@ public final class InorderCommand {
     commands.setExecutionExceptionHandler(
         (failure, asked, ignored) -> failed(asked, failure).code());
     return commands;
-  }
-
-  /** A file or folder argument, read like a variable. */
-  public static Path path(String text) {
-    var option = new Settings(Map.of()).option("a path", text);
-    return option
-        .path()
-        .orElseThrow(() ->
-            new TypeConversionException(
-                "'%s' is not a path%s".formatted(Redaction.of(text), option.placeholderAdvice())));
   }
 
   /** The parser's errors quote arguments, whole or from the equals sign on. */

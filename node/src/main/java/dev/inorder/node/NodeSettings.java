@@ -2,10 +2,11 @@ package dev.inorder.node;
 
 import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.consumer.subscription.SubscriptionFile;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.kit.http.Entrance;
+import dev.inorder.kit.http.EntranceSettings;
 import dev.inorder.kit.service.DatabaseVariable;
-import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.nodefile.NodeFile;
@@ -41,7 +42,7 @@ public record NodeSettings(
       var pools = Pools.of(connections(file, settings));
       var producer = ProducerSettings.from(settings, pools);
       var subscriptions =
-          settings.has(SubscriptionFile.VARIABLE)
+          settings.has(Definition.FILE_VARIABLE)
               ? SubscriptionFile.fromSetting(settings)
               : SubscriptionFile.read(file.get("subscriptions"), isOnServer(settings));
       var upstreams =

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.consumer.ConsumerSettings;
-import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.retention.RetentionSetting;

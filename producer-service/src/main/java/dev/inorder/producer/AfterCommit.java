@@ -3,13 +3,13 @@ package dev.inorder.producer;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Backlog;
-import dev.inorder.producer.dispatch.Dispatch;
-import dev.inorder.producer.dispatch.Reported;
-import dev.inorder.producer.outbox.Outbox;
-import dev.inorder.producer.progress.AppliedLedger;
-import dev.inorder.producer.progress.Watches;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.OperatorAction;
+import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.relay.ProgressStore;
+import dev.inorder.producer.relay.Reported;
+import dev.inorder.producer.watch.Watches;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +42,7 @@ record AfterCommit(
   }
 
   /** The consumer told how far it has come. */
-  void heard(AppliedLedger.Kept kept) {
+  void heard(ProgressStore.Kept kept) {
     telemetry.on(kept);
     backlog.comeBack(kept.lostEvents());
     if (kept.isCapabilityChanged()) {
@@ -60,10 +60,10 @@ record AfterCommit(
   }
 
   /** An operator redelivered, acknowledged or repaired events. */
-  void released(List<Outbox.Released> released) {
+  void released(List<OperatorAction.Released> released) {
     released.forEach(telemetry::on);
     var flows = released.stream().map(each -> each.entry().flowId()).collect(toSet());
-    backlog.comeBack(released.stream().mapToInt(Outbox.Released::backlogChange).sum());
+    backlog.comeBack(released.stream().mapToInt(OperatorAction.Released::backlogChange).sum());
     dispatch.sendAgain(flows);
     watches.changed(flows);
   }

@@ -3,9 +3,9 @@ package dev.inorder.producer;
 import dev.inorder.kit.service.IdleBackoff;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.service.Rest;
-import dev.inorder.producer.progress.Watches;
-import dev.inorder.producer.recovery.Recovery;
+import dev.inorder.producer.epoch.Recovery;
 import dev.inorder.producer.store.SqlActivity;
+import dev.inorder.producer.watch.Watches;
 import java.time.Duration;
 import java.util.function.Consumer;
 

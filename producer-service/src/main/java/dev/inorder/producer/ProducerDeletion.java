@@ -1,18 +1,17 @@
 package dev.inorder.producer;
 
 import dev.inorder.flowtypes.retention.Deleting;
+import dev.inorder.flowtypes.retention.DeletionStore;
 import dev.inorder.flowtypes.retention.DeletionTelemetry;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
-import dev.inorder.flowtypes.retention.SqlDeletions;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.KitTelemetry;
-import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Flows;
+import dev.inorder.producer.epoch.Recovery;
 import dev.inorder.producer.feed.Numbering;
-import dev.inorder.producer.recovery.Recovery;
+import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.retention.ErasureRoutes;
-import dev.inorder.producer.retention.Erasures;
-import dev.inorder.producer.retention.SqlErasures;
+import dev.inorder.producer.retention.ErasureStore;
 import dev.inorder.producer.retention.SqlOutboxHolds;
 import dev.inorder.producer.retention.SqlOutboxLedger;
 import java.time.InstantSource;
@@ -20,7 +19,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The wiring of retention and erasure. */
-record ProducerDeletion(Deleting loop, Erasures erasures, InstantSource clock) {
+record ProducerDeletion(Deleting loop, ErasureStore erasures, InstantSource clock) {
   static ProducerDeletion of(
       ProducerEngine engine,
       ProducerSettings settings,
@@ -30,7 +29,7 @@ record ProducerDeletion(Deleting loop, Erasures erasures, InstantSource clock) {
     var database = engine.database();
 
     var deletions =
-        new SqlDeletions(
+        new DeletionStore(
             database,
             () -> {
               // A base keeps the number of its last event, also for readers that come later.
@@ -42,7 +41,7 @@ record ProducerDeletion(Deleting loop, Erasures erasures, InstantSource clock) {
     var loop = new Deleting(deletions, settings.retention(), clock, telemetry);
     telemetry.show(() -> List.of(loop), clock);
     return new ProducerDeletion(
-        loop, new SqlErasures(database, clock, recovery::isRestored), clock);
+        loop, new ErasureStore(database, clock, recovery::isRestored), clock);
   }
 
   List<Route> routes(Flows flows, AfterCommit afterCommit) {

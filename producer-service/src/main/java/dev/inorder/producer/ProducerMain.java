@@ -1,6 +1,6 @@
 package dev.inorder.producer;
 
-import dev.inorder.kit.service.ServiceProcess;
+import dev.inorder.kit.operations.ServiceProcess;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.service.Migration;
 import java.time.InstantSource;

@@ -19,16 +19,16 @@ import dev.inorder.producer.append.AdvanceRoutes;
 import dev.inorder.producer.append.Advancing;
 import dev.inorder.producer.append.Backlog;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.dispatch.Dispatch;
-import dev.inorder.producer.dispatch.PairingRoutes;
-import dev.inorder.producer.dispatch.RelayRoutes;
-import dev.inorder.producer.dispatch.SqlPairings;
-import dev.inorder.producer.dispatch.UpgradeHold;
+import dev.inorder.producer.epoch.EpochRoutes;
+import dev.inorder.producer.epoch.EpochStore;
+import dev.inorder.producer.epoch.Recovery;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRoutes;
+import dev.inorder.producer.feed.FeedStore;
 import dev.inorder.producer.feed.Fetching;
+import dev.inorder.producer.feed.ReaderRoutes;
+import dev.inorder.producer.feed.ReaderStore;
 import dev.inorder.producer.feed.Sequels;
-import dev.inorder.producer.feed.SqlFeed;
 import dev.inorder.producer.inspect.FlowRoutes;
 import dev.inorder.producer.inspect.Overview;
 import dev.inorder.producer.inspect.OverviewRoutes;
@@ -36,22 +36,21 @@ import dev.inorder.producer.inspect.ReadersOnly;
 import dev.inorder.producer.inspect.SqlOverview;
 import dev.inorder.producer.inspect.Timeline;
 import dev.inorder.producer.inspect.TimelineRoutes;
-import dev.inorder.producer.outbox.Outbox;
-import dev.inorder.producer.outbox.OutboxRoutes;
-import dev.inorder.producer.outbox.SqlOutbox;
-import dev.inorder.producer.outbox.SqlOutboxArchive;
-import dev.inorder.producer.progress.ProgressRoutes;
-import dev.inorder.producer.progress.SqlAppliedLedger;
-import dev.inorder.producer.progress.Watches;
-import dev.inorder.producer.reader.Reader;
-import dev.inorder.producer.reader.ReaderRoutes;
-import dev.inorder.producer.reader.Readers;
-import dev.inorder.producer.reader.SqlReaders;
-import dev.inorder.producer.recovery.EpochRoutes;
+import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.recovery.InterventionRoutes;
-import dev.inorder.producer.recovery.Recovery;
-import dev.inorder.producer.recovery.SqlEpochs;
-import dev.inorder.producer.recovery.SqlOutboxInterventions;
+import dev.inorder.producer.recovery.OutboxInterventionStore;
+import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.relay.Outbox;
+import dev.inorder.producer.relay.OutboxRoutes;
+import dev.inorder.producer.relay.PairingRoutes;
+import dev.inorder.producer.relay.PairingStore;
+import dev.inorder.producer.relay.ProgressRoutes;
+import dev.inorder.producer.relay.ProgressStore;
+import dev.inorder.producer.relay.RelayRoutes;
+import dev.inorder.producer.relay.SqlOutbox;
+import dev.inorder.producer.relay.UpgradeHold;
+import dev.inorder.producer.store.SqlOutboxArchive;
+import dev.inorder.producer.watch.Watches;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archiving;
 import dev.inorder.storage.service.DatabaseGauges;
@@ -74,7 +73,7 @@ public final class ProducerService implements AutoCloseable {
   private final Recovery recovery;
   private final AfterCommit afterCommit;
   private final boolean hasRelay;
-  private final Readers readers;
+  private final ReaderStore readers;
   private final FeedRoutes feed;
   private final FeedHead head;
   private final ProducerDeletion deletion;
@@ -129,14 +128,14 @@ public final class ProducerService implements AutoCloseable {
 
     timeline = new Timeline(clock);
     var telemetry = new ProducerTelemetry(kit, timeline);
-    recovery = new Recovery(new SqlEpochs(database), clock, telemetry::on);
+    recovery = new Recovery(new EpochStore(database), clock, telemetry::on);
     head = new FeedHead(engine.numbering(), telemetry::numberingFailed);
-    readers = new SqlReaders(database, head);
+    readers = new ReaderStore(database, head);
     var overview = new SqlOverview(database);
     var readersOnly =
         new ReadersOnly(engine.flows(), overview, () -> readers.list(Optional.empty(), 0));
     var flows = hasRelay ? engine.flows() : readersOnly;
-    watches = new Watches(flows);
+    watches = new Watches(flows::find);
     // A producer with a relay may have no readers, and then pays nothing for them.
     Runnable wakeReaders = hasRelay ? head::committed : head::announce;
     afterCommit = new AfterCommit(telemetry, backlog, dispatch, watches, wakeReaders);
@@ -144,7 +143,7 @@ public final class ProducerService implements AutoCloseable {
     var fetching =
         new Fetching(
             self,
-            new SqlFeed(database),
+            new FeedStore(database),
             head,
             new Sequels(),
             readers,
@@ -199,24 +198,25 @@ public final class ProducerService implements AutoCloseable {
     var advancing =
         new Advancing(traced.orElse(flows::advance), backlog, recovery, afterCommit::advanced);
     return Route.join(
-        new AdvanceRoutes(advancing, types, watches, readers, clock).routes(),
+        new AdvanceRoutes(advancing, types, watches, readers::all, clock).routes(),
         new FlowTypeRoutes(types).routes(),
-        new FlowRoutes(flows, types, dispatch, recovery, watches, readers, sharedClock).routes());
+        new FlowRoutes(flows, types, dispatch, recovery, watches, readers::all, sharedClock)
+            .routes());
   }
 
   /** For relays, and for operators who intervene in delivery. */
   private List<Route> deliveryRoutes(InstantSource sharedClock) {
     var source = new SourceId(database.identity());
-    var pairing = new PairingRoutes(new SqlPairings(database, sharedClock), source);
-    var ledger = new SqlAppliedLedger(database);
+    var pairing = new PairingRoutes(new PairingStore(database, sharedClock), source);
+    var ledger = new ProgressStore(database);
 
-    var interventions = new SqlOutboxInterventions(database, clock, afterCommit::released);
+    var interventions = new OutboxInterventionStore(database, clock, afterCommit::released);
     var ofRelay =
         Route.join(
             new RelayRoutes(
                     dispatch,
                     new UpgradeHold(dispatch, ledger::acceptsDeletions),
-                    interventions,
+                    interventions::voided,
                     recovery,
                     source,
                     afterCommit::reported)

@@ -4,7 +4,7 @@ import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.retention.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.service.EntranceSettings;
+import dev.inorder.kit.http.EntranceSettings;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Pools;

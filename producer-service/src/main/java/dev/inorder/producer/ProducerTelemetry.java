@@ -7,13 +7,13 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.kit.operations.Tally;
-import dev.inorder.producer.append.AdvanceOutcome;
-import dev.inorder.producer.dispatch.Reported;
 import dev.inorder.producer.inspect.Timeline;
 import dev.inorder.producer.inspect.TimelineEntry;
-import dev.inorder.producer.outbox.Outbox;
-import dev.inorder.producer.progress.AppliedLedger;
-import dev.inorder.producer.recovery.Epoch;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.model.OperatorAction;
+import dev.inorder.producer.relay.ProgressStore;
+import dev.inorder.producer.relay.Reported;
 import io.micrometer.core.instrument.Counter;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ final class ProducerTelemetry {
     timeline.add(reported.kept().refused(), TimelineEntry::refused);
   }
 
-  void on(AppliedLedger.Kept kept) {
+  void on(ProgressStore.Kept kept) {
     lost.increment(kept.lostEvents());
     if (kept.lostEvents() > 0) {
       var one = kept.lost().iterator().next();
@@ -132,7 +132,7 @@ final class ProducerTelemetry {
             () -> log.warn("the producer resumed writes in epoch {}", epoch.number()));
   }
 
-  void on(Outbox.Released released) {
+  void on(OperatorAction.Released released) {
     timeline.add(List.of(released), TimelineEntry::redelivered);
   }
 

@@ -3,7 +3,7 @@ package dev.inorder.producer;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.feed.ReaderStore;
 import dev.inorder.producer.store.SqlClock;
 import dev.inorder.producer.timeout.Firing;
 import dev.inorder.producer.timeout.SqlTimeouts;
@@ -28,7 +28,7 @@ final class ProducerTimeouts implements AutoCloseable {
     this.database = engine.database();
   }
 
-  void start(AfterCommit afterCommit, BooleanSupplier isRelayCompared, Readers readers) {
+  void start(AfterCommit afterCommit, BooleanSupplier isRelayCompared, ReaderStore readers) {
     new Gauges<>(kit.registry(), timeouts::earliest)
         .show(
             "inorder.timeouts.overdue.seconds",
@@ -56,7 +56,7 @@ final class ProducerTimeouts implements AutoCloseable {
   }
 
   /** A fetch in the future is from before a backward step of the clock, and proves nothing. */
-  private boolean haveFetched(Readers readers, Instant since) {
+  private boolean haveFetched(ReaderStore readers, Instant since) {
     var all = readers.all();
     var latest = sharedClock.instant().plusSeconds(1);
     return all.stream()

@@ -3,7 +3,7 @@ package dev.inorder.producer;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.kit.operations.Gauges;
-import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.feed.ReaderStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.InstantSource;
@@ -23,11 +23,11 @@ final class ReaderGauges {
 
   private final MeterRegistry registry;
   private final InstantSource clock;
-  private final Gauges<Map<String, Readers.Status>> gauges;
+  private final Gauges<Map<String, ReaderStore.Status>> gauges;
   private final Set<String> shown = new HashSet<>();
 
   ReaderGauges(
-      MeterRegistry registry, InstantSource clock, Supplier<List<Readers.Status>> statuses) {
+      MeterRegistry registry, InstantSource clock, Supplier<List<ReaderStore.Status>> statuses) {
     this.registry = registry;
     this.clock = clock;
     this.gauges =
@@ -51,7 +51,7 @@ final class ReaderGauges {
   }
 
   private void show(String name) {
-    show(name, "lag", "Events after the reader's cursor", Readers.Status::lag);
+    show(name, "lag", "Events after the reader's cursor", ReaderStore.Status::lag);
     show(
         name,
         "oldest.seconds",
@@ -70,7 +70,7 @@ final class ReaderGauges {
   }
 
   private void show(
-      String name, String metric, String help, ToDoubleFunction<Readers.Status> part) {
+      String name, String metric, String help, ToDoubleFunction<ReaderStore.Status> part) {
     gauges.show(
         "inorder.reader." + metric,
         help,

@@ -2,9 +2,9 @@ package dev.inorder.producer;
 
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.tracing.Tracing;
-import dev.inorder.producer.append.Advance;
-import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Flows;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,6 @@
-/** The producer's entry point, settings, wiring and telemetry. Each package below is a feature. */
+/**
+ * The wiring of the producer: its entry point, settings and telemetry. No other package uses it.
+ */
 @NullMarked
 package dev.inorder.producer;
 

@@ -15,14 +15,14 @@ import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Signature;
 import dev.inorder.fixtures.HeldCommit;
 import dev.inorder.fixtures.PostgresServer;
-import dev.inorder.producer.append.AdvanceOutcome;
-import dev.inorder.producer.append.FlowTable;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.outbox.OutboxTable;
-import dev.inorder.producer.outbox.Receipt;
-import dev.inorder.producer.outbox.SqlOutbox;
-import dev.inorder.producer.recovery.Recovery;
-import dev.inorder.producer.recovery.SqlEpochs;
+import dev.inorder.producer.epoch.EpochStore;
+import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.relay.SqlOutbox;
+import dev.inorder.producer.store.FlowTable;
+import dev.inorder.producer.store.OutboxTable;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Transaction;
@@ -151,8 +151,8 @@ class TwoProcessesTest {
 
   @Test
   void whatOneGoesOnWithTheOtherDoesNotTakeForLost() {
-    var first = new Recovery(new SqlEpochs(one), CLOCK, ignored -> {});
-    var second = new Recovery(new SqlEpochs(other), CLOCK, ignored -> {});
+    var first = new Recovery(new EpochStore(one), CLOCK, ignored -> {});
+    var second = new Recovery(new EpochStore(other), CLOCK, ignored -> {});
     first.compare(Optional.of(new Mark(1, 9, new EventId("lost"))));
     assertThat(first.isRestored()).isTrue();
     long epoch = first.goOn(new Signature("anna", "a test")).orElseThrow().number();

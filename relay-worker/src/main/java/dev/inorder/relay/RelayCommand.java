@@ -1,7 +1,7 @@
 package dev.inorder.relay;
 
 import dev.inorder.event.EventId;
-import dev.inorder.kit.service.ServiceProcess;
+import dev.inorder.kit.operations.ServiceProcess;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.kit.text.Printable;

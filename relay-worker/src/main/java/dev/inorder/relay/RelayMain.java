@@ -1,7 +1,7 @@
 package dev.inorder.relay;
 
-import dev.inorder.kit.service.ServiceProcess;
-import dev.inorder.kit.service.StandardOutput;
+import dev.inorder.kit.operations.ServiceProcess;
+import dev.inorder.kit.operations.StandardOutput;
 import java.util.List;
 
 /** {@code java -jar relay-worker.jar}; with arguments it does one thing and ends. */

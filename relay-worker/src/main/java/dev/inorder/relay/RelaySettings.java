@@ -2,9 +2,9 @@ package dev.inorder.relay;
 
 import dev.inorder.event.SealingSecret;
 import dev.inorder.kit.http.Entrance;
+import dev.inorder.kit.http.EntranceSettings;
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.proxy.Proxies;
-import dev.inorder.kit.service.EntranceSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.peer.Contact;
 import dev.inorder.relay.transport.kafka.KafkaProperties;

@@ -3,16 +3,15 @@ package dev.inorder.consumer.api;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.inorder.consumer.apply.ApplyRun;
-import dev.inorder.consumer.apply.Applying;
-import dev.inorder.consumer.apply.Effect;
-import dev.inorder.consumer.apply.Stall;
-import dev.inorder.consumer.apply.StepOutcome;
-import dev.inorder.consumer.inbox.InboxEntry;
-import dev.inorder.consumer.inspect.FlowProgress;
-import dev.inorder.consumer.progress.ChangePage;
-import dev.inorder.consumer.progress.Unhandled;
-import dev.inorder.consumer.recovery.OperatorActions.Action;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.ChangePage;
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.FlowProgress;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.model.Stall;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.model.Unhandled;
 import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
@@ -93,7 +92,7 @@ public final class ConsumerJson {
     return body;
   }
 
-  public static ObjectNode act(Action act) {
+  public static ObjectNode act(OperatorAction act) {
     var body = object().put("at", Timestamp.of(act.at())).put("act", act.what().word());
     act.flow().ifPresent(flow -> body.put("flow_id", flow.value()));
     act.target()
@@ -166,7 +165,7 @@ public final class ConsumerJson {
     return object().put("applied", run.applied()).put("stopped", run.stopped().word().word());
   }
 
-  public static ObjectNode runOverAll(Applying.RunOverAll run) {
+  public static ObjectNode runOverAll(ApplyRun.RunOverAll run) {
     var body = object().put("applied", run.applied()).put("stopped", run.stopped().word());
     var flows = body.putArray("flows");
     run.unfinished().forEach(flow -> flows.add(unfinished(flow.flow(), flow.run())));

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.apply;
 
+import dev.inorder.consumer.model.ApplyRun;
 import dev.inorder.event.FlowId;
 import java.util.List;
 

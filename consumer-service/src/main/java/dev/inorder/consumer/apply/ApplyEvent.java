@@ -1,6 +1,8 @@
 package dev.inorder.consumer.apply;
 
-import dev.inorder.consumer.inbox.InboxEntry;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.apply;
 
 import dev.inorder.consumer.inbox.Inbox;
+import dev.inorder.consumer.model.ApplyRun;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.Loop;

@@ -1,7 +1,7 @@
 package dev.inorder.consumer.apply;
 
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.recovery.OperatorActions;
+import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.event.Fields;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Applying on request. */
-public record ApplyRoutes(Applying applying, OperatorActions actions, InstantSource clock) {
+public record ApplyRoutes(Applying applying, OperatorActionStore actions, InstantSource clock) {
   private static final String RULE = "must be an integer from 1 to " + Applying.MOST_STEPS;
 
   private static final Set<String> MEMBERS = Set.of("max_steps");

@@ -1,6 +1,9 @@
 package dev.inorder.consumer.apply;
 
 import dev.inorder.consumer.inbox.Inbox;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.ApplyRun.RunOverAll;
+import dev.inorder.consumer.model.ApplyRun.Unfinished;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.FlowId;
 import java.util.ArrayList;
@@ -14,20 +17,6 @@ public record Applying(Applier applier, Inbox inbox) {
 
   private static final int STEPS_IN_A_TURN = 64;
   private static final int FLOWS_IN_A_PAGE = 500;
-
-  /** A flow that a run over all left short of idle. */
-  public record Unfinished(FlowId flow, ApplyRun run) {}
-
-  /**
-   * What a run over all flows came to.
-   *
-   * @param stopped limit where the steps ran out; else blocked or gap where any flow is, in that
-   *     order; else idle
-   * @param unfinished the first {@value RunOverAll#MOST_UNFINISHED} flows that are not idle
-   */
-  public record RunOverAll(int applied, ApplyWord stopped, List<Unfinished> unfinished) {
-    private static final int MOST_UNFINISHED = 500;
-  }
 
   /** Applies up to so many steps of one flow, each turn in a transaction of its own. */
   public ApplyRun apply(FlowId flow, int most) {

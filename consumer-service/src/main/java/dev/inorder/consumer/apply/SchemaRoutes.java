@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param changed run once a decision is on disk
  */
-public record SchemaRoutes(Schemas schemas, InstantSource clock, Runnable changed) {
+public record SchemaRoutes(SchemaStore schemas, InstantSource clock, Runnable changed) {
   private static final Set<String> MEMBERS = Set.of("supported", "actor", "reason");
 
   public List<Route> routes() {

@@ -4,13 +4,21 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.apply.ApplyEvent.Round;
 import dev.inorder.consumer.apply.ApplyEvent.Stalled;
-import dev.inorder.consumer.apply.ApplyRun.Stop;
-import dev.inorder.consumer.apply.StepOutcome.Applied;
-import dev.inorder.consumer.apply.StepOutcome.Blocked;
-import dev.inorder.consumer.inbox.InboxEntry;
-import dev.inorder.consumer.inbox.InboxTable;
-import dev.inorder.consumer.inbox.SqlLazyEntry;
-import dev.inorder.consumer.inbox.SqlUnappliedEvents;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.ApplyRun.Stop;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.Stall;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome.Applied;
+import dev.inorder.consumer.model.StepOutcome.Blocked;
+import dev.inorder.consumer.store.EffectTable;
+import dev.inorder.consumer.store.InboxTable;
+import dev.inorder.consumer.store.ProjectionDataTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SqlLazyEntry;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
+import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Base;
 import dev.inorder.event.Damage;
 import dev.inorder.event.Event;
@@ -125,7 +133,7 @@ public final class SqlApplier implements Applier {
   /** The turns of the leading flows, until their events and merged data exceed the byte budget. */
   private List<Turn> turns(
       Transaction tx, List<FlowId> flows, int most, FlowTypeTable.Lookup lookup) {
-    var supported = SqlSchemas.supported(tx);
+    var supported = SchemaStore.supported(tx);
     var known = ProjectionTable.findAll(tx, flows);
     var dataBytes = ProjectionDataTable.sizes(tx, known.values());
     var starts = flows.stream().map(id -> known.getOrDefault(id, Projection.unknown(id))).toList();

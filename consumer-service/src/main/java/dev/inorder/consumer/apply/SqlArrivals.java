@@ -2,7 +2,13 @@ package dev.inorder.consumer.apply;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.inorder.consumer.inbox.InboxEntry;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.store.ProjectionDataTable;
+import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.FlowTypeTable;

@@ -2,6 +2,10 @@ package dev.inorder.consumer.apply;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.store.ProjectionDataTable;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.FlowTypeTable;

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.apply.Projection;
+import dev.inorder.consumer.model.Projection;
 import dev.inorder.event.Event;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

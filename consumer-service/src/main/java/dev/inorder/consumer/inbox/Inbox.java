@@ -1,11 +1,14 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.source.Provenance;
-import dev.inorder.consumer.source.UnknownSource;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.Filter;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.UnknownSource;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.InboxState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +38,4 @@ public interface Inbox {
 
   /** Flows with something to apply, in the order of their ids, behind one or from the first. */
   List<FlowId> flowsToApply(Optional<FlowId> after, int limit);
-
-  /** Which entries a list shows; nothing where all are. */
-  record Filter(Optional<FlowId> flow, Optional<InboxState> state) {}
 }

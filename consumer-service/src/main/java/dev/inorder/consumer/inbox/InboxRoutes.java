@@ -1,9 +1,12 @@
 package dev.inorder.consumer.inbox;
 
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.UnknownSource;
 import dev.inorder.consumer.source.SourceRoutes;
-import dev.inorder.consumer.source.UnknownSource;
 import dev.inorder.event.CloudEvent;
 import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Event;
@@ -186,7 +189,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
     var query = request.query();
     var paging = Paging.of("inbox", query);
     var filter =
-        new Inbox.Filter(
+        new InboxEntry.Filter(
             HttpQueries.flow(query), HttpQueries.word(query, "state", InboxState.class));
     var found =
         paging.isBySeq()

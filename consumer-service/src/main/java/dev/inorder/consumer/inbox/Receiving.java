@@ -1,11 +1,13 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.apply.Projection;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
-import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
-import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
-import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
+import dev.inorder.consumer.model.ReceiveOutcome.InboxFull;
+import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
 import dev.inorder.event.Base;
 import dev.inorder.event.Difference;
 import dev.inorder.event.Event;

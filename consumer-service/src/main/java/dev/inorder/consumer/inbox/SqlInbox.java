@@ -1,15 +1,21 @@
 package dev.inorder.consumer.inbox;
 
-import ch.qos.logback.core.filter.Filter;
-import dev.inorder.consumer.apply.ProjectionTable;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
-import dev.inorder.consumer.recovery.EvictedTable;
-import dev.inorder.consumer.recovery.OperatorActionTable;
-import dev.inorder.consumer.recovery.OperatorActions;
-import dev.inorder.consumer.source.Provenance;
-import dev.inorder.consumer.source.SourceTable;
-import dev.inorder.consumer.source.SqlOrigin;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.Filter;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.store.EvictedTable;
+import dev.inorder.consumer.store.InboxTable;
+import dev.inorder.consumer.store.OperatorActionTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.store.SqlInboxPages;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -129,7 +135,7 @@ public record SqlInbox(
         // The inbox stays unnamed, so any other source would take this mark for its own.
         return outcomes;
       }
-      from.source().ifPresent(source -> SqlOrigin.settle(tx, source, now));
+      from.source().ifPresent(source -> OriginStore.settle(tx, source, now));
     }
     from.mark().ifPresent(mark -> SourceTable.keep(tx, mark));
     return outcomes;
@@ -163,7 +169,7 @@ public record SqlInbox(
     var stored =
         InboxTable.find(tx, event.eventId()).filter(entry -> entry.body().equals(event.body()));
     if (stored.isPresent() && InboxTable.markVoided(tx, event.eventId())) {
-      OperatorActionTable.addOnEvent(tx, OperatorActions.What.VOID, stored.get(), by, now);
+      OperatorActionTable.addOnEvent(tx, OperatorAction.What.VOID, stored.get(), by, now);
     }
   }
 

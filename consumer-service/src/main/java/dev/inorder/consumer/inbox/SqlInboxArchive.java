@@ -1,5 +1,7 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.SqlArchiveRules;
 import dev.inorder.storage.Snapshot;

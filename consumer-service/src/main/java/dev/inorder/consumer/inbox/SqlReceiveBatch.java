@@ -1,7 +1,13 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.apply.Projection;
-import dev.inorder.consumer.apply.ProjectionTable;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.Step;
+import dev.inorder.consumer.store.InboxTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SqlLazyEntry;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;

@@ -1,7 +1,8 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.apply.ProjectionTable;
-import dev.inorder.consumer.recovery.EvictedTable;
+import dev.inorder.consumer.store.EvictedTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.Signature;

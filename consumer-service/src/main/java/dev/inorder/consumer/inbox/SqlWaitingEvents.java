@@ -1,5 +1,6 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.storage.Snapshot;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

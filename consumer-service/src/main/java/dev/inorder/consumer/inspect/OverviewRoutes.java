@@ -1,6 +1,7 @@
 package dev.inorder.consumer.inspect;
 
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.model.InboxTotals;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
@@ -9,7 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** The consumer at a glance. */
-public record OverviewRoutes(Overview overview, InstantSource clock) {
+public record OverviewRoutes(OverviewStore overview, InstantSource clock) {
 
   public List<Route> routes() {
     return List.of(Route.get(Role.READ, "/overview", ignored -> look()));
@@ -25,6 +26,6 @@ public record OverviewRoutes(Overview overview, InstantSource clock) {
         .put("to_apply", totals.toApply());
     totals.oldestToApply().ifPresent(at -> events.put("oldest_to_apply", Timestamp.of(at)));
     body.putObject("flows").put("gap", totals.gapFlows()).put("blocked", totals.blockedFlows());
-    return Response.json(200, body.put("counted_up_to", Overview.COUNTED_UP_TO));
+    return Response.json(200, body.put("counted_up_to", InboxTotals.COUNTED_UP_TO));
   }
 }

@@ -3,6 +3,7 @@ package dev.inorder.consumer.inspect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
 import dev.inorder.flowtypes.HttpQueries;
@@ -21,7 +22,9 @@ import java.util.function.Function;
 
 /** What is applied, to look at: flows and effects. */
 public record ProjectionRoutes(
-    Projections projections, FlowTypes types, Function<FlowId, List<ObjectNode>> subscriptions) {
+    ProjectionStore projections,
+    FlowTypes types,
+    Function<FlowId, List<ObjectNode>> subscriptions) {
   private static final Set<String> LIST_PARAMETERS =
       Set.of(
           "flow_id",
@@ -64,7 +67,7 @@ public record ProjectionRoutes(
   private Response list(Request request) {
     var query = request.query();
     var filter =
-        new Projections.Filter(
+        new ProjectionStore.Filter(
             HttpQueries.flow(query),
             HttpQueries.word(query, "progress", Progress.class),
             HttpQueries.state(request, types),

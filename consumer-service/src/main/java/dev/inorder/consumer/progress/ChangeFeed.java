@@ -1,5 +1,6 @@
 package dev.inorder.consumer.progress;
 
+import dev.inorder.consumer.model.ChangePage;
 import dev.inorder.kit.service.Signal;
 import java.time.Duration;
 import java.util.Collections;

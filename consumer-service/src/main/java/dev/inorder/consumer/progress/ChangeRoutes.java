@@ -2,7 +2,7 @@ package dev.inorder.consumer.progress;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.source.Origin;
+import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
@@ -21,7 +21,10 @@ import java.util.function.Consumer;
  *     which makes the producer resend what is missing
  */
 public record ChangeRoutes(
-    ChangeFeed feed, UnhandledFeed unhandled, Origin origin, Consumer<String> unknownPosition) {
+    ChangeFeed feed,
+    UnhandledFeed unhandled,
+    OriginStore origin,
+    Consumer<String> unknownPosition) {
   private static final Set<String> PARAMETERS = Set.of("after", "limit", "wait_ms");
   private static final int LARGEST_LIMIT = 500;
   private static final int LONGEST_WAIT_MS = 30_000;

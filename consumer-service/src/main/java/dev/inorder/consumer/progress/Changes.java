@@ -1,5 +1,7 @@
 package dev.inorder.consumer.progress;
 
+import dev.inorder.consumer.model.ChangePage;
+
 /** What changed in the flows here, as one store remembers it. */
 public interface Changes {
 

@@ -2,12 +2,13 @@ package dev.inorder.consumer.progress;
 
 import static java.util.Comparator.comparingLong;
 
-import dev.inorder.consumer.apply.EffectTable;
-import dev.inorder.consumer.apply.ProjectionTable;
-import dev.inorder.consumer.apply.StallTable;
-import dev.inorder.consumer.inbox.Step;
-import dev.inorder.consumer.retention.BaseTable;
-import dev.inorder.consumer.source.SourceTable;
+import dev.inorder.consumer.model.ChangePage;
+import dev.inorder.consumer.model.Step;
+import dev.inorder.consumer.store.BaseTable;
+import dev.inorder.consumer.store.EffectTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.store.StallTable;
 import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;

@@ -1,8 +1,9 @@
 package dev.inorder.consumer.progress;
 
-import dev.inorder.consumer.apply.StallTable;
-import dev.inorder.consumer.recovery.OperatorActionTable;
-import dev.inorder.consumer.recovery.OperatorActions;
+import dev.inorder.consumer.model.ChangePage;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.store.OperatorActionTable;
+import dev.inorder.consumer.store.StallTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ public record SqlInterventionChanges(Database database, Changes steps) implement
         .toList();
   }
 
-  private static String cursorOf(OperatorActions.Action act) {
+  private static String cursorOf(OperatorAction act) {
     return "_" + act.position() + "-" + act.at().toEpochMilli();
   }
 }

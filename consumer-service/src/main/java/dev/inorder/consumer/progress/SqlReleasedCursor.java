@@ -1,6 +1,6 @@
 package dev.inorder.consumer.progress;
 
-import dev.inorder.consumer.apply.EffectTable;
+import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import java.util.Optional;

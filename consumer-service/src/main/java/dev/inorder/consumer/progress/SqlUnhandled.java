@@ -2,9 +2,10 @@ package dev.inorder.consumer.progress;
 
 import static java.util.Comparator.comparing;
 
-import dev.inorder.consumer.progress.Unhandled.Cause;
-import dev.inorder.consumer.subscription.Subscription;
-import dev.inorder.consumer.subscription.Subscription.Condition;
+import dev.inorder.consumer.model.Unhandled;
+import dev.inorder.consumer.model.Unhandled.Cause;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.Elapsed;

@@ -1,6 +1,8 @@
 package dev.inorder.consumer.recovery;
 
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
@@ -23,7 +25,7 @@ import java.util.function.Consumer;
  * @param changed told of the event's flow after the commit
  */
 public record InterventionRoutes(
-    InboxInterventions inbox, OperatorActions actions, Consumer<FlowId> changed) {
+    InboxInterventionStore inbox, OperatorActionStore actions, Consumer<FlowId> changed) {
   private static final Set<String> PARAMETERS = Set.of("flow_id", Paging.LIMIT, Paging.CURSOR);
 
   public List<Route> routes() {
@@ -59,7 +61,7 @@ public record InterventionRoutes(
                 .put("state", evicted.state())
                 .put("body", evicted.body()),
         evicted -> Long.toString(evicted.act().position()),
-        InboxInterventions.Evicted::body);
+        OperatorAction.Evicted::body);
   }
 
   private Response listActions(Request request) {

@@ -1,4 +1,4 @@
-/** Operator actions on accepted events, and their audit trail. */
+/** Operator actions on accepted events: void and evict. */
 @NullMarked
 package dev.inorder.consumer.recovery;
 

@@ -1,7 +1,8 @@
 package dev.inorder.consumer.retention;
 
-import dev.inorder.consumer.apply.ProjectionTable;
 import dev.inorder.consumer.apply.SqlApplier;
+import dev.inorder.consumer.store.BaseTable;
+import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.event.Base;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.retention.Cut;

@@ -3,7 +3,7 @@ package dev.inorder.consumer.retention;
 import static java.util.Comparator.comparingLong;
 import static java.util.stream.Collectors.toMap;
 
-import dev.inorder.consumer.subscription.Subscription;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.retention.Hold;
 import dev.inorder.flowtypes.retention.StoredStep;

@@ -37,7 +37,7 @@ public record SourceRoutes(Supplier<List<Listed>> origins, Consumer<SourceId> ad
       Optional<SourceId> source,
       Optional<Mark> mark,
       Optional<String> error) {
-    public static Listed of(Optional<String> key, Origin origin) {
+    public static Listed of(Optional<String> key, OriginStore origin) {
       return new Listed(key, origin.source(), origin.latest(), Optional.empty());
     }
 

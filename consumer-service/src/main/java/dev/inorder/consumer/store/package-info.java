@@ -1,4 +1,7 @@
-/** The consumer's schema. Its migrations and SQL functions are this package's resources. */
+/**
+ * The schema and the tables that several features share. The migrations and SQL functions are this
+ * package's resources.
+ */
 @NullMarked
 package dev.inorder.consumer.store;
 

@@ -1,5 +1,9 @@
 package dev.inorder.consumer.subscription;
 
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.DefinitionReader;
+import dev.inorder.consumer.subscription.definition.InvalidSubscription;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.SettingsInvalid;
 import dev.inorder.nodefile.ConfigValue;
@@ -8,7 +12,6 @@ import java.util.Set;
 
 /** A YAML or JSON file that maps names to definitions. */
 public final class SubscriptionFile {
-  public static final String VARIABLE = "CONSUMER_SUBSCRIPTIONS";
 
   private SubscriptionFile() {}
 
@@ -18,14 +21,14 @@ public final class SubscriptionFile {
    * @throws SettingsInvalid if the file or a definition is faulty
    */
   public static List<Definition> fromSetting(Settings settings) {
-    if (!settings.has(VARIABLE)) {
+    if (!settings.has(Definition.FILE_VARIABLE)) {
       return List.of();
     }
-    var file = settings.file(VARIABLE, "");
+    var file = settings.file(Definition.FILE_VARIABLE, "");
     try {
       return read(ConfigValue.read(file, settings), true);
     } catch (SettingsInvalid e) {
-      throw new SettingsInvalid(VARIABLE + ": " + e.getMessage());
+      throw new SettingsInvalid(Definition.FILE_VARIABLE + ": " + e.getMessage());
     }
   }
 
@@ -82,7 +85,7 @@ public final class SubscriptionFile {
         subscriptions.declare(definitions);
       }
     } catch (InvalidSubscription e) {
-      throw new SettingsInvalid(VARIABLE + ": " + e.getMessage());
+      throw new SettingsInvalid(Definition.FILE_VARIABLE + ": " + e.getMessage());
     }
   }
 

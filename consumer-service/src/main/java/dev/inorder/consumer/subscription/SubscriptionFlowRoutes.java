@@ -1,9 +1,10 @@
 package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
-import dev.inorder.consumer.subscription.queue.SourceQueue;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Action;
+import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.consumer.subscription.queue.QueueStore.Action;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
 import dev.inorder.flowtypes.HttpInterventions;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /** Lists, retries and skips the failing flows that a subscription has in one source. */
-public record SubscriptionFlowRoutes(Subscriptions subscriptions, SourceQueue queue) {
+public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore queue) {
   public List<Route> routes() {
     var flow = "/subscriptions/{name}/flows/{flow_id}";
     return List.of(

@@ -2,7 +2,9 @@ package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.subscription.Subscription.Condition;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.kit.http.Timestamp;

@@ -2,6 +2,11 @@ package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.DefinitionReader;
+import dev.inorder.consumer.subscription.definition.InvalidSubscription;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.JsonRequests;

@@ -2,10 +2,17 @@ package dev.inorder.consumer.subscription;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.inorder.consumer.subscription.SubscriptionStore.Result;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Handover;
+import dev.inorder.consumer.subscription.definition.InvalidSubscription;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore.Result;
+import dev.inorder.consumer.subscription.definition.WebhookHosts;
+import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.Backlog;
-import dev.inorder.consumer.subscription.queue.SourceQueue;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Feed;
+import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
@@ -31,7 +38,7 @@ public record Subscriptions(
    *
    * @param sqlWorkers empty unless its database offers {@code take}
    */
-  public record Policy(WebhookHosts hosts, Optional<WorkerRoles> sqlWorkers) {}
+  public record Policy(WebhookHosts hosts, Optional<WorkerRoleStore> sqlWorkers) {}
 
   public List<Subscription> list() {
     return store.list();
@@ -99,7 +106,7 @@ public record Subscriptions(
   }
 
   /** Notes that a producer is about to resend what a source's database has lost. */
-  public void refillBegins(SourceQueue queue) {
+  public void refillBegins(QueueStore queue) {
     list().forEach(queue::markRewound);
     changed.run();
   }
@@ -145,7 +152,7 @@ public record Subscriptions(
   }
 
   /** Queues what is already applied, so that a change of the kinds does not take it away. */
-  private Feed catchUp(Subscription subscription, SourceQueue queue) {
+  private Feed catchUp(Subscription subscription, QueueStore queue) {
     var feed = Feed.BEHIND;
     for (int page = 0; page < CATCH_UP_PAGES && feed == Feed.BEHIND; page++) {
       feed = queue.advance(subscription, List.of(), () -> store.definition(subscription));

@@ -1,4 +1,4 @@
-/** Subscriptions: their definitions, and which applied events users' code gets. */
+/** The API and the file through which users define and operate subscriptions. */
 @NullMarked
 package dev.inorder.consumer.subscription;
 

@@ -1,8 +1,8 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.inbox.EventContext;
-import dev.inorder.consumer.recovery.OperatorActions;
-import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.model.Parked;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -32,7 +32,7 @@ public interface Feed extends AutoCloseable {
   /** A number of bytes, and how many of them each element of a request takes. */
   record Spare(
       int bytes,
-      ToIntFunction<OperatorActions.Action> ofAction,
+      ToIntFunction<OperatorAction> ofAction,
       ToIntFunction<Parked> ofParked,
       ToIntFunction<FlowId> ofSettled,
       ToIntFunction<BehindFlow> ofBehind) {}
@@ -48,7 +48,7 @@ public interface Feed extends AutoCloseable {
    * @param definitions the digests of the definitions that were received
    */
   record Fetch(
-      UpstreamInbox.State state,
+      UpstreamStore.State state,
       Report report,
       List<Parked> flows,
       Collection<String> definitions,

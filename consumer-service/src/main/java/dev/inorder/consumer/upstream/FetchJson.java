@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.inbox.EventContext;
-import dev.inorder.consumer.recovery.OperatorActions;
-import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.model.Parked;
 import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
@@ -58,7 +58,7 @@ final class FetchJson {
     return flow(parked.flow()).put("after_seq", parked.seq() - 1);
   }
 
-  private static ObjectNode decision(OperatorActions.Action action) {
+  private static ObjectNode decision(OperatorAction action) {
     var target = action.target().orElseThrow();
     return flow(action.flow().orElseThrow())
         .put("act", action.what().word())

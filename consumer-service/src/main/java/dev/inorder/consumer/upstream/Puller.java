@@ -49,7 +49,7 @@ public final class Puller implements AutoCloseable {
   private final Map<String, String> definitions = new HashMap<>();
   private final Reporter reporter = new Reporter();
   private final Loop loop;
-  private volatile UpstreamInbox.Contact contact = UpstreamInbox.Contact.NONE;
+  private volatile UpstreamStore.Contact contact = UpstreamStore.Contact.NONE;
   private volatile boolean isClosed;
 
   /** A process that starts takes the lease, which may be that of its own earlier run. */
@@ -64,7 +64,7 @@ public final class Puller implements AutoCloseable {
 
   /** The pipeline that an upstream's events go into. */
   public interface Target {
-    UpstreamInbox inbox();
+    UpstreamStore inbox();
 
     FlowTypes types();
 
@@ -72,7 +72,7 @@ public final class Puller implements AutoCloseable {
     void requireOnly(SourceId source);
 
     /** Announces stored events, and returns when they are applied or after a timeout. */
-    void apply(UpstreamInbox.Kept kept) throws InterruptedException;
+    void apply(UpstreamStore.Kept kept) throws InterruptedException;
   }
 
   /**
@@ -102,17 +102,17 @@ public final class Puller implements AutoCloseable {
    * As the fetching replica has published it. This replica adds its own failure, which it cannot
    * publish if the database is what fails.
    */
-  public UpstreamInbox.Status status() {
+  public UpstreamStore.Status status() {
     try {
       var published = target.get().inbox().status();
       return contact.failure().map(published::withFailureIfNone).orElse(published);
     } catch (RuntimeException e) {
       var failure =
-          contact.failure().orElseGet(() -> new UpstreamInbox.Failure(message(e), clock.instant()));
-      return new UpstreamInbox.Status(
+          contact.failure().orElseGet(() -> new UpstreamStore.Failure(message(e), clock.instant()));
+      return new UpstreamStore.Status(
           Optional.empty(),
           Optional.empty(),
-          new UpstreamInbox.Contact(contact.at(), contact.lag(), Optional.of(failure)),
+          new UpstreamStore.Contact(contact.at(), contact.lag(), Optional.of(failure)),
           0,
           0,
           /* isFetched= */ false);
@@ -185,7 +185,7 @@ public final class Puller implements AutoCloseable {
       keep(into, request, page);
     }
     boolean isNews = contact.at().isEmpty() || contact.failure().isPresent();
-    contact = new UpstreamInbox.Contact(Optional.of(clock.instant()), page.lag(), Optional.empty());
+    contact = new UpstreamStore.Contact(Optional.of(clock.instant()), page.lag(), Optional.empty());
     backoff = FIRST_BACKOFF;
     if (isNews) {
       events.accept(new UpstreamEvent.Reading());
@@ -195,7 +195,7 @@ public final class Puller implements AutoCloseable {
   }
 
   /** Parked flows and the feed take turns, so that neither starves. */
-  private Feed.Fetch request(UpstreamInbox.State state, Duration longest) {
+  private Feed.Fetch request(UpstreamStore.State state, Duration longest) {
     if (state.version() != version) {
       // The database may have been restored to a state without them.
       definitions.clear();
@@ -245,17 +245,17 @@ public final class Puller implements AutoCloseable {
   }
 
   /** Whether this replica holds the lease for a fetch that waits so long. */
-  private boolean hold(UpstreamInbox inbox, Duration wait) {
+  private boolean hold(UpstreamStore inbox, Duration wait) {
     long now = System.nanoTime();
     if (leasedUntil - now > wait.plusSeconds(1).toNanos()) {
       return true;
     }
     if (!isStarting && leasedUntil - now <= 0 && inbox.isLeased(owner)) {
-      contact = UpstreamInbox.Contact.NONE;
+      contact = UpstreamStore.Contact.NONE;
       return false;
     }
     var duration = wait.plus(LEASE_MARGIN);
-    boolean isHeld = inbox.lease(new UpstreamInbox.Lease(owner, duration, isStarting), contact);
+    boolean isHeld = inbox.lease(new UpstreamStore.Lease(owner, duration, isStarting), contact);
     isStarting = false;
     leasedUntil = isHeld ? now + duration.toNanos() : now;
     return isHeld;
@@ -270,10 +270,10 @@ public final class Puller implements AutoCloseable {
     if (contact.failure().filter(earlier -> earlier.message().equals(message)).isEmpty()) {
       events.accept(new UpstreamEvent.Failing(message));
     }
-    var since = contact.failure().map(UpstreamInbox.Failure::since).orElseGet(clock::instant);
+    var since = contact.failure().map(UpstreamStore.Failure::since).orElseGet(clock::instant);
     contact =
-        new UpstreamInbox.Contact(
-            contact.at(), contact.lag(), Optional.of(new UpstreamInbox.Failure(message, since)));
+        new UpstreamStore.Contact(
+            contact.at(), contact.lag(), Optional.of(new UpstreamStore.Failure(message, since)));
     release();
   }
 
@@ -284,7 +284,7 @@ public final class Puller implements AutoCloseable {
           target
               .get()
               .inbox()
-              .lease(new UpstreamInbox.Lease(owner, Duration.ZERO, /* isForced= */ false), contact);
+              .lease(new UpstreamStore.Lease(owner, Duration.ZERO, /* isForced= */ false), contact);
     } catch (RuntimeException e) {
       // The lease expires by itself, and status() reports a database that fails.
     }

@@ -2,7 +2,7 @@ package dev.inorder.consumer.upstream;
 
 import static java.util.Comparator.comparing;
 
-import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.consumer.model.Parked;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
@@ -40,8 +40,8 @@ final class Reporter {
   private boolean hasFinishedRound;
   private boolean isUrgent;
 
-  UpstreamInbox.Scope scope() {
-    return new UpstreamInbox.Scope(
+  UpstreamStore.Scope scope() {
+    return new UpstreamStore.Scope(
         after, Stream.concat(watched.stream(), fetched.stream()).distinct().toList());
   }
 
@@ -62,7 +62,7 @@ final class Reporter {
    * @param due the flows to fetch by seq, of which at least one is taken
    */
   Feed.Fetch request(
-      UpstreamInbox.State state,
+      UpstreamStore.State state,
       List<Parked> due,
       Collection<String> definitions,
       Function<Feed.Fetch, Feed.Spare> beyond) {
@@ -129,7 +129,7 @@ final class Reporter {
   }
 
   /** Flows that are merely unhandled may be left out. */
-  private static Optional<Feed.Report> whole(UpstreamInbox.Report found, Capacity capacity) {
+  private static Optional<Feed.Report> whole(UpstreamStore.Report found, Capacity capacity) {
     if (!found.isWhole()) {
       return Optional.empty();
     }
@@ -147,7 +147,7 @@ final class Reporter {
    * @param percent of the capacity for the flows that have had events; the other named flows get
    *     half as much of the rest
    */
-  private Optional<Feed.Report> part(UpstreamInbox.Report found, Capacity capacity, int percent) {
+  private Optional<Feed.Report> part(UpstreamStore.Report found, Capacity capacity, int percent) {
     var news = named(found, fetched.stream());
     var listed = new LinkedHashSet<>(capacity.takeFlows(news, percent));
     boolean hasAllNew = listed.size() == news.size();
@@ -177,7 +177,7 @@ final class Reporter {
             Optional.of(part)));
   }
 
-  private static List<BehindFlow> named(UpstreamInbox.Report found, Stream<FlowId> flows) {
+  private static List<BehindFlow> named(UpstreamStore.Report found, Stream<FlowId> flows) {
     return flows.map(found.named()::get).filter(Objects::nonNull).toList();
   }
 }

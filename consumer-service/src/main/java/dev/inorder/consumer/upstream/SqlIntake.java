@@ -2,18 +2,18 @@ package dev.inorder.consumer.upstream;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.inorder.consumer.apply.Projection;
-import dev.inorder.consumer.apply.ProjectionTable;
-import dev.inorder.consumer.inbox.EventContext;
-import dev.inorder.consumer.inbox.ReceiveOutcome;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.inbox.SqlUnappliedEvents;
-import dev.inorder.consumer.source.Provenance;
-import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.Parked.Reason;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.store.ParkedTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.upstream.Chains.Link;
-import dev.inorder.consumer.upstream.parking.Parked;
-import dev.inorder.consumer.upstream.parking.Parked.Reason;
-import dev.inorder.consumer.upstream.parking.ParkedTable;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -61,7 +61,7 @@ final class SqlIntake {
   private List<ReceiveOutcome> outcomes = List.of();
   private Map<FlowId, Projection> projections = Map.of();
   private Set<FlowId> unapplied = Set.of();
-  private Optional<Supplier<UpstreamInbox.Applied>> applied = Optional.empty();
+  private Optional<Supplier<UpstreamStore.Applied>> applied = Optional.empty();
 
   SqlIntake(Transaction tx, Chains chains, Definition.From from, Instant now) {
     this.tx = tx;
@@ -131,12 +131,12 @@ final class SqlIntake {
     return links;
   }
 
-  UpstreamInbox.Kept kept() {
+  UpstreamStore.Kept kept() {
     var news =
         stopped.values().stream()
             .filter(flow ->
                 flow.isStalled() && flow.tries() == (flow.reason() == Reason.MISSING ? 1 : 0));
-    return new UpstreamInbox.Kept(
+    return new UpstreamStore.Kept(
         outcomes.stream().filter(SqlInbox::isHere).toList(),
         contexts,
         voided.keySet(),

@@ -1,14 +1,14 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.apply.Projection;
-import dev.inorder.consumer.apply.ProjectionTable;
-import dev.inorder.consumer.apply.Stall;
-import dev.inorder.consumer.apply.StallTable;
-import dev.inorder.consumer.apply.StepOutcome;
-import dev.inorder.consumer.inbox.SqlUnappliedEvents;
-import dev.inorder.consumer.progress.Unhandled;
-import dev.inorder.consumer.upstream.parking.Parked;
-import dev.inorder.consumer.upstream.parking.ParkedTable;
+import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.Stall;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.model.Unhandled;
+import dev.inorder.consumer.store.ParkedTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
+import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
@@ -39,8 +39,8 @@ final class SqlReport {
    * @param parked the first parked flows of the scope's range, one more than the limit if there are
    *     so many
    */
-  static UpstreamInbox.Report of(
-      Snapshot view, UpstreamInbox.Scope scope, List<Parked> parked, List<Unhandled> unhandled) {
+  static UpstreamStore.Report of(
+      Snapshot view, UpstreamStore.Scope scope, List<Parked> parked, List<Unhandled> unhandled) {
     var after = scope.after();
     var behind = find(view, SqlUnappliedEvents.flowsToApply(view, after, LIMIT + 1), parked);
     Optional<FlowId> through =
@@ -73,7 +73,7 @@ final class SqlReport {
             .filter(flow -> through.filter(id -> flow.flow().compareTo(id) > 0).isEmpty())
             .toList();
     behind.keySet().retainAll(Set.copyOf(scope.named()));
-    return new UpstreamInbox.Report(after, through, inRange, behind, stalled);
+    return new UpstreamStore.Report(after, through, inRange, behind, stalled);
   }
 
   private static Map<FlowId, BehindFlow> find(

@@ -2,8 +2,8 @@ package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.apply.SqlArrivals;
-import dev.inorder.consumer.subscription.Subscription;
-import dev.inorder.consumer.subscription.queue.SqlSourceQueue;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 public record SqlShortcut(
     SqlApplier applier,
-    SqlSourceQueue queue,
+    QueueStore queue,
     Supplier<List<Subscription>> subscriptions,
     Consumer<Throwable> failures) {
   /** A larger page gains little from one commit less, and a conflict would repeat all its work. */
@@ -35,11 +35,11 @@ public record SqlShortcut(
   }
 
   /** The result is for after the commit. */
-  Supplier<UpstreamInbox.Applied> write(Transaction tx, SqlArrivals arrivals, Instant now) {
+  Supplier<UpstreamStore.Applied> write(Transaction tx, SqlArrivals arrivals, Instant now) {
     var round = arrivals.write(now);
     var effects = arrivals.effects();
     boolean isQueued = !effects.isEmpty() && effects.size() <= QUEUED_EVENTS;
     var caughtUp = queue.follow(tx, isQueued ? subscriptions.get() : List.of(), effects);
-    return () -> new UpstreamInbox.Applied(round, caughtUp.get());
+    return () -> new UpstreamStore.Applied(round, caughtUp.get());
   }
 }

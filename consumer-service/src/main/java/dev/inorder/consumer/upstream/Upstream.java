@@ -1,6 +1,6 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.proxy.ForwardProxy;
 import dev.inorder.kit.tls.Authorities;

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.upstream.parking.Parked;
+import dev.inorder.consumer.model.Parked;
 
 /** What happens to the reading of an upstream. */
 public sealed interface UpstreamEvent {

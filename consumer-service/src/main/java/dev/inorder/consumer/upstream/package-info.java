@@ -1,4 +1,4 @@
-/** Reads other services' feeds into the inbox. */
+/** Reads other services' feeds into the inbox, and parks the flows that cannot follow the feed. */
 @NullMarked
 package dev.inorder.consumer.upstream;
 

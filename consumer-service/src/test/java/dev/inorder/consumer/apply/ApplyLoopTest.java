@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.apply.FakeLedger.Turn;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.FlowId;
 import java.time.Duration;
 import java.time.Instant;

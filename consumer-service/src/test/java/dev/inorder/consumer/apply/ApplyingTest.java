@@ -2,7 +2,9 @@ package dev.inorder.consumer.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.apply.Applying.Unfinished;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.ApplyRun.Unfinished;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.EventId;
@@ -41,7 +43,7 @@ class ApplyingTest {
   void allFlowsAreAppliedInTheOrderOfTheirIds() {
     Stream.of("C", "A", "B").forEach(flow -> ledger.add(flow, 2));
     var run = applying.applyAll(Applying.MOST_STEPS);
-    assertThat(run).isEqualTo(new Applying.RunOverAll(6, ApplyWord.IDLE, List.of()));
+    assertThat(run).isEqualTo(new ApplyRun.RunOverAll(6, ApplyWord.IDLE, List.of()));
     assertThat(ledger.turns()).extracting(FakeLedger.Turn::flow).containsExactly("A", "B", "C");
   }
 
@@ -84,6 +86,6 @@ class ApplyingTest {
   @Test
   void nothingToApplyIsIdle() {
     assertThat(applying.applyAll(1))
-        .isEqualTo(new Applying.RunOverAll(0, ApplyWord.IDLE, List.of()));
+        .isEqualTo(new ApplyRun.RunOverAll(0, ApplyWord.IDLE, List.of()));
   }
 }

@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
-import dev.inorder.consumer.apply.Schemas.Support;
+import dev.inorder.consumer.apply.SchemaStore.Support;
 import dev.inorder.event.Payload;
 import java.util.Map;
 import java.util.Set;

@@ -7,12 +7,13 @@ import dev.inorder.consumer.SqlStores;
 import dev.inorder.consumer.Store;
 import dev.inorder.consumer.apply.ApplyEvent.Round;
 import dev.inorder.consumer.apply.ApplyEvent.Stalled;
-import dev.inorder.consumer.apply.StepOutcome.Blocked;
-import dev.inorder.consumer.apply.StepOutcome.Gap;
-import dev.inorder.consumer.inbox.EventContext;
-import dev.inorder.consumer.inbox.InboxEntry;
 import dev.inorder.consumer.inbox.InboxLimits;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.StepOutcome.Blocked;
+import dev.inorder.consumer.model.StepOutcome.Gap;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
@@ -60,7 +61,7 @@ class SqlApplierTest extends ApplierContract {
       var applier = new SqlApplier(database, InstantSource.system(), told::add);
       applier.apply(a1.flowId(), 9);
       assertThat(told.getLast().stalls()).containsExactly(blocked(a1, trace));
-      new SqlSchemas(database).supportUndecided(Set.of(1));
+      new SchemaStore(database).supportUndecided(Set.of(1));
       applier.apply(a1.flowId(), 9);
       assertThat(told.getLast().runs()).containsExactly(new ApplyRun(1, new Gap(2)));
       assertThat(told.getLast().applied())
@@ -80,7 +81,7 @@ class SqlApplierTest extends ApplierContract {
     var events =
         List.of(step("A", 2), step("A", 1), step("B", 1), step("C", 1), step("C", 3), step("A", 3));
     try (var database = new SqlStores(engine, other).database()) {
-      new SqlSchemas(database).supportUndecided(Set.of(1));
+      new SchemaStore(database).supportUndecided(Set.of(1));
       SqlStores.inbox(database, InboxLimits.DEFAULT, InstantSource.system())
           .receive(events, Map.of(), Provenance.UNKNOWN);
 

@@ -9,12 +9,15 @@ import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
-import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
-import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
-import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
+import dev.inorder.consumer.model.ReceiveOutcome.InboxFull;
+import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
 import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -36,7 +39,8 @@ import org.junit.jupiter.api.Test;
 
 /** What every store of an inbox must do. */
 public abstract class InboxContract extends StoreContract {
-  private static final Inbox.Filter ALL = new Inbox.Filter(Optional.empty(), Optional.empty());
+  private static final InboxEntry.Filter ALL =
+      new InboxEntry.Filter(Optional.empty(), Optional.empty());
 
   @Test
   void anAcceptedEventIsKeptAsItCame() {
@@ -208,7 +212,7 @@ public abstract class InboxContract extends StoreContract {
   @Test
   void aFilteredListGoesOnBehindAnEntryToo() {
     given(step("A", 1), step("B", 1), step("A", 2), step("B", 2));
-    var ofA = new Inbox.Filter(Optional.of(new FlowId("A")), Optional.of(InboxState.PENDING));
+    var ofA = new InboxEntry.Filter(Optional.of(new FlowId("A")), Optional.of(InboxState.PENDING));
     var first = inbox().list(ofA, 0, 1);
     assertThat(ids(first)).containsExactly("A1");
     assertThat(ids(inbox().list(ofA, first.getFirst().position(), 5))).containsExactly("A2");
@@ -289,7 +293,8 @@ public abstract class InboxContract extends StoreContract {
 
   private List<String> listed(@Nullable String flow, @Nullable InboxState state) {
     var filter =
-        new Inbox.Filter(Optional.ofNullable(flow).map(FlowId::new), Optional.ofNullable(state));
+        new InboxEntry.Filter(
+            Optional.ofNullable(flow).map(FlowId::new), Optional.ofNullable(state));
     return ids(inbox().list(filter, 0, MANY));
   }
 

@@ -3,8 +3,12 @@ package dev.inorder.consumer.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.SqlStores;
-import dev.inorder.consumer.apply.Effect;
-import dev.inorder.consumer.apply.EffectTable;
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.store.EffectTable;
+import dev.inorder.consumer.store.InboxTable;
+import dev.inorder.consumer.store.SqlInboxPages;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
@@ -134,7 +138,8 @@ class InboxQueryCostTest {
   }
 
   private Stream<Long> page(Optional<InboxState> state, long after) {
-    return SqlInboxPages.list(tx, new Inbox.Filter(Optional.of(FLOW), state), after, 10).stream()
+    return SqlInboxPages.list(tx, new InboxEntry.Filter(Optional.of(FLOW), state), after, 10)
+        .stream()
         .map(InboxEntry::position);
   }
 

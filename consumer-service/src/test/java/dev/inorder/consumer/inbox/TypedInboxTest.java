@@ -8,12 +8,14 @@ import dev.inorder.consumer.SqlStores;
 import dev.inorder.consumer.apply.Applier;
 import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.apply.ApplyLoop;
-import dev.inorder.consumer.apply.ApplyRun;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
-import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
-import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
+import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
 import dev.inorder.event.Data;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -144,7 +146,7 @@ class TypedInboxTest {
   }
 
   private List<InboxEntry> page(long after, int limit) {
-    return inbox.list(new Inbox.Filter(Optional.of(FLOW), Optional.empty()), after, limit);
+    return inbox.list(new InboxEntry.Filter(Optional.of(FLOW), Optional.empty()), after, limit);
   }
 
   /** One archiving transaction, for events older than the clock plus some seconds. */

@@ -6,7 +6,7 @@ import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
-import dev.inorder.consumer.inspect.Overview.Totals;
+import dev.inorder.consumer.model.InboxTotals;
 import dev.inorder.event.BlockReason;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +21,8 @@ public abstract class OverviewContract extends StoreContract {
   void anEmptyStoreHasNothing() {
     assertThat(overview().totals())
         .isEqualTo(
-            new Totals(0, 0, Optional.empty(), Optional.empty(), 0, Optional.empty(), Map.of()));
+            new InboxTotals(
+                0, 0, Optional.empty(), Optional.empty(), 0, Optional.empty(), Map.of()));
   }
 
   @Test

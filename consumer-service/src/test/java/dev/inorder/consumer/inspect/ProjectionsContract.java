@@ -7,11 +7,12 @@ import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
-import dev.inorder.consumer.apply.Effect;
-import dev.inorder.consumer.apply.Projection;
-import dev.inorder.consumer.apply.StepOutcome;
-import dev.inorder.consumer.inbox.InboxEntry;
-import dev.inorder.consumer.inspect.FlowProgress.Next;
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.FlowProgress;
+import dev.inorder.consumer.model.FlowProgress.Next;
+import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /** What every store of projections and effects must show. */
 public abstract class ProjectionsContract extends StoreContract {
-  private static final Projections.Filter ALL =
-      new Projections.Filter(
+  private static final ProjectionStore.Filter ALL =
+      new ProjectionStore.Filter(
           Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   private static final Optional<Instant> NEVER = Optional.empty();
 
@@ -173,7 +174,7 @@ public abstract class ProjectionsContract extends StoreContract {
   void theListShowsWhatIsOfBothAProgressAndAState() {
     givenOneOfEach();
     var newGaps =
-        new Projections.Filter(
+        new ProjectionStore.Filter(
             Optional.empty(),
             Optional.of(Progress.GAP),
             Optional.of("new"),
@@ -181,7 +182,7 @@ public abstract class ProjectionsContract extends StoreContract {
             Optional.empty());
     assertThat(listed(newGaps, "", MANY)).containsExactly("new-gap");
     var idleNew =
-        new Projections.Filter(
+        new ProjectionStore.Filter(
             Optional.empty(),
             Optional.of(Progress.IDLE),
             Optional.of("new"),
@@ -247,7 +248,7 @@ public abstract class ProjectionsContract extends StoreContract {
 
   private List<String> listed(Progress progress) {
     return listed(
-        new Projections.Filter(
+        new ProjectionStore.Filter(
             Optional.empty(),
             Optional.of(progress),
             Optional.empty(),
@@ -257,14 +258,14 @@ public abstract class ProjectionsContract extends StoreContract {
         MANY);
   }
 
-  private List<String> listed(Projections.Filter filter, String after, int limit) {
+  private List<String> listed(ProjectionStore.Filter filter, String after, int limit) {
     return projections().list(filter, FlowId.parse(after), limit).stream()
         .map(flow -> flow.projection().flowId().value())
         .toList();
   }
 
-  private static Projections.Filter flow(String id, Optional<Progress> progress) {
-    return new Projections.Filter(
+  private static ProjectionStore.Filter flow(String id, Optional<Progress> progress) {
+    return new ProjectionStore.Filter(
         Optional.of(new FlowId(id)),
         progress,
         Optional.empty(),
@@ -272,13 +273,13 @@ public abstract class ProjectionsContract extends StoreContract {
         Optional.empty());
   }
 
-  private static Projections.Filter prefix(String prefix, Optional<Progress> progress) {
-    return new Projections.Filter(
+  private static ProjectionStore.Filter prefix(String prefix, Optional<Progress> progress) {
+    return new ProjectionStore.Filter(
         Optional.empty(), progress, Optional.empty(), Optional.empty(), FlowId.parse(prefix));
   }
 
-  private static Projections.Filter state(String state) {
-    return new Projections.Filter(
+  private static ProjectionStore.Filter state(String state) {
+    return new ProjectionStore.Filter(
         Optional.empty(), Optional.empty(), Optional.of(state), Optional.empty(), Optional.empty());
   }
 

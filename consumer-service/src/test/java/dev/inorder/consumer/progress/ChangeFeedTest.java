@@ -2,6 +2,7 @@ package dev.inorder.consumer.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.consumer.model.ChangePage;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,9 +8,10 @@ import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
-import dev.inorder.consumer.apply.Stall;
-import dev.inorder.consumer.apply.StepOutcome;
-import dev.inorder.consumer.progress.ChangePage.Applied;
+import dev.inorder.consumer.model.ChangePage;
+import dev.inorder.consumer.model.ChangePage.Applied;
+import dev.inorder.consumer.model.Stall;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;

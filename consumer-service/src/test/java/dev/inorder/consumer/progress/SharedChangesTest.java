@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.SqlStores;
 import dev.inorder.consumer.Store;
-import dev.inorder.consumer.apply.EffectTable;
 import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.model.ChangePage;
+import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.HeldCommit;

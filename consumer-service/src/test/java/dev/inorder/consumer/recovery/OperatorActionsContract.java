@@ -3,8 +3,8 @@ package dev.inorder.consumer.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
-import dev.inorder.consumer.recovery.OperatorActions.Action;
-import dev.inorder.consumer.recovery.OperatorActions.What;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import java.time.Instant;
@@ -26,7 +26,7 @@ public abstract class OperatorActionsContract extends StoreContract {
     decide(1, true);
     assertThat(acts().list(Optional.empty(), Long.MAX_VALUE, 9))
         .containsExactly(
-            new Action(
+            new OperatorAction(
                 3,
                 NOW.plusSeconds(1),
                 What.END_SCHEMA_SUPPORT,
@@ -35,7 +35,7 @@ public abstract class OperatorActionsContract extends StoreContract {
                 new Signature("ben", "too early"),
                 Optional.empty(),
                 Optional.empty()),
-            new Action(
+            new OperatorAction(
                 2,
                 NOW,
                 What.SUPPORT_SCHEMA,
@@ -44,7 +44,7 @@ public abstract class OperatorActionsContract extends StoreContract {
                 ANNA,
                 Optional.empty(),
                 Optional.empty()),
-            new Action(
+            new OperatorAction(
                 1,
                 NOW,
                 What.APPLY,
@@ -64,6 +64,6 @@ public abstract class OperatorActionsContract extends StoreContract {
   }
 
   private List<Long> positions(Optional<FlowId> flow, long before, int limit) {
-    return acts().list(flow, before, limit).stream().map(Action::position).toList();
+    return acts().list(flow, before, limit).stream().map(OperatorAction::position).toList();
   }
 }

@@ -2,7 +2,7 @@ package dev.inorder.consumer.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.subscription.queue.Runner;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +109,7 @@ class HandoverTest extends SubscriptionFixture {
     subscribe("old", receiver.webhook(""));
     consumer.post(
         "/subscriptions/old/pause",
-        "{\"actor\":\"a\",\"reason\":\"%s\"}".formatted(Runner.REWOUND));
+        "{\"actor\":\"a\",\"reason\":\"%s\"}".formatted(Subscription.REWOUND));
 
     subscribe("new", FROM_OLD + receiver.webhook(""));
 

@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.kit.service.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,6 @@ class SubscriptionFileTest {
   private List<Definition> read(String yaml) throws IOException {
     var file = Files.writeString(folder.resolve("subscriptions.yaml"), yaml);
     return SubscriptionFile.fromSetting(
-        new Settings(Map.of(SubscriptionFile.VARIABLE, file.toString(), "TOKEN", "t0ken")));
+        new Settings(Map.of(Definition.FILE_VARIABLE, file.toString(), "TOKEN", "t0ken")));
   }
 }

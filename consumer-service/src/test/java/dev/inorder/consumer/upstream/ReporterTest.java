@@ -2,7 +2,7 @@ package dev.inorder.consumer.upstream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.subscription.Definition;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
@@ -31,9 +31,9 @@ class ReporterTest {
     var failing =
         IntStream.range(0, 500).mapToObj(i -> failing("😀".repeat(idLength) + i)).toList();
     var report =
-        new UpstreamInbox.Report(Optional.empty(), Optional.empty(), failing, Map.of(), 500);
+        new UpstreamStore.Report(Optional.empty(), Optional.empty(), failing, Map.of(), 500);
     var state =
-        new UpstreamInbox.State(
+        new UpstreamStore.State(
             "c", "", Optional.empty(), Optional.empty(), "", 0, report, List.of(), List.of());
 
     var request =
@@ -54,10 +54,10 @@ class ReporterTest {
   @Test
   void emptyLastPartIsLeftOutWhenNothingFits() {
     var rest =
-        new UpstreamInbox.Report(
+        new UpstreamStore.Report(
             Optional.of(new FlowId("Z")), Optional.empty(), List.of(), Map.of(), 500);
     var state =
-        new UpstreamInbox.State(
+        new UpstreamStore.State(
             "c", "", Optional.empty(), Optional.empty(), "", 0, rest, List.of(), List.of());
 
     var request =

@@ -1,10 +1,10 @@
 package dev.inorder.check;
 
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.apply.SqlSchemas;
 import dev.inorder.consumer.inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -12,10 +12,10 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.event.Payload;
 import dev.inorder.event.ReceiveWord;
-import dev.inorder.producer.append.Advance;
 import dev.inorder.producer.append.SqlFlows;
-import dev.inorder.producer.outbox.Receipt;
-import dev.inorder.producer.outbox.SqlOutbox;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Schema;
@@ -57,7 +57,7 @@ record Databases(Path producer, Path consumer) {
 
   /** A is applied; B1 is applied and B2 accepted; C1 and C2 are committed, C2 set aside. */
   static void fill(Database producer, Database consumer) {
-    new SqlSchemas(consumer).supportUndecided(Set.of(1));
+    new SchemaStore(consumer).supportUndecided(Set.of(1));
     for (var event :
         List.of(
             step("A", 1),

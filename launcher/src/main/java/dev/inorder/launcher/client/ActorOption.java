@@ -1,6 +1,7 @@
 package dev.inorder.launcher.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.launcher.terminal.ExactJson;
 import picocli.CommandLine.Option;
 
 /** {@code --actor}, for the commands that the audit log records. */

@@ -1,6 +1,7 @@
 package dev.inorder.launcher.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.launcher.terminal.ExactJson;
 import java.util.List;
 import java.util.Optional;
 

@@ -9,7 +9,6 @@ import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Redaction;
-import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.nodefile.NodeFile;

@@ -7,7 +7,7 @@ import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.launcher.client.NodeOption;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.service.Storage;

@@ -3,9 +3,8 @@ package dev.inorder.launcher.database;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import dev.inorder.kit.service.Setting;
-import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.NodeOption;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.nodefile.NodeFile;
@@ -119,7 +118,7 @@ public @Command(
   }
 
   private static int migrate(Path file, String url) throws InterruptedException {
-    var jar = service(file).jar(InorderCommand.home());
+    var jar = service(file).jar(Service.home());
 
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var program =

@@ -5,9 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.ServiceName;
-import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.NodeOption;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.nodefile.NodeFile;
@@ -176,7 +175,7 @@ public final class SchemaCommand implements Callable<Integer> {
    * The launcher does not link the services, but reads their jars, only while {@code print} runs.
    */
   private String withScript(Service service, String target, Function<SchemaScript, String> print) {
-    var jar = service.jar(InorderCommand.home());
+    var jar = service.jar(Service.home());
     var schemaClass =
         service == Service.PRODUCER
             ? "dev.inorder.producer.store.ProducerSchema"

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.event.Limits;
 import dev.inorder.event.StrictJson;
-import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,8 +50,7 @@ final class DataOption {
     if (!isStdin && !option.startsWith("@")) {
       return option.getBytes(UTF_8);
     }
-    try (var in =
-        isStdin ? System.in : Files.newInputStream(InorderCommand.path(option.substring(1)))) {
+    try (var in = isStdin ? System.in : Files.newInputStream(Text.path(option.substring(1)))) {
       return in.readNBytes(MAX_BYTES + 1);
     } catch (NoSuchFileException e) {
       throw invalid(option + ": no such file");

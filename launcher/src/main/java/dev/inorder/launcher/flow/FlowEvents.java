@@ -2,9 +2,9 @@ package dev.inorder.launcher.flow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
+import dev.inorder.launcher.terminal.ExactJson;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

@@ -6,12 +6,12 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Servers;
 import dev.inorder.launcher.network.NetworkText;
 import dev.inorder.launcher.subscription.SubscriptionText;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.ExactJson;
 import dev.inorder.launcher.terminal.Terminal;
 import java.net.ConnectException;
 import java.util.ArrayList;

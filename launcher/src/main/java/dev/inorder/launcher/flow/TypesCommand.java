@@ -4,14 +4,14 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.ClientCommand;
-import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.stack.Up;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.ExactJson;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.types.FlowType;
 import java.nio.file.Path;
@@ -131,7 +131,7 @@ public @Command(
             file.variables()
                 .only(List.of("PRODUCER_FLOWS"))
                 .file("PRODUCER_FLOWS", file.path().resolveSibling("flows").toString()))
-        .orElseGet(() -> Up.flowsFolder(InorderCommand.home(), Path.of("")));
+        .orElseGet(() -> Up.flowsFolder(Service.home(), Path.of("")));
   }
 
   private ExitCode report(TypeFiles files) {

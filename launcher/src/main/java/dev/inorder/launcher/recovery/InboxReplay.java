@@ -1,10 +1,10 @@
 package dev.inorder.launcher.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.ExactJson;
 import dev.inorder.launcher.terminal.Output;
 import java.util.Comparator;
 import java.util.HashMap;

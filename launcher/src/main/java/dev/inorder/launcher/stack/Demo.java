@@ -1,6 +1,7 @@
 package dev.inorder.launcher.stack;
 
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

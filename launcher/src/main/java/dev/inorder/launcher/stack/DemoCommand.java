@@ -2,7 +2,7 @@ package dev.inorder.launcher.stack;
 
 import static dev.inorder.launcher.terminal.CommandFailed.refused;
 
-import dev.inorder.launcher.InorderCommand;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.terminal.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +20,7 @@ public @Command(
     footer = {"", "Example: ./inorder demo"}) final class DemoCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
-    var demo = Demo.prepare(InorderCommand.home(), System.out);
+    var demo = Demo.prepare(Service.home(), System.out);
     try (demo) {
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(demo::close));
       return (demo.run() ? ExitCode.DONE : ExitCode.REFUSED).code();

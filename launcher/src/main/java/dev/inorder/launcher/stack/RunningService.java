@@ -1,5 +1,6 @@
 package dev.inorder.launcher.stack;
 
+import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.Schema;
 import java.io.IOException;
 import java.io.UncheckedIOException;

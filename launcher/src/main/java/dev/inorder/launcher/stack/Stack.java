@@ -1,6 +1,7 @@
 package dev.inorder.launcher.stack;
 
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.client.Service;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.VariableNames;
+import dev.inorder.launcher.client.Service;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package dev.inorder.launcher.stack;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.text.Printable;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

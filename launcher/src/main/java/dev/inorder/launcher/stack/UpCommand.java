@@ -1,6 +1,6 @@
 package dev.inorder.launcher.stack;
 
-import dev.inorder.launcher.InorderCommand;
+import dev.inorder.launcher.client.Service;
 import java.nio.file.Path;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -31,6 +31,6 @@ public @Command(
   @Override
   public Integer call() {
     var folder = Path.of("").toAbsolutePath();
-    return new Up(InorderCommand.home(), folder, services, System.out).run();
+    return new Up(Service.home(), folder, services, System.out).run();
   }
 }

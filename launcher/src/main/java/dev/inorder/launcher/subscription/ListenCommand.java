@@ -5,12 +5,12 @@ import static dev.inorder.launcher.terminal.CommandFailed.refused;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.ClientCommand;
-import dev.inorder.launcher.client.ExactJson;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.Source;
 import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.ExactJson;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output;

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
-import dev.inorder.launcher.client.ExactJson;
+import dev.inorder.launcher.terminal.ExactJson;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;

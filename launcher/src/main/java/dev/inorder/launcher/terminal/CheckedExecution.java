@@ -1,6 +1,6 @@
 package dev.inorder.launcher.terminal;
 
-import dev.inorder.kit.service.StandardOutput;
+import dev.inorder.kit.operations.StandardOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package dev.inorder.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.launcher.client.ExactJson;
 import java.util.ArrayList;
 import java.util.List;
 

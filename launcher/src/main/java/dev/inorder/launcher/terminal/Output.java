@@ -2,7 +2,6 @@ package dev.inorder.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.text.Printable;
-import dev.inorder.launcher.client.ExactJson;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,10 +1,15 @@
 package dev.inorder.launcher.terminal;
 
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.text.Redaction;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.TypeConversionException;
 
 /** How single things are written for people. */
 public final class Text {
@@ -97,5 +102,15 @@ public final class Text {
     return bytes < 1000
         ? bytes + " B"
         : String.format(Locale.ROOT, "%.1f %s", size, units.get(unit));
+  }
+
+  /** A file or folder argument, read like a variable. */
+  public static Path path(String text) {
+    var option = new Settings(Map.of()).option("a path", text);
+    return option
+        .path()
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "'%s' is not a path%s".formatted(Redaction.of(text), option.placeholderAdvice())));
   }
 }

@@ -8,17 +8,14 @@ import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Timestamp;
-import dev.inorder.producer.append.Flow;
-import dev.inorder.producer.dispatch.Delivery;
-import dev.inorder.producer.inspect.Explanation;
-import dev.inorder.producer.inspect.FlowReport;
-import dev.inorder.producer.inspect.FlowReport.Quarantined;
-import dev.inorder.producer.outbox.Outbox.Redelivery;
-import dev.inorder.producer.outbox.OutboxEntry;
-import dev.inorder.producer.progress.Ledgers;
-import dev.inorder.producer.progress.Stall;
-import dev.inorder.producer.progress.Unhandled;
-import dev.inorder.producer.reader.ReaderProgress;
+import dev.inorder.producer.model.Flow;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.FlowReport.Quarantined;
+import dev.inorder.producer.model.Ledgers;
+import dev.inorder.producer.model.OperatorAction;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.model.ReaderProgress;
+import dev.inorder.producer.model.Stall;
 
 /** The producer's answers as JSON (protocol.md, Producer). */
 public final class ProducerJson {
@@ -84,37 +81,6 @@ public final class ProducerJson {
   public static ObjectNode change(FlowId flow, Ledgers.Change change) {
     var body = object().put("flow_id", flow.value()).put("seq", change.seq());
     body.set("ledgers", ledgers(change.after()));
-    return body;
-  }
-
-  /** Whose move it is in a flow. */
-  public static ObjectNode explanation(Explanation explanation, Delivery delivery) {
-    var body = object().put("holder", explanation.holder().word()).put("seq", explanation.seq());
-    if (delivery.attempts() > 0) {
-      body.put("attempts", delivery.attempts());
-    }
-    explanation
-        .remedy()
-        .ifPresent(remedy -> {
-          body.put("action", remedy.action().word());
-          remedy.event().ifPresent(event -> body.put("event_id", event.value()));
-        });
-    explanation.unhandled().ifPresent(event -> body.set("unhandled", unhandled(event)));
-    explanation.reader().ifPresent(name -> body.put("reader", name));
-    explanation.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
-    return body.put("why", explanation.why())
-        .put("moved_by", explanation.movedBy())
-        .put("then", explanation.then());
-  }
-
-  private static ObjectNode unhandled(Unhandled event) {
-    var body =
-        object()
-            .put("seq", event.seq())
-            .put("subscription", event.subscription())
-            .put("cause", event.cause().word())
-            .put("since", Timestamp.of(event.since()));
-    event.reason().ifPresent(reason -> body.put("reason", reason));
     return body;
   }
 
@@ -193,7 +159,7 @@ public final class ProducerJson {
         .put("refusals", event.refusals());
   }
 
-  public static ObjectNode act(Redelivery act) {
+  public static ObjectNode act(OperatorAction act) {
     return object()
         .put("at", Timestamp.of(act.at()))
         .put("act", act.action().word())

@@ -15,6 +15,8 @@ import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.append.HttpAdvanceFields.Said;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.BuiltInFlow;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
 import java.time.Instant;

@@ -16,9 +16,11 @@ import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.AdvanceRequests.Reading;
 import dev.inorder.producer.append.AdvanceRequests.Schemas;
 import dev.inorder.producer.append.AdvanceResponses.Reached;
-import dev.inorder.producer.progress.HttpWait;
-import dev.inorder.producer.progress.Watches;
-import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.watch.HttpWait;
+import dev.inorder.producer.watch.Watches;
 import dev.inorder.types.FlowTypes;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,11 +29,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Advancing: one flow by one step, or any flows by many. */
 public record AdvanceRoutes(
-    Advancing advancing, FlowTypes types, Watches watches, Readers readers, InstantSource clock) {
+    Advancing advancing,
+    FlowTypes types,
+    Watches watches,
+    Supplier<List<Reader>> readers,
+    InstantSource clock) {
   private static final Set<String> PARAMETERS =
       Set.of(HttpWait.WAIT, HttpWait.TIMEOUT_MS, HttpWait.READER, HttpAdvanceFields.EVENT_ID);
 

@@ -1,9 +1,11 @@
 package dev.inorder.producer.append;
 
-import dev.inorder.producer.append.AdvanceOutcome.BacklogFull;
-import dev.inorder.producer.append.AdvanceOutcome.Committed;
-import dev.inorder.producer.append.AdvanceOutcome.Restored;
-import dev.inorder.producer.recovery.Recovery;
+import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.AdvanceOutcome.BacklogFull;
+import dev.inorder.producer.model.AdvanceOutcome.Committed;
+import dev.inorder.producer.model.AdvanceOutcome.Restored;
 import java.util.List;
 import java.util.function.Consumer;
 

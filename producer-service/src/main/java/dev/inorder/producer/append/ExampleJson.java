@@ -9,6 +9,7 @@ import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.producer.api.ProducerJson;
+import dev.inorder.producer.model.BuiltInFlow;
 import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -1,8 +1,11 @@
 package dev.inorder.producer.append;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.inspect.FlowReport;
-import dev.inorder.producer.inspect.Situation;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.Flow.Filter;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.Situation;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +44,4 @@ public interface Flows {
   interface Writer {
     List<AdvanceOutcome> advance(List<Advance> requests, int room);
   }
-
-  /** Which flows a list shows; an empty part matches all. */
-  record Filter(Optional<String> type, Optional<String> state) {}
 }

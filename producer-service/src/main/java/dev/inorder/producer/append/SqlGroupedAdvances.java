@@ -2,6 +2,9 @@ package dev.inorder.producer.append;
 
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.FlowTypeTable;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.store.FlowTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.GroupCommit;
 import dev.inorder.storage.Transaction;

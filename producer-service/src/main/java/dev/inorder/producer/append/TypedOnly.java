@@ -1,6 +1,8 @@
 package dev.inorder.producer.append;
 
 import dev.inorder.event.Fault;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
 import java.util.List;
 
 /** Refuses the built-in flow, whose events nothing would deliver without a relay. */

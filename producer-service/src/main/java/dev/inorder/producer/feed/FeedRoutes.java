@@ -12,7 +12,7 @@ import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.reader.ReaderRoutes;
+import dev.inorder.producer.model.TypeFilter;
 import java.util.List;
 
 /** The route by which readers fetch. */

@@ -2,7 +2,8 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.event.SourceId;
-import dev.inorder.producer.reader.ReaderReport;
+import dev.inorder.producer.model.ReaderReport;
+import dev.inorder.producer.model.TypeFilter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SequencedMap;

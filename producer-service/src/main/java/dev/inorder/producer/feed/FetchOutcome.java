@@ -1,8 +1,8 @@
 package dev.inorder.producer.feed;
 
 import dev.inorder.event.SourceId;
-import dev.inorder.producer.reader.Reader;
-import dev.inorder.producer.reader.Receipt;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.ReportReceipt;
 import java.util.Optional;
 
 /** The response to a fetch, in the order of the checks. */
@@ -26,5 +26,6 @@ sealed interface FetchOutcome {
    * @param isRewound whether it begins before the cursor that was given
    * @param receipt present if the report was a part
    */
-  record Served(Page page, boolean isRewound, Optional<Receipt> receipt) implements FetchOutcome {}
+  record Served(Page page, boolean isRewound, Optional<ReportReceipt> receipt)
+      implements FetchOutcome {}
 }

@@ -14,8 +14,10 @@ import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
 import dev.inorder.kit.service.ServiceName;
-import dev.inorder.producer.reader.ReaderReport;
-import dev.inorder.producer.reader.Receipt;
+import dev.inorder.producer.model.Cursor;
+import dev.inorder.producer.model.ReaderReport;
+import dev.inorder.producer.model.ReportReceipt;
+import dev.inorder.producer.model.TypeFilter;
 import dev.inorder.types.FlowType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,7 +146,7 @@ final class FetchRequests {
             each.has("after") ? each.flowId("after") : Optional.empty(),
             each.has("through") ? each.flowId("through") : Optional.empty(),
             JsonRequests.optionalText(each, "receipt", "must be a receipt", ignored -> true)
-                .flatMap(Receipt::parse),
+                .flatMap(ReportReceipt::parse),
             each.has("all_new") && each.flag("all_new").orElse(false),
             JsonRequests.objects(
                 each, "settled", FeedLimits.REPORTED_FLOWS, flow -> flow.flowId("flow_id")));

@@ -1,11 +1,10 @@
 package dev.inorder.producer.feed;
 
 import dev.inorder.event.SourceId;
-import dev.inorder.producer.progress.Watches;
-import dev.inorder.producer.reader.Reader;
-import dev.inorder.producer.reader.Readers;
-import dev.inorder.producer.reader.Receipt;
-import dev.inorder.producer.recovery.Recovery;
+import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.ReportReceipt;
+import dev.inorder.producer.watch.Watches;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -20,10 +19,10 @@ import java.util.function.Consumer;
  */
 public record Fetching(
     Producer producer,
-    Feed feed,
+    FeedStore feed,
     FeedHead head,
     Sequels sequels,
-    Readers readers,
+    ReaderStore readers,
     Recovery recovery,
     Watches watches,
     InstantSource clock,
@@ -59,7 +58,7 @@ public record Fetching(
     if (!reader.get().consumer().equals(caller.consumer())) {
       return new FetchOutcome.AnotherConsumer(reader.get());
     }
-    if (place.status() == Feed.Status.LOST) {
+    if (place.status() == FeedStore.Status.LOST) {
       recovery.lost(place.cursor().orElseThrow().epoch(), "reader " + caller.name());
     }
     return isRestored(request, place)
@@ -81,7 +80,7 @@ public record Fetching(
     }
   }
 
-  private Reader newReader(Fetch request, Feed.Place place) {
+  private Reader newReader(Fetch request, FeedStore.Place place) {
     var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     long start = request.isFromNow() ? place.start() : 0;
     var caller = request.caller();
@@ -96,7 +95,7 @@ public record Fetching(
   }
 
   /** A restored producer serves nobody, and notes who has events that it lost. */
-  private boolean isRestored(Fetch request, Feed.Place place) {
+  private boolean isRestored(Fetch request, FeedStore.Place place) {
     recovery
         .epoch()
         .restored()
@@ -111,7 +110,7 @@ public record Fetching(
     return recovery.isRestored();
   }
 
-  private FetchOutcome serve(Fetch request, Feed.Place place, Reader reader, long seen)
+  private FetchOutcome serve(Fetch request, FeedStore.Place place, Reader reader, long seen)
       throws InterruptedException {
     boolean isWidened =
         place.cursor().filter(cursor -> !cursor.filter().covers(request.filter())).isPresent();
@@ -120,18 +119,18 @@ public record Fetching(
       rewinds.accept(reader.name());
     }
     var contact =
-        new Readers.Contact(
+        new Reader.Contact(
             reader.name(),
             request.filter(),
             request.caller().url(),
             after,
-            place.status() == Feed.Status.HELD && !isWidened,
+            place.status() == FeedStore.Status.HELD && !isWidened,
             place.anchor(),
             request.report(),
             clock.instant());
     var delay = delay(reader, contact);
     long recordAt = System.nanoTime() + delay.toNanos();
-    var receipt = delay.isPositive() ? Optional.<Receipt>empty() : record(contact);
+    var receipt = delay.isPositive() ? Optional.<ReportReceipt>empty() : record(contact);
     if (place.idle().isPresent() && !await(seen, request.longestWait(), delay, contact)) {
       return new FetchOutcome.Served(place.idle().get(), false, receipt);
     }
@@ -147,14 +146,14 @@ public record Fetching(
   /**
    * A cursor that is not held goes back to what is known to be shared, but not behind the start.
    */
-  private static long continuation(Feed.Place place, Reader reader) {
-    return place.status() == Feed.Status.HELD
+  private static long continuation(FeedStore.Place place, Reader reader) {
+    return place.status() == FeedStore.Status.HELD
         ? place.shared()
         : Math.max(reader.start().number(), Math.min(place.shared(), reader.progress().fetched()));
   }
 
   /** Waits for events, and records a contact that was put off when its time has come. */
-  private boolean await(long seen, Duration longest, Duration delay, Readers.Contact contact)
+  private boolean await(long seen, Duration longest, Duration delay, Reader.Contact contact)
       throws InterruptedException {
     if (!delay.isPositive() || delay.compareTo(longest) > 0) {
       return head.await(seen, longest);
@@ -167,7 +166,7 @@ public record Fetching(
   }
 
   /** How long the record of a contact can wait. What takes progress back or is said once cannot. */
-  private Duration delay(Reader reader, Readers.Contact contact) {
+  private Duration delay(Reader reader, Reader.Contact contact) {
     var progress = reader.progress();
     boolean isUrgent =
         contact.fetched() < progress.fetched()
@@ -180,7 +179,7 @@ public record Fetching(
     return isUrgent || left.compareTo(REPORT_INTERVAL) > 0 ? Duration.ZERO : left;
   }
 
-  private Optional<Receipt> record(Readers.Contact contact) {
+  private Optional<ReportReceipt> record(Reader.Contact contact) {
     var recorded = readers.record(contact);
     if (recorded.hasChanged()) {
       watches.allChanged();

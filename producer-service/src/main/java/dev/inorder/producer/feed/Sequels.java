@@ -1,5 +1,6 @@
 package dev.inorder.producer.feed;
 
+import dev.inorder.producer.model.TypeFilter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public final class Sequels {
       TypeFilter filter,
       Set<String> definitions,
       String cursor,
-      Feed.Place place,
+      FeedStore.Place place,
       long seen,
       long at) {
     private boolean isFresh() {
@@ -40,7 +41,7 @@ public final class Sequels {
     }
   }
 
-  void remember(Fetch request, Feed.Read read, long seen) {
+  void remember(Fetch request, FeedStore.Read read, long seen) {
     byReader.values().removeIf(each -> !each.isFresh());
     if (request.flows().isEmpty()) {
       byReader.put(

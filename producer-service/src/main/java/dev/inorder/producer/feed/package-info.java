@@ -1,4 +1,7 @@
-/** Numbers the committed events, and serves them to readers by cursor. */
+/**
+ * Numbers the committed events, serves them to readers by cursor, and records how far each reader
+ * has come.
+ */
 @NullMarked
 package dev.inorder.producer.feed;
 

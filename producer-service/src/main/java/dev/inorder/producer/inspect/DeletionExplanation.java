@@ -4,10 +4,12 @@ import dev.inorder.event.Base;
 import dev.inorder.event.Deletion;
 import dev.inorder.event.Holder;
 import dev.inorder.flowtypes.retention.Hold;
-import dev.inorder.producer.dispatch.Delivery;
-import dev.inorder.producer.progress.Stall;
-import dev.inorder.producer.progress.Unhandled;
-import dev.inorder.producer.recovery.Epoch;
+import dev.inorder.producer.model.Delivery;
+import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.model.Unhandled;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package dev.inorder.producer.inspect;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.kit.http.Paging;
@@ -13,16 +14,20 @@ import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.HttpSeqTag;
-import dev.inorder.producer.dispatch.Dispatch;
-import dev.inorder.producer.progress.HttpWait;
-import dev.inorder.producer.progress.Watches;
-import dev.inorder.producer.reader.Readers;
-import dev.inorder.producer.recovery.Recovery;
+import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.model.Delivery;
+import dev.inorder.producer.model.Flow;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.Unhandled;
+import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.watch.HttpWait;
+import dev.inorder.producer.watch.Watches;
 import dev.inorder.types.FlowTypes;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Flows: look at one, wait for it, list them. */
 public record FlowRoutes(
@@ -31,7 +36,7 @@ public record FlowRoutes(
     Dispatch dispatch,
     Recovery recovery,
     Watches watches,
-    Readers readers,
+    Supplier<List<Reader>> readers,
     InstantSource sharedClock) {
   private static final Set<String> LIST_PARAMETERS =
       Set.of("state", "type", Paging.LIMIT, Paging.CURSOR);
@@ -79,7 +84,7 @@ public record FlowRoutes(
             .orElse(plain);
     var body = ProducerJson.object().put("flow_id", flow.value());
     situation.report().flow().dueAt().ifPresent(at -> body.put("due_at", Timestamp.of(at)));
-    return Response.json(200, body.setAll(ProducerJson.explanation(explanation, delivery)));
+    return Response.json(200, body.setAll(explanationJson(explanation, delivery)));
   }
 
   private Response stream(Request request) {
@@ -90,7 +95,7 @@ public record FlowRoutes(
 
   private Response list(Request request) {
     var query = request.query();
-    var filter = new Flows.Filter(HttpQueries.type(request), HttpQueries.state(request, types));
+    var filter = new Flow.Filter(HttpQueries.type(request), HttpQueries.state(request, types));
     var paging = Paging.of("flows", query);
     var found = flows.list(filter, paging.after(FlowId::parse), paging.toRead());
     return paging.answer(found, ProducerJson::report, report -> report.flow().id().value());
@@ -100,5 +105,39 @@ public record FlowRoutes(
     return new Refused(
         ProblemCode.NOT_FOUND.problem(
             "flow " + flow + " has no committed events, and the consumer has reported none"));
+  }
+
+  /** Whose move it is in a flow. */
+  static ObjectNode explanationJson(Explanation explanation, Delivery delivery) {
+    var body =
+        ProducerJson.object()
+            .put("holder", explanation.holder().word())
+            .put("seq", explanation.seq());
+    if (delivery.attempts() > 0) {
+      body.put("attempts", delivery.attempts());
+    }
+    explanation
+        .remedy()
+        .ifPresent(remedy -> {
+          body.put("action", remedy.action().word());
+          remedy.event().ifPresent(event -> body.put("event_id", event.value()));
+        });
+    explanation.unhandled().ifPresent(event -> body.set("unhandled", unhandledJson(event)));
+    explanation.reader().ifPresent(name -> body.put("reader", name));
+    explanation.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
+    return body.put("why", explanation.why())
+        .put("moved_by", explanation.movedBy())
+        .put("then", explanation.then());
+  }
+
+  private static ObjectNode unhandledJson(Unhandled event) {
+    var body =
+        ProducerJson.object()
+            .put("seq", event.seq())
+            .put("subscription", event.subscription())
+            .put("cause", event.cause().word())
+            .put("since", Timestamp.of(event.since()));
+    event.reason().ifPresent(reason -> body.put("reason", reason));
+    return body;
   }
 }

@@ -1,7 +1,8 @@
 package dev.inorder.producer.inspect;
 
 import dev.inorder.event.Holder;
-import dev.inorder.producer.progress.Stall;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.Stall;
 import java.util.Optional;
 
 /** Explains a flow whose consumer has events that did not come from this producer. */

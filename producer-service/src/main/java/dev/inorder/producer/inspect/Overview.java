@@ -2,6 +2,7 @@ package dev.inorder.producer.inspect;
 
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
+import dev.inorder.producer.model.Situation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

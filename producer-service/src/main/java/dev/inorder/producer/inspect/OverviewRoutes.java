@@ -9,12 +9,13 @@ import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.dispatch.Dispatch;
+import dev.inorder.producer.epoch.EpochRoutes;
+import dev.inorder.producer.epoch.Recovery;
 import dev.inorder.producer.inspect.Overview.Selection;
 import dev.inorder.producer.inspect.Overview.Show;
 import dev.inorder.producer.inspect.Overview.Totals;
-import dev.inorder.producer.recovery.EpochRoutes;
-import dev.inorder.producer.recovery.Recovery;
+import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.relay.Dispatch;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -74,7 +75,7 @@ public record OverviewRoutes(
     var delivery = dispatch.delivery(situation.report().flow().id());
     var item = ProducerJson.report(situation.report());
     var explanation = Explanation.of(situation, delivery, recovery.epoch().restored());
-    item.set("explain", ProducerJson.explanation(explanation, delivery));
+    item.set("explain", FlowRoutes.explanationJson(explanation, delivery));
     return item;
   }
 

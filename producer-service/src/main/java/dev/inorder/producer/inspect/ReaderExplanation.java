@@ -4,8 +4,9 @@ import static java.util.Comparator.comparing;
 
 import dev.inorder.event.Holder;
 import dev.inorder.flowtypes.BehindFlow;
-import dev.inorder.producer.reader.ReaderProgress;
-import dev.inorder.producer.recovery.Epoch;
+import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.ReaderProgress;
 import java.util.Optional;
 
 /** Explains a flow that waits for a reader. */

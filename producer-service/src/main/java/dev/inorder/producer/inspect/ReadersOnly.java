@@ -2,13 +2,15 @@ package dev.inorder.producer.inspect;
 
 import static java.util.Comparator.comparingLong;
 
-import ch.qos.logback.core.filter.Filter;
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.append.Advance;
-import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.TypedOnly;
-import dev.inorder.producer.reader.Readers;
+import dev.inorder.producer.feed.ReaderStore;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.Flow.Filter;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.Situation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,7 +20,8 @@ import java.util.function.Supplier;
  * The flows and the overview of a producer without a relay, where an event is accepted or applied
  * once every reader of it says so.
  */
-public record ReadersOnly(Flows flows, Overview overview, Supplier<List<Readers.Status>> readers)
+public record ReadersOnly(
+    Flows flows, Overview overview, Supplier<List<ReaderStore.Status>> readers)
     implements Flows, Overview {
   @Override
   public List<AdvanceOutcome> advance(List<Advance> requests, int room) {
@@ -74,12 +77,12 @@ public record ReadersOnly(Flows flows, Overview overview, Supplier<List<Readers.
   }
 
   private Totals ofSlowest(Totals all) {
-    var slowest = readers.get().stream().max(comparingLong(Readers.Status::lag));
+    var slowest = readers.get().stream().max(comparingLong(ReaderStore.Status::lag));
     return new Totals(
         all.committed(),
         all.oldest(),
-        slowest.map(Readers.Status::lag).orElse(0L),
-        slowest.flatMap(Readers.Status::oldestUnread),
+        slowest.map(ReaderStore.Status::lag).orElse(0L),
+        slowest.flatMap(ReaderStore.Status::oldestUnread),
         all.quarantined(),
         all.gapFlows(),
         all.blockedFlows(),

@@ -7,8 +7,10 @@ import dev.inorder.event.Damage;
 import dev.inorder.event.EventId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
-import dev.inorder.producer.append.BuiltInFlow;
-import dev.inorder.producer.progress.Stall;
+import dev.inorder.producer.model.BuiltInFlow;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.Stall;
 import java.util.Optional;
 
 /**

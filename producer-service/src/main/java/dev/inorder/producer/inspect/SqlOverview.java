@@ -7,7 +7,7 @@ import dev.inorder.event.Limits;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.FlowTypeTable;
-import dev.inorder.producer.append.SqlFlows;
+import dev.inorder.producer.store.SqlFlowReports;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -180,7 +180,8 @@ ORDER BY flow_id LIMIT ?3\
       // One more than is shown tells whether there are more.
       var found = flows(view, selection).distinct().limit(selection.limit() + 1L).toList();
       var shown = found.subList(0, Math.min(selection.limit(), found.size()));
-      var flows = shown.stream().flatMap(flow -> SqlFlows.situation(view, types, flow).stream());
+      var flows =
+          shown.stream().flatMap(flow -> SqlFlowReports.situation(view, types, flow).stream());
       return new Seen(totals(view), flows.toList(), found.size() > selection.limit());
     });
   }

@@ -4,10 +4,11 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
-import dev.inorder.producer.outbox.Outbox;
-import dev.inorder.producer.outbox.OutboxEntry;
-import dev.inorder.producer.progress.Changes;
-import dev.inorder.producer.progress.Stall;
+import dev.inorder.producer.model.Changes;
+import dev.inorder.producer.model.OperatorAction;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.relay.Outbox;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,7 +81,7 @@ public record TimelineEntry(
         .because(refused.reason().word());
   }
 
-  public static TimelineEntry redelivered(Outbox.Released released) {
+  public static TimelineEntry redelivered(OperatorAction.Released released) {
     var entry = released.entry();
     var what =
         switch (released.action()) {

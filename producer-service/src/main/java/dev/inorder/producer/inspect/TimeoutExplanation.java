@@ -1,6 +1,7 @@
 package dev.inorder.producer.inspect;
 
-import dev.inorder.producer.recovery.Epoch;
+import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.model.Situation;
 import dev.inorder.types.internal.Durations;
 import java.time.Duration;
 import java.time.Instant;

@@ -13,6 +13,7 @@ import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.producer.api.ProducerJson;
+import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.types.FlowType;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Acknowledge, repair and bulk retry. */
-public record InterventionRoutes(OutboxInterventions outbox) {
+public record InterventionRoutes(OutboxInterventionStore outbox) {
   private static final Json NO_FILTER = new Json.Members(Map.of(), Set.of(), 0);
 
   public List<Route> routes() {
@@ -68,19 +69,19 @@ public record InterventionRoutes(OutboxInterventions outbox) {
             .put("flow_id", event.flowId().value())
             .put("seq", event.seq())
             .put("reason", event.reason()));
-    if (retried.size() == OutboxInterventions.RETRY_LIMIT) {
+    if (retried.size() == OutboxInterventionStore.RETRY_LIMIT) {
       body.put("next", retried.getLast().eventId().value());
     }
     return Response.json(200, body);
   }
 
-  private static OutboxInterventions.Filter filter(Fields body) {
+  private static OperatorAction.RetryFilter filter(Fields body) {
     var fields =
         Fields.of(
             body.has("filter") ? body.value("filter").orElse(NO_FILTER) : NO_FILTER,
             Set.of("reason", "type", "starts_with"));
     var filter =
-        new OutboxInterventions.Filter(
+        new OperatorAction.RetryFilter(
             fields.has("reason") ? fields.word("reason", ReceiveWord.class) : Optional.empty(),
             JsonRequests.optionalText(fields, "type", FlowType.NAME_RULE, FlowType::isName),
             JsonRequests.optionalText(

@@ -1,4 +1,4 @@
-/** Epochs after a restore, resending lost events, and operator actions. */
+/** Operator actions on committed events: acknowledge, repair and bulk retry. */
 @NullMarked
 package dev.inorder.producer.recovery;
 

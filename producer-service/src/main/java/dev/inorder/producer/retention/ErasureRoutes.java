@@ -14,9 +14,10 @@ import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.inspect.FlowReport;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.Deleted;
+import dev.inorder.producer.model.FlowReport;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
  * @param appended told of an erasure once it is on disk
  */
 public record ErasureRoutes(
-    Erasures erasures, Flows flows, Consumer<List<AdvanceOutcome>> appended) {
+    ErasureStore erasures, Flows flows, Consumer<List<AdvanceOutcome>> appended) {
   public List<Route> routes() {
     return List.of(Route.post(Role.OPERATE, "/flows/{flow_id}/erase", this::erase));
   }
@@ -36,9 +37,9 @@ public record ErasureRoutes(
     var intervention =
         HttpInterventions.read(JsonRequests.fields(request, HttpInterventions.members()));
     return switch (erasures.erase(flow, intervention)) {
-      case Erasures.NotFound ignored ->
+      case ErasureStore.NotFound ignored ->
           ProblemCode.NOT_FOUND.problem("flow " + flow + " has no committed events").answer();
-      case Erasures.BuiltIn ignored ->
+      case ErasureStore.BuiltIn ignored ->
           new Problem(
                   409,
                   "built_in_flow",
@@ -46,14 +47,14 @@ public record ErasureRoutes(
                   "flow %s has the built-in type, whose payloads are only amounts; it cannot be erased"
                       .formatted(flow))
               .answer();
-      case Erasures.Restored ignored ->
+      case ErasureStore.Restored ignored ->
           new Problem(
                   503,
                   "restored",
                   "The producer was restored",
                   "the producer was restored to an older state and rejects new events until you run ./inorder resume")
               .answer();
-      case Erasures.Ordered ordered -> {
+      case ErasureStore.Ordered ordered -> {
         if (!ordered.appended().isEmpty()) {
           appended.accept(ordered.appended());
         }
@@ -62,7 +63,7 @@ public record ErasureRoutes(
     };
   }
 
-  private ObjectNode json(FlowId flow, Intervention request, Erasures.Ordered ordered) {
+  private ObjectNode json(FlowId flow, Intervention request, ErasureStore.Ordered ordered) {
     var deleted = flows.find(flow).map(FlowReport::deleted).orElse(Deleted.NOTHING);
     boolean isErased = deleted.erasure().isPresent() && deleted.holds().isEmpty();
     var detail =

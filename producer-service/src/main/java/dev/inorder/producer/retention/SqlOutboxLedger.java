@@ -9,6 +9,7 @@ import dev.inorder.flowtypes.retention.SqlCuts;
 import dev.inorder.flowtypes.retention.SqlLedger;
 import dev.inorder.flowtypes.retention.StoredStep;
 import dev.inorder.producer.feed.postgres.SharedNumbering;
+import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
@@ -179,7 +180,7 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
 
   @Override
   public void beginErasures() {
-    SqlErasures.audit(database);
+    ErasureStore.audit(database);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.inorder.producer.timeout;
 
 import dev.inorder.kit.service.Elapsed;
-import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Backlog;
+import dev.inorder.producer.model.AdvanceOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

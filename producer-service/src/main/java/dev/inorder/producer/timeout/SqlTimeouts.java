@@ -2,11 +2,11 @@ package dev.inorder.producer.timeout;
 
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
-import dev.inorder.producer.append.AdvanceOutcome.Committed;
-import dev.inorder.producer.append.Flow;
-import dev.inorder.producer.append.FlowTable;
 import dev.inorder.producer.append.SqlFlows;
 import dev.inorder.producer.append.TimeoutRule;
+import dev.inorder.producer.model.AdvanceOutcome.Committed;
+import dev.inorder.producer.model.Flow;
+import dev.inorder.producer.store.FlowTable;
 import dev.inorder.producer.store.SqlClock;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;

@@ -1,6 +1,6 @@
 package dev.inorder.producer.timeout;
 
-import dev.inorder.producer.append.AdvanceOutcome.Committed;
+import dev.inorder.producer.model.AdvanceOutcome.Committed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

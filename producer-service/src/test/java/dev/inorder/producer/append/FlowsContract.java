@@ -15,18 +15,21 @@ import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Standing;
 import dev.inorder.event.TraceParent;
 import dev.inorder.producer.Samples;
-import dev.inorder.producer.append.AdvanceOutcome.Committed;
-import dev.inorder.producer.append.AdvanceOutcome.Conflict;
-import dev.inorder.producer.append.AdvanceOutcome.Existing;
-import dev.inorder.producer.append.AdvanceOutcome.InvalidTransition;
-import dev.inorder.producer.append.AdvanceOutcome.Stale;
-import dev.inorder.producer.inspect.FlowReport;
-import dev.inorder.producer.inspect.FlowReport.Quarantined;
-import dev.inorder.producer.outbox.Outbox;
-import dev.inorder.producer.outbox.Outbox.Filter;
-import dev.inorder.producer.outbox.Outbox.Which;
-import dev.inorder.producer.outbox.OutboxEntry;
-import dev.inorder.producer.outbox.Receipt;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.AdvanceOutcome.Committed;
+import dev.inorder.producer.model.AdvanceOutcome.Conflict;
+import dev.inorder.producer.model.AdvanceOutcome.Existing;
+import dev.inorder.producer.model.AdvanceOutcome.InvalidTransition;
+import dev.inorder.producer.model.AdvanceOutcome.Stale;
+import dev.inorder.producer.model.Flow;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.FlowReport.Quarantined;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.relay.Outbox;
+import dev.inorder.producer.relay.Outbox.Filter;
+import dev.inorder.producer.relay.Outbox.Which;
 import dev.inorder.types.FlowType;
 import java.time.Instant;
 import java.util.List;
@@ -163,15 +166,13 @@ public abstract class FlowsContract {
             ids(
                 flows()
                     .list(
-                        new Flows.Filter(Optional.empty(), Optional.empty()),
-                        Optional.empty(),
-                        10)))
+                        new Flow.Filter(Optional.empty(), Optional.empty()), Optional.empty(), 10)))
         .containsExactly("A", "B", "a", "a-1", "b");
     assertThat(
             ids(
                 flows()
                     .list(
-                        new Flows.Filter(Optional.empty(), Optional.empty()),
+                        new Flow.Filter(Optional.empty(), Optional.empty()),
                         Optional.of(new FlowId("a")),
                         1)))
         .containsExactly("a-1");
@@ -187,7 +188,7 @@ public abstract class FlowsContract {
             ids(
                 flows()
                     .list(
-                        new Flows.Filter(Optional.empty(), Optional.of("reserved")),
+                        new Flow.Filter(Optional.empty(), Optional.of("reserved")),
                         Optional.empty(),
                         10)))
         .containsExactly("A", "C");
@@ -195,7 +196,7 @@ public abstract class FlowsContract {
             ids(
                 flows()
                     .list(
-                        new Flows.Filter(Optional.empty(), Optional.of("reserved")),
+                        new Flow.Filter(Optional.empty(), Optional.of("reserved")),
                         Optional.of(A),
                         10)))
         .containsExactly("C");
@@ -203,13 +204,13 @@ public abstract class FlowsContract {
             ids(
                 flows()
                     .list(
-                        new Flows.Filter(Optional.empty(), Optional.of("released")),
+                        new Flow.Filter(Optional.empty(), Optional.of("released")),
                         Optional.empty(),
                         10)))
         .containsExactly("D");
     assertThat(
             flows()
-                .list(new Flows.Filter(Optional.empty(), Optional.of("new")), Optional.empty(), 10))
+                .list(new Flow.Filter(Optional.empty(), Optional.of("new")), Optional.empty(), 10))
         .isEmpty();
   }
 
@@ -262,7 +263,7 @@ public abstract class FlowsContract {
 
   private List<Object> everything() {
     return List.of(
-        flows().list(new Flows.Filter(Optional.empty(), Optional.empty()), Optional.empty(), 100),
+        flows().list(new Flow.Filter(Optional.empty(), Optional.empty()), Optional.empty(), 100),
         outbox().list(ALL, 0, 100));
   }
 

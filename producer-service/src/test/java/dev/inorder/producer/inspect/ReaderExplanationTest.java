@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
-import dev.inorder.producer.append.Flow;
-import dev.inorder.producer.reader.ReaderProgress;
-import dev.inorder.producer.retention.Deleted;
+import dev.inorder.producer.model.Deleted;
+import dev.inorder.producer.model.Flow;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.ReaderProgress;
 import dev.inorder.types.FlowType;
 import java.util.List;
 import java.util.Optional;

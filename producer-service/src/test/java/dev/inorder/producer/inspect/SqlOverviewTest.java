@@ -11,17 +11,18 @@ import dev.inorder.event.ReceiveWord;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.producer.HandClock;
 import dev.inorder.producer.StoreFolder;
-import dev.inorder.producer.append.AdvanceOutcome.Committed;
 import dev.inorder.producer.inspect.Overview.Seen;
 import dev.inorder.producer.inspect.Overview.Selection;
 import dev.inorder.producer.inspect.Overview.Show;
 import dev.inorder.producer.inspect.Overview.Totals;
-import dev.inorder.producer.outbox.Receipt;
-import dev.inorder.producer.outbox.SqlOutbox;
-import dev.inorder.producer.progress.Changes;
-import dev.inorder.producer.progress.Changes.Applied;
-import dev.inorder.producer.progress.SqlAppliedLedger;
-import dev.inorder.producer.progress.Stall;
+import dev.inorder.producer.model.AdvanceOutcome.Committed;
+import dev.inorder.producer.model.Changes;
+import dev.inorder.producer.model.Changes.Applied;
+import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.relay.ProgressStore;
+import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.storage.Database;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,7 +116,7 @@ class SqlOverviewTest {
   void aFlowThatTheConsumerIsAheadOfNeedsALookUntilThatIsCommitted() {
     commit("A", 1);
     var applied = Map.of(new FlowId("A"), 2L, new FlowId("B"), 1L);
-    new SqlAppliedLedger(database).keep("", changes(applied, Map.of()), clock.instant());
+    new ProgressStore(database).keep("", changes(applied, Map.of()), clock.instant());
     assertThat(flows(Show.ATTENTION)).containsExactly("A", "B");
     assertThat(flows(Show.ALL)).containsExactly("A", "B");
     commit("B", 1);
@@ -181,7 +182,7 @@ class SqlOverviewTest {
             new FlowId("blocked"),
             new Stall.Blocked(1, start.plusSeconds(2), blocked, "unsupported_schema"));
     var applied = Map.of(new FlowId("done"), 1L);
-    new SqlAppliedLedger(database).keep("", changes(applied, stalls), clock.instant());
+    new ProgressStore(database).keep("", changes(applied, stalls), clock.instant());
   }
 
   private static Changes changes(Map<FlowId, Long> applied, Map<FlowId, Stall> stalls) {

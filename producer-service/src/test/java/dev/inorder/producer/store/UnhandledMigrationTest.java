@@ -2,7 +2,6 @@ package dev.inorder.producer.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.producer.progress.ConsumerPositionTable;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.nio.file.Path;

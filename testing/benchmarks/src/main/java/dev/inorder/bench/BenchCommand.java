@@ -7,6 +7,7 @@ import dev.inorder.bench.postgres.PostgresCosts;
 import dev.inorder.bench.retention.RetentionCosts;
 import dev.inorder.bench.subscription.SubscriptionCosts;
 import dev.inorder.launcher.InorderCommand;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class BenchCommand {
   private static final int MOST_CLIENTS = 1_000;
   private static final int MOST_SECONDS = 3_600;
 
-  private final Path home = InorderCommand.home();
+  private final Path home = Service.home();
 
   /** The system property {@code inorder.home} names the folder of the build. */
   public static void main(String[] arguments) {

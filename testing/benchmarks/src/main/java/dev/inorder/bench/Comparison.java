@@ -4,7 +4,7 @@ import dev.inorder.bench.harness.Clients;
 import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Rounds;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.Signals;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.inorder.bench;
 import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.bench.harness.Usage;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Step;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

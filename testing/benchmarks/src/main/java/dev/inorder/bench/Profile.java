@@ -3,7 +3,7 @@ package dev.inorder.bench;
 import static java.util.Map.Entry.comparingByValue;
 
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package dev.inorder.bench;
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;

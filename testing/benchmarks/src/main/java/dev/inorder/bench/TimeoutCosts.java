@@ -10,7 +10,7 @@ import dev.inorder.bench.harness.Rounds;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.bench.postgres.Cluster;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

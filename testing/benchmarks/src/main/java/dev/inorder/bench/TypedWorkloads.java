@@ -7,7 +7,7 @@ import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.fixtures.PostgresServer;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Step;
 import java.util.List;
 

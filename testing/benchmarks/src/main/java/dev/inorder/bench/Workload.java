@@ -9,7 +9,7 @@ import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Signals;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Step;
 import java.util.ArrayList;
 import java.util.Collections;

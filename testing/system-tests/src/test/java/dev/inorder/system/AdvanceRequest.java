@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.check.Answered;
 import dev.inorder.event.Event;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.producer.append.Advance.Placement;
+import dev.inorder.producer.model.Advance.Placement;
 import java.io.UncheckedIOException;
 
 /**

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.check.Backup;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

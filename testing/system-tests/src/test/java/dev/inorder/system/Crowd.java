@@ -1,8 +1,8 @@
 package dev.inorder.system;
 
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.RunningService;
-import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.wire.FaultProxy;

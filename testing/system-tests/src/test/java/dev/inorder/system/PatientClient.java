@@ -8,7 +8,7 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.Word;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.producer.append.Advance.Placement;
+import dev.inorder.producer.model.Advance.Placement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.producer.append.Advance.Placement;
+import dev.inorder.producer.model.Advance.Placement;
 import dev.inorder.types.FlowType;
 import java.io.IOException;
 import java.util.List;

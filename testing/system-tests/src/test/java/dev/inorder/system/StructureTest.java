@@ -24,6 +24,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.sql.Connection;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** The rules for modules and packages that docs/architecture.md describes. */
@@ -43,15 +44,24 @@ class StructureTest {
   private static final int PACKAGE_SIZE_LIMIT = 22;
 
   private static final DescribedPredicate<JavaClass> WIRING =
-      resideInAnyPackage("dev.inorder.producer", "dev.inorder.consumer", "dev.inorder.relay");
+      resideInAnyPackage(
+          "dev.inorder.producer",
+          "dev.inorder.consumer",
+          "dev.inorder.consumer.registry",
+          "dev.inorder.relay");
 
   private static final DescribedPredicate<JavaClass> FEATURE =
       resideInAnyPackage(
               "dev.inorder.producer..", "dev.inorder.consumer..", RELAY, "dev.inorder.flowtypes..")
           .and(not(WIRING));
 
+  /** A store's instance methods are whole transactions, so rules and routes may call them. */
+  private static final DescribedPredicate<JavaClass> STORE = FEATURE.and(named("\\w+Store"));
+
   private static final DescribedPredicate<JavaClass> SQL =
-      FEATURE.and(named("Sql\\w+|\\w+Table").or(resideInAnyPackage("..store", "..postgres")));
+      FEATURE
+          .and(named("Sql\\w+|\\w+Table").or(resideInAnyPackage("..store", "..postgres")))
+          .and(not(STORE));
 
   private static final DescribedPredicate<JavaClass> NETWORK =
       FEATURE.and(
@@ -66,10 +76,36 @@ class StructureTest {
           .and(not(named("HttpUrl")))
           .or(resideInAnyPackage(PEER, CONSOLE).and(not(named("PeerFailed"))));
 
+  /** The packages of the released library flow-rules cannot be rearranged. */
+  @ArchTest
+  static final ArchRule packagesAreFreeOfCycles =
+      slices()
+          .matching("dev.inorder.(**)")
+          .should()
+          .beFreeOfCycles()
+          .ignoreDependency(
+              resideInAPackage("dev.inorder.types.."), resideInAPackage("dev.inorder.types.."));
+
+  @ArchTest
+  static void theProducersPackagesUseOnlyEarlierOnes(JavaClasses classes) {
+    assertLayers(
+        classes,
+        "producer",
+        "model store api epoch watch append feed feed.postgres retention timeout relay relay.sqlite relay.postgres recovery inspect");
+  }
+
+  @ArchTest
+  static void theConsumersPackagesUseOnlyEarlierOnes(JavaClasses classes) {
+    assertLayers(
+        classes,
+        "consumer",
+        "model store api source inbox apply subscription.definition subscription.queue subscription.webhook subscription progress retention recovery upstream inspect registry");
+  }
+
   @ArchTest
   static final ArchRule rulesUseNeitherSqlNorTheNetwork =
       noClasses()
-          .that(FEATURE.and(not(SQL.or(NETWORK).or(named("FlowFiles")))))
+          .that(FEATURE.and(not(SQL.or(STORE).or(NETWORK).or(named("FlowFiles")))))
           .should()
           .dependOnClassesThat(SQL.or(NETWORK).or(DATABASE_API).or(HTTP_API));
 
@@ -79,7 +115,7 @@ class StructureTest {
 
   @ArchTest
   static final ArchRule sqlDoesNotUseTheNetwork =
-      noClasses().that(SQL).should().dependOnClassesThat(NETWORK.or(HTTP_API));
+      noClasses().that(SQL.or(STORE)).should().dependOnClassesThat(NETWORK.or(HTTP_API));
 
   @ArchTest
   static final ArchRule featuresDoNotUseTheWiring =
@@ -93,15 +129,6 @@ class StructureTest {
           .dependOnClassesThat(
               resideInAnyPackage(SQLITE, POSTGRES)
                   .or(named("Storage").and(resideInAPackage(STORAGE))));
-
-  @ArchTest
-  static final ArchRule dispatchPolicyUsesNoEngine =
-      noClasses()
-          .that()
-          .resideInAPackage("dev.inorder.producer.dispatch")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("..dispatch.sqlite", "..dispatch.postgres");
 
   @ArchTest
   static void noPackageIsInTwoJars(JavaClasses classes) {
@@ -309,6 +336,29 @@ class StructureTest {
           .accessTargetWhere(
               target(owner(assignableTo(Connection.class)))
                   .and(target(nameMatching("setAutoCommit|commit|rollback|setSavepoint"))));
+
+  /** Checks a service's packages against their order from the bottom up, with the wiring on top. */
+  private static void assertLayers(JavaClasses classes, String service, String order) {
+    var root = "dev.inorder." + service;
+    var layers =
+        Stream.concat(Stream.of(order.split(" ")).map(name -> root + "." + name), Stream.of(root))
+            .toArray(String[]::new);
+    classes()
+        .that()
+        .resideInAPackage(root + "..")
+        .should()
+        .resideInAnyPackage(layers)
+        .check(classes);
+    for (int above = 1; above < layers.length; above++) {
+      noClasses()
+          .that()
+          .resideInAPackage(layers[above - 1])
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(Arrays.copyOfRange(layers, above, layers.length))
+          .check(classes);
+    }
+  }
 
   /** Matches the name of the top-level class, so that nested classes count as part of it. */
   private static DescribedPredicate<JavaClass> named(String pattern) {

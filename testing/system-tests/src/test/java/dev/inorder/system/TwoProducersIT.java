@@ -3,8 +3,8 @@ package dev.inorder.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.RunningService;
-import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Step;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.inbox.EventContext;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import java.util.Optional;

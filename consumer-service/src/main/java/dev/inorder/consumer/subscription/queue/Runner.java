@@ -1,11 +1,10 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.subscription.Definition;
-import dev.inorder.consumer.subscription.Subscription;
-import dev.inorder.consumer.subscription.Subscription.Condition;
-import dev.inorder.consumer.subscription.SubscriptionEvent;
-import dev.inorder.consumer.subscription.SubscriptionStore;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Feed;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.Subscription.Condition;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
@@ -35,21 +34,13 @@ public final class Runner implements AutoCloseable {
 
   private static final Duration TEMPORARY_OUTAGE = Duration.ofMinutes(1);
 
-  /** Why a subscription pauses after a restore. */
-  public static final String REWOUND =
-      "the consumer's database was restored or lost, so events that were already delivered may be applied again;"
-          + " resume to deliver them again, or delete and recreate the subscription after the refill";
-
-  /** Why a subscription pauses after status 410. */
-  public static final String GONE = "the receiver responded with status 410";
-
   private final Context context;
   private final Optional<Sender> sender;
   private volatile @Nullable Loop loop;
   private final AtomicLong changes = new AtomicLong(1);
 
   /** The queues in which this runner may have recorded failures of a replaced webhook. */
-  private final Set<SourceQueue> outdated = ConcurrentHashMap.newKeySet();
+  private final Set<QueueStore> outdated = ConcurrentHashMap.newKeySet();
 
   private volatile long changesRead;
   private volatile Subscription subscription;
@@ -88,7 +79,7 @@ public final class Runner implements AutoCloseable {
   }
 
   /** Reads a source's next events, or none if the source is unusable. */
-  public List<QueuedEvent> next(SourceQueue queue, SourceQueue.Wanted wanted) {
+  public List<QueuedEvent> next(QueueStore queue, QueueStore.Wanted wanted) {
     return context
         .sources
         .attempt(queue, ignored -> queue.next(subscription, wanted))
@@ -253,7 +244,7 @@ public final class Runner implements AutoCloseable {
   }
 
   /** Returns whether there is more to queue. */
-  private boolean advance(SourceQueue queue) {
+  private boolean advance(QueueStore queue) {
     if (outdated.contains(queue)) {
       queue.forgetFailures(subscription);
       outdated.remove(queue);
@@ -264,7 +255,7 @@ public final class Runner implements AutoCloseable {
     if (feed == Feed.REWOUND) {
       // What SQL workers wrote is in the same database, and was restored with it.
       if (sender.isPresent()) {
-        pause(REWOUND);
+        pause(Subscription.REWOUND);
       }
       queue.acceptRewind(subscription);
     }

@@ -2,8 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.subscription.Subscription;
-import dev.inorder.consumer.subscription.SubscriptionEvent;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
 import java.util.HashMap;
@@ -48,7 +47,7 @@ public final class Runners implements AutoCloseable {
   }
 
   /** Events were applied, and already queued for some subscriptions. */
-  public void applied(List<SourceQueue.CaughtUp> caughtUp) {
+  public void applied(List<QueueStore.CaughtUp> caughtUp) {
     var waiting = new HashMap<>(runners);
     for (var each : caughtUp) {
       if (each.hasNews()) {

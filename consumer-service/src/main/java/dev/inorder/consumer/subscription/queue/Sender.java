@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.subscription.Subscription.Condition;
+import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -8,12 +8,12 @@ import java.util.Optional;
 /** Sends the webhooks of one {@link Runner}, which calls these methods from its loop. */
 public interface Sender extends AutoCloseable {
   /** Starts requests for the flows' next events, and returns when to call again at the latest. */
-  Duration send(List<SourceQueue> queues);
+  Duration send(List<QueueStore> queues);
 
   /** The attempts that have ended. Their flows stay busy until they are {@link #recorded}. */
-  List<Attempt> finished(SourceQueue queue);
+  List<Attempt> finished(QueueStore queue);
 
-  void recorded(SourceQueue queue, List<Attempt> attempts);
+  void recorded(QueueStore queue, List<Attempt> attempts);
 
   /**
    * Forgets events that were read and not yet sent, because the subscription may have changed. If

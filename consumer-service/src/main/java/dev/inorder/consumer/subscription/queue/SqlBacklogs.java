@@ -1,7 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.source.SourceTable;
-import dev.inorder.consumer.subscription.Subscription;
+import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Row;

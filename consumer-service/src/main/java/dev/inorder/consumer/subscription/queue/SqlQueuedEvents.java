@@ -1,8 +1,8 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.inbox.EventContext;
-import dev.inorder.consumer.retention.BaseTable;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Wanted;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.store.BaseTable;
+import dev.inorder.consumer.subscription.queue.QueueStore.Wanted;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;

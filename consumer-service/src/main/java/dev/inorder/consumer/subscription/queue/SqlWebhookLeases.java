@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.subscription.Subscription;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.storage.Database;
 import java.util.UUID;
 

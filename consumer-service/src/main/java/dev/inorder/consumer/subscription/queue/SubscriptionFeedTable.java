@@ -2,8 +2,8 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.apply.Effect;
-import dev.inorder.consumer.subscription.Subscription;
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Database;
@@ -143,7 +143,7 @@ final class SubscriptionFeedTable {
   }
 
   /** The result has a row if the subscription had caught up. */
-  static Supplier<List<SourceQueue.CaughtUp>> follow(
+  static Supplier<List<QueueStore.CaughtUp>> follow(
       Transaction tx, Subscription subscription, String incarnation, List<Effect> effects) {
     var kinds =
         effects.stream()
@@ -162,7 +162,7 @@ final class SubscriptionFeedTable {
             .toList();
     return tx.listLater(
         FOLLOW,
-        row -> new SourceQueue.CaughtUp(subscription, row.flag(1)),
+        row -> new QueueStore.CaughtUp(subscription, row.flag(1)),
         subscription.id(),
         incarnation,
         effects.size(),

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.subscription.Subscription;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import java.time.Duration;
 
 /** Decides which of the consumers on a database sends a subscription's webhooks. */

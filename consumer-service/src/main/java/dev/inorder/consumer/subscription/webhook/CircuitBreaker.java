@@ -1,7 +1,7 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.consumer.subscription.Subscription.Condition;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Selection;
+import dev.inorder.consumer.subscription.definition.Subscription.Condition;
+import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.kit.service.Elapsed;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.consumer.subscription.Definition.Webhook;
+import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -2,8 +2,8 @@ package dev.inorder.consumer.subscription.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.consumer.subscription.Definition.Webhook;
-import dev.inorder.consumer.subscription.WebhookSecrets;
+import dev.inorder.consumer.subscription.definition.Definition.Webhook;
+import dev.inorder.consumer.subscription.definition.WebhookSecrets;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Secrets;

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.consumer.subscription.Definition.Webhook;
+import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.webhook.Exchange.Endpoint;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;

@@ -1,14 +1,15 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.consumer.subscription.Definition.Webhook;
-import dev.inorder.consumer.subscription.Subscription.Condition;
-import dev.inorder.consumer.subscription.SubscriptionEvent;
+import dev.inorder.consumer.subscription.definition.Definition.Webhook;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.Attempt;
+import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
 import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.consumer.subscription.queue.Sender;
-import dev.inorder.consumer.subscription.queue.SourceQueue;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Selection;
+import dev.inorder.consumer.subscription.queue.SubscriptionEvent;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.event.SourceId;
@@ -73,7 +74,7 @@ final class WebhookSender implements Sender {
   }
 
   @Override
-  public Duration send(List<SourceQueue> queues) {
+  public Duration send(List<QueueStore> queues) {
     var order = new ArrayList<>(queues);
     // A fixed rotation could fall in step with the rate limit, and always favour one source.
     Collections.shuffle(order, random);
@@ -93,14 +94,14 @@ final class WebhookSender implements Sender {
     }
   }
 
-  private void read(SourceQueue queue, Selection selection, int sources) {
+  private void read(QueueStore queue, Selection selection, int sources) {
     wanted(queue, selection, sources)
         .map(wanted -> runner.next(queue, wanted))
         .filter(events -> !events.isEmpty())
         .ifPresent(events -> start(queue, queue.source(), selection, events));
   }
 
-  private Optional<SourceQueue.Wanted> wanted(SourceQueue queue, Selection selection, int sources) {
+  private Optional<QueueStore.Wanted> wanted(QueueStore queue, Selection selection, int sources) {
     try (var held = lock.hold()) {
       return runner.maySend() && gone.isEmpty()
           ? window.wanted(queue, selection, capacity(queue, selection, sources))
@@ -109,7 +110,7 @@ final class WebhookSender implements Sender {
   }
 
   /** A source gets its share of the read-ahead even if another one has filled it. */
-  private int capacity(SourceQueue queue, Selection selection, int sources) {
+  private int capacity(QueueStore queue, Selection selection, int sources) {
     if (breaker.isOpen()) {
       return mayProbe(selection) ? 1 : 0;
     }
@@ -132,7 +133,7 @@ final class WebhookSender implements Sender {
   }
 
   private void start(
-      SourceQueue queue, Optional<SourceId> source, Selection selection, List<QueuedEvent> events) {
+      QueueStore queue, Optional<SourceId> source, Selection selection, List<QueuedEvent> events) {
     try (var held = lock.hold()) {
       if (breaker.isOpen()) {
         // It may have opened during the read.
@@ -242,7 +243,7 @@ final class WebhookSender implements Sender {
     }
     window.finish(outgoing.queue(), attempt.get());
     if (response.result() == Result.GONE) {
-      gone = Optional.of(Runner.GONE);
+      gone = Optional.of(Subscription.GONE);
     } else {
       breaker.record(response, event.attempts(), now);
     }
@@ -253,14 +254,14 @@ final class WebhookSender implements Sender {
   }
 
   @Override
-  public List<Attempt> finished(SourceQueue queue) {
+  public List<Attempt> finished(QueueStore queue) {
     try (var held = lock.hold()) {
       return window.finished(queue);
     }
   }
 
   @Override
-  public void recorded(SourceQueue queue, List<Attempt> attempts) {
+  public void recorded(QueueStore queue, List<Attempt> attempts) {
     try (var held = lock.hold()) {
       window.recorded(queue, attempts);
     }

@@ -1,9 +1,8 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.consumer.subscription.Definition;
-import dev.inorder.consumer.subscription.Subscription;
-import dev.inorder.consumer.subscription.SubscriptionFile;
-import dev.inorder.consumer.subscription.WebhookHosts;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.kit.proxy.ForwardProxy;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ public record WebhookTargets(WebhookHosts hosts, List<Definition> declared) {
     }
     var origin =
         subscription.isDeclared()
-            ? ", and is from a file that is not this consumer's " + SubscriptionFile.VARIABLE
+            ? ", and is from a file that is not this consumer's " + Definition.FILE_VARIABLE
             : "";
     return Optional.of("the URL " + hosts.refusal(url) + origin);
   }

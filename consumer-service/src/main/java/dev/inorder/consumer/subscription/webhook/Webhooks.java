@@ -1,9 +1,9 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.consumer.subscription.Subscription;
-import dev.inorder.consumer.subscription.SubscriptionEvent;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.consumer.subscription.queue.Sender;
+import dev.inorder.consumer.subscription.queue.SubscriptionEvent;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.tracing.Tracing;

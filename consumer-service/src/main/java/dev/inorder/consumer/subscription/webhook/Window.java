@@ -1,10 +1,10 @@
 package dev.inorder.consumer.subscription.webhook;
 
 import dev.inorder.consumer.subscription.queue.Attempt;
+import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
+import dev.inorder.consumer.subscription.queue.QueueStore.Wanted;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
-import dev.inorder.consumer.subscription.queue.SourceQueue;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Selection;
-import dev.inorder.consumer.subscription.queue.SourceQueue.Wanted;
 import dev.inorder.event.FlowId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,15 +30,15 @@ final class Window {
   /** Lanes take turns, so that neither a source nor the retries can use up a rate limit. */
   private final SequencedMap<Lane, Deque<Outgoing>> lanes = new LinkedHashMap<>();
 
-  private final Map<SourceQueue, Set<FlowId>> busy = new HashMap<>();
-  private final Map<SourceQueue, List<Attempt>> finished = new HashMap<>();
+  private final Map<QueueStore, Set<FlowId>> busy = new HashMap<>();
+  private final Map<QueueStore, List<Attempt>> finished = new HashMap<>();
   private int size;
   private int waiting;
   private int retries;
   private long bytes;
   private long retryBytes;
 
-  private record Lane(SourceQueue queue, boolean isRetry) {}
+  private record Lane(QueueStore queue, boolean isRetry) {}
 
   int size() {
     return size;
@@ -49,7 +49,7 @@ final class Window {
   }
 
   /** How many of a source's waiting events have not failed yet. */
-  int waiting(SourceQueue queue) {
+  int waiting(QueueStore queue) {
     var lane = lanes.get(new Lane(queue, false));
     return lane == null ? 0 : lane.size();
   }
@@ -59,7 +59,7 @@ final class Window {
   }
 
   /** What to read, if there is capacity for it. */
-  Optional<Wanted> wanted(SourceQueue queue, Selection selection, int limit) {
+  Optional<Wanted> wanted(QueueStore queue, Selection selection, int limit) {
     long budget =
         Math.min(BYTES - bytes, selection == Selection.RETRIES ? BYTES / 2 - retryBytes : BYTES);
     return limit > 0
@@ -96,16 +96,16 @@ final class Window {
         new Lane(outgoing.queue(), outgoing.event().attempts() > 0), ignored -> new ArrayDeque<>());
   }
 
-  void finish(SourceQueue queue, Attempt attempt) {
+  void finish(QueueStore queue, Attempt attempt) {
     finished.computeIfAbsent(queue, ignored -> new ArrayList<>()).add(attempt);
   }
 
-  List<Attempt> finished(SourceQueue queue) {
+  List<Attempt> finished(QueueStore queue) {
     return List.copyOf(finished.getOrDefault(queue, List.of()));
   }
 
   /** Takes the attempts that {@link #finished} returned. */
-  void recorded(SourceQueue queue, List<Attempt> attempts) {
+  void recorded(QueueStore queue, List<Attempt> attempts) {
     finished
         .computeIfAbsent(queue, ignored -> new ArrayList<>())
         .subList(0, attempts.size())
@@ -134,7 +134,7 @@ final class Window {
     });
   }
 
-  private void remove(SourceQueue queue, QueuedEvent event) {
+  private void remove(QueueStore queue, QueuedEvent event) {
     busy(queue).remove(event.flow());
     count(event, -1);
   }
@@ -148,7 +148,7 @@ final class Window {
     }
   }
 
-  private Set<FlowId> busy(SourceQueue queue) {
+  private Set<FlowId> busy(QueueStore queue) {
     return busy.computeIfAbsent(queue, ignored -> new HashSet<>());
   }
 }

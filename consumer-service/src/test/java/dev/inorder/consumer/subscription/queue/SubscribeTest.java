@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.inorder.consumer.subscription.DefinitionReader;
+import dev.inorder.consumer.subscription.definition.DefinitionReader;
 import dev.inorder.fixtures.HostileSession;
 import dev.inorder.storage.service.AuditTable;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static dev.inorder.consumer.subscription.webhook.RawReceiver.write;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.subscription.Definition.Webhook;
 import dev.inorder.consumer.subscription.Receiver;
+import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.fixtures.MockProxy;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Deletes the old events of one database and finishes its erasures, each on a thread of its own.
  */
 public final class Deleting implements AutoCloseable {
-  private final Deletions deletions;
+  private final DeletionStore deletions;
   private final Optional<Duration> period;
   private final ErasurePasses passes;
   private final Optional<RetentionRounds> rounds;
@@ -34,7 +34,7 @@ public final class Deleting implements AutoCloseable {
    * @param period how long events are kept; without it only erasures delete
    */
   public Deleting(
-      Deletions deletions, Optional<Duration> period, InstantSource clock, Listener listener) {
+      DeletionStore deletions, Optional<Duration> period, InstantSource clock, Listener listener) {
     this.deletions = deletions;
     this.period = period;
     passes = new ErasurePasses(deletions, listener);
@@ -56,7 +56,7 @@ public final class Deleting implements AutoCloseable {
     erasing.wake();
   }
 
-  public Deletions deletions() {
+  public DeletionStore deletions() {
     return deletions;
   }
 

@@ -42,9 +42,10 @@ public final class DeletionTable {
     tx.defer(ADD, events, position);
   }
 
-  static Deletions.Totals totals(Snapshot view) {
+  static DeletionStore.Totals totals(Snapshot view) {
     return view.one(
         TOTALS,
-        row -> new Deletions.Totals(row.integer(1), row.integer(2), row.integer(3), row.time(4)));
+        row ->
+            new DeletionStore.Totals(row.integer(1), row.integer(2), row.integer(3), row.time(4)));
   }
 }

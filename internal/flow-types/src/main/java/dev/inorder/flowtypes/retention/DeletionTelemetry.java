@@ -27,7 +27,8 @@ public final class DeletionTelemetry implements Deleting.Listener {
   }
 
   /** Registers the gauges that both services have, and returns those over the totals. */
-  public Gauges<List<Deletions.Totals>> show(Supplier<List<Deleting>> loops, InstantSource clock) {
+  public Gauges<List<DeletionStore.Totals>> show(
+      Supplier<List<Deleting>> loops, InstantSource clock) {
     new Gauges<>(kit.registry(), loops)
         .show(
             "inorder.retention.held.seconds",
@@ -43,7 +44,7 @@ public final class DeletionTelemetry implements Deleting.Listener {
         .show(
             "inorder.erasure.oldest.seconds",
             "Age of the oldest unfinished erasure",
-            all -> oldest(clock, all.stream().map(Deletions.Totals::erasingSince)));
+            all -> oldest(clock, all.stream().map(DeletionStore.Totals::erasingSince)));
   }
 
   @Override

@@ -18,7 +18,7 @@ final class ErasurePasses implements DeletionLoop.Work {
   /** Finds the erasures that a replica left when it died. */
   private static final Duration IDLE_POLL = Duration.ofSeconds(30);
 
-  private final Deletions deletions;
+  private final DeletionStore deletions;
   private final Deleting.Listener listener;
   private final IdleBackoff polling =
       new IdleBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
@@ -29,7 +29,7 @@ final class ErasurePasses implements DeletionLoop.Work {
   private Optional<Thread> finishing = Optional.empty();
   private boolean isCancelled;
 
-  ErasurePasses(Deletions deletions, Deleting.Listener listener) {
+  ErasurePasses(DeletionStore deletions, Deleting.Listener listener) {
     this.deletions = deletions;
     this.listener = listener;
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class RetentionRounds implements DeletionLoop.Work {
   private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(10);
 
-  private final Deletions deletions;
+  private final DeletionStore deletions;
   private final Duration period;
   private final InstantSource clock;
   private final Deleting.Listener listener;
@@ -25,7 +25,7 @@ final class RetentionRounds implements DeletionLoop.Work {
   private long roundStart;
 
   RetentionRounds(
-      Deletions deletions, Duration period, InstantSource clock, Deleting.Listener listener) {
+      DeletionStore deletions, Duration period, InstantSource clock, Deleting.Listener listener) {
     this.deletions = deletions;
     this.period = period;
     this.clock = clock;

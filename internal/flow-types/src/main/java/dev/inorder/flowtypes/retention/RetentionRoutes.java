@@ -75,8 +75,8 @@ public record RetentionRoutes(Deleting deleting, InstantSource clock) {
     return Response.json(200, body);
   }
 
-  private List<Deletions.Window> look(Place from, Instant before) {
-    List<Deletions.Window> windows = new ArrayList<>();
+  private List<DeletionStore.Window> look(Place from, Instant before) {
+    List<DeletionStore.Window> windows = new ArrayList<>();
     for (var place = Optional.of(from);
         place.isPresent() && windows.size() < READS_PER_REQUEST;
         place = windows.getLast().next()) {
@@ -85,7 +85,7 @@ public record RetentionRoutes(Deleting deleting, InstantSource clock) {
     return windows;
   }
 
-  private static void addPreview(ObjectNode body, List<Deletions.Window> windows) {
+  private static void addPreview(ObjectNode body, List<DeletionStore.Window> windows) {
     addSum(
         body.putObject("due"), windows.stream().flatMap(window -> window.due().stream()).toList());
     Map<Hold, List<StoredStep>> held = new TreeMap<>(comparing(Hold::by).thenComparing(Hold::name));

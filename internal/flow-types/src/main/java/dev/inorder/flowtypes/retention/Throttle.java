@@ -51,7 +51,7 @@ final class Throttle {
   }
 
   /** Returns how many times as long as this window took it should rest. */
-  double after(Deletions.Window window, long now) {
+  double after(DeletionStore.Window window, long now) {
     long arrived = newest == 0 ? 0 : Math.max(0, window.newest() - newest);
     newest = Math.max(newest, window.newest());
     double owed = debt + LEAD * arrived;

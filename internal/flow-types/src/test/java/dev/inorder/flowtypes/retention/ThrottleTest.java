@@ -50,7 +50,7 @@ class ThrottleTest {
     int deleted = 0;
     for (; now < end; deleted += WINDOW) {
       var window =
-          new Deletions.Window(List.of(), Map.of(), WINDOW, Optional.empty(), (long) newest);
+          new DeletionStore.Window(List.of(), Map.of(), WINDOW, Optional.empty(), (long) newest);
       long step = (long) (WORK_NANOS * (1 + throttle.after(window, now)));
       now += step;
       newest += arrivalsPerSecond * step / 1e9;

@@ -3,8 +3,6 @@ package dev.inorder.kit.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.kit.http.server.BodyReader;
-import dev.inorder.kit.http.server.Proxied;
 import io.javalin.http.Context;
 import java.net.URLDecoder;
 import java.time.Duration;
@@ -27,7 +25,7 @@ public final class Request {
 
   private final String template;
   private final Context context;
-  private final BodyReader body;
+  private final Body body;
   private final Map<String, String> query;
   private Optional<byte[]> read = Optional.empty();
   private Optional<List<Tokens.Grant>> grants = Optional.empty();
@@ -37,11 +35,11 @@ public final class Request {
    *
    * @throws Refused if the query has a parameter that the route does not know, or has one twice
    */
-  public Request(Route route, Context context, BodyReader body) {
+  public Request(Route route, Context context, Body body) {
     this(route.path(), context, body, query(queryText(context), route.parameters()));
   }
 
-  private Request(String template, Context context, BodyReader body, Map<String, String> query) {
+  private Request(String template, Context context, Body body, Map<String, String> query) {
     this.template = template;
     this.context = context;
     this.body = body;
@@ -161,7 +159,7 @@ public final class Request {
   }
 
   public boolean isProxiedJson() {
-    return Proxied.isLikely(context.req()) && body.isJson();
+    return body.isProxiedJson();
   }
 
   /** Whether the client names this type, and not JSON before it, as one that it would have. */
@@ -259,5 +257,26 @@ public final class Request {
     } catch (IllegalArgumentException e) {
       throw new Refused(Problem.ofWhole("the URL has invalid percent-encoding in " + part));
     }
+  }
+
+  /** The body of a request, which the server reads within its limits. */
+  public interface Body {
+
+    void requireJson();
+
+    boolean isProxiedJson();
+
+    /**
+     * Reads it all; to be called once.
+     *
+     * @param limit bytes that it may have, both as it is sent and after decompression
+     */
+    byte[] read(int limit);
+
+    /** Releases the body's memory, and returns whether the request may wait with so many bytes. */
+    boolean beginWait(Role role, int retained);
+
+    /** Whether the body has this media type. It is refused if it has, but is not in UTF-8. */
+    boolean isOf(String wanted);
   }
 }

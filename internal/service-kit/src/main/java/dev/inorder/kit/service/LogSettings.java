@@ -44,7 +44,7 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
    *
    * @throws SettingsInvalid if a variable has no meaning
    */
-  static void apply(Settings settings) {
+  public static void apply(Settings settings) {
     TOLD.set(
         new Told(
             console(settings.choice("LOG_FORMAT", Format.TEXT)),

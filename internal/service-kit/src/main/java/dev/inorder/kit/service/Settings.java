@@ -236,12 +236,12 @@ public final class Settings {
 
   /** Reads a PEM file. */
   @FunctionalInterface
-  interface Pem<T> {
+  public interface Pem<T> {
     T read(Path file) throws IOException, GeneralSecurityException;
   }
 
   /** What a PEM file holds. */
-  <T> T pem(String name, Pem<T> pem) {
+  public <T> T pem(String name, Pem<T> pem) {
     var file = file(name, "");
     try {
       return pem.read(file);

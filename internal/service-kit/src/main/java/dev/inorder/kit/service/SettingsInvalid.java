@@ -9,7 +9,7 @@ public final class SettingsInvalid extends RuntimeException {
     super(message);
   }
 
-  SettingsInvalid(String name, String value, String rule) {
+  public SettingsInvalid(String name, String value, String rule) {
     this(
         "%s is \"%s\"; it must be %s".formatted(name, Printable.escape(Redaction.of(value)), rule));
   }

@@ -73,7 +73,7 @@ public final class VariableNames {
    *
    * @throws SettingsInvalid if ignoring one would leave a protection off
    */
-  static void checkService(Settings settings, String service) {
+  public static void checkService(Settings settings, String service) {
     for (var setting : unknown(settings.all())) {
       var meant = meantBy(service, setting.name());
       if (meant.isEmpty() && setting.name().startsWith(service + "_")) {

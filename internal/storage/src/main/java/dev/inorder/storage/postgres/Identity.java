@@ -3,6 +3,7 @@ package dev.inorder.storage.postgres;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.postgres.schema.Ddl;
 
 /**
  * The row of the table {@code identity}.
@@ -14,14 +15,9 @@ import dev.inorder.storage.Transaction;
 public record Identity(
     String id, String origin, String cluster, long service, int version, boolean isWhole) {
   private static final String FIND = "SELECT id, cluster, service, version, is_whole FROM identity";
-  public static final String CLUSTER =
-      """
-      SELECT system_identifier || '-' || (SELECT oid FROM pg_database WHERE datname = current_database())
-      FROM pg_control_system()\
-      """;
 
   static Identity read(Snapshot view) {
-    var cluster = view.one(CLUSTER, row -> row.text(1));
+    var cluster = view.one(Ddl.CLUSTER, row -> row.text(1));
     return view.find(
             FIND,
             row ->

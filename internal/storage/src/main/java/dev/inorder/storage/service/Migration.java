@@ -1,10 +1,10 @@
 package dev.inorder.storage.service;
 
 import dev.inorder.kit.database.DatabaseUnusable;
-import dev.inorder.kit.service.ServiceProcess;
+import dev.inorder.kit.operations.ServiceProcess;
+import dev.inorder.kit.operations.StandardOutput;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.SettingsInvalid;
-import dev.inorder.kit.service.StandardOutput;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresDatabase;

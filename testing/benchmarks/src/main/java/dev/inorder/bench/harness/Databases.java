@@ -1,6 +1,6 @@
 package dev.inorder.bench.harness;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -5,7 +5,7 @@ import dev.inorder.bench.harness.Databases;
 import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.bench.harness.Usage;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

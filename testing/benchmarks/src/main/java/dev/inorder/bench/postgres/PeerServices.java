@@ -2,9 +2,9 @@ package dev.inorder.bench.postgres;
 
 import dev.inorder.bench.harness.Databases;
 import dev.inorder.bench.harness.Stand;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.launcher.stack.RunningService;
-import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import java.util.List;
 import java.util.Map;

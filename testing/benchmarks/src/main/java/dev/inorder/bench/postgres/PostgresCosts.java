@@ -5,7 +5,7 @@ import dev.inorder.bench.harness.Figures;
 import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Rounds;
 import dev.inorder.bench.harness.Usage;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -5,7 +5,7 @@ import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Rounds;
 import dev.inorder.bench.harness.Target;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

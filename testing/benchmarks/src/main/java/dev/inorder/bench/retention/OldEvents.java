@@ -4,7 +4,7 @@ import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.History;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Signals;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.bench.postgres.Cluster;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.Target;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

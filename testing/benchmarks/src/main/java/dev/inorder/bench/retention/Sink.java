@@ -2,7 +2,7 @@ package dev.inorder.bench.retention;
 
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import dev.inorder.bench.harness.Clients;
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Target;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HexFormat;

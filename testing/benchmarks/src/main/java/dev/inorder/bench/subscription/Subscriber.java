@@ -3,7 +3,7 @@ package dev.inorder.bench.subscription;
 import dev.inorder.bench.harness.Clients;
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,7 +3,7 @@ package dev.inorder.bench.subscription;
 import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 
 /** One worker that takes batches of 100 and inserts each event into a table of its own. */
 final class TakeSubscriber extends Subscriber {

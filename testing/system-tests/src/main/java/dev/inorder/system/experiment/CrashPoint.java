@@ -1,6 +1,6 @@
 package dev.inorder.system.experiment;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -11,23 +11,23 @@ import java.util.Map;
  */
 public enum CrashPoint {
   /** The flow has moved; its event is not yet in the outbox. */
-  FLOW_MOVED(Operation.ADVANCE, "producer.append.FlowTable.move"),
+  FLOW_MOVED(Operation.ADVANCE, "producer.store.FlowTable.move"),
   /** The event is in the outbox; nothing is committed. */
-  OUTBOX_WRITTEN(Operation.ADVANCE, "producer.outbox.OutboxTable.append"),
+  OUTBOX_WRITTEN(Operation.ADVANCE, "producer.store.OutboxTable.append"),
   /** The step is committed; nobody is told. */
   ADVANCE_COMMITTED(Operation.ADVANCE),
   /** The event is in the inbox; nothing is committed. */
-  INBOX_WRITTEN(Operation.RECEIVE, "consumer.inbox.InboxTable.keep"),
+  INBOX_WRITTEN(Operation.RECEIVE, "consumer.store.InboxTable.keep"),
   /** The receipt is committed; nobody is told. */
   RECEIPT_COMMITTED(Operation.RECEIVE),
   /** The outbox row is marked as accepted; nothing is committed. */
-  ACCEPTED_WRITTEN(Operation.ACCEPT, "producer.outbox.OutboxTable.accept"),
+  ACCEPTED_WRITTEN(Operation.ACCEPT, "producer.store.OutboxTable.accept"),
   /** The mark is committed; the relay is not told. */
   ACCEPTED_COMMITTED(Operation.ACCEPT),
   /** The projection has moved; the effect is not written. */
-  PROJECTION_MOVED(Operation.APPLY, "consumer.apply.ProjectionTable.move"),
+  PROJECTION_MOVED(Operation.APPLY, "consumer.store.ProjectionTable.move"),
   /** Effect and applied mark are written; nothing is committed. */
-  EFFECT_WRITTEN(Operation.APPLY, "consumer.apply.EffectTable.add"),
+  EFFECT_WRITTEN(Operation.APPLY, "consumer.store.EffectTable.add"),
   /** The step is applied and committed; nobody is told. */
   APPLY_COMMITTED(Operation.APPLY),
   /** The relay has a claim; nothing is delivered. */
@@ -51,7 +51,7 @@ public enum CrashPoint {
     RECEIVE(Service.CONSUMER, "consumer.inbox.SqlInbox.receive", HAS_EVENT),
     ACCEPT(
         Service.PRODUCER,
-        "producer.dispatch.Dispatch.report(dev.inorder.producer.dispatch.Report)",
+        "producer.relay.Dispatch.report(dev.inorder.producer.relay.Report)",
         HAS_EVENT),
     APPLY(
         Service.CONSUMER,

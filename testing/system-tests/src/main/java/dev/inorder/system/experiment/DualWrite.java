@@ -1,6 +1,6 @@
 package dev.inorder.system.experiment;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.inorder.system.experiment;
 
-import dev.inorder.kit.service.StandardOutput;
-import dev.inorder.launcher.InorderCommand;
+import dev.inorder.kit.operations.StandardOutput;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class ExperimentCommand implements Callable<Integer> {
           "inorder: unknown scenario %s; the scenarios are %s%n", unknown, Experiment.names());
       return CommandLine.ExitCode.USAGE;
     }
-    var experiment = new Experiment(InorderCommand.home(), System.out);
+    var experiment = new Experiment(Service.home(), System.out);
     try (experiment) {
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(experiment::close));
       experiment.run(chosen.isEmpty() ? Experiment.names() : chosen);

@@ -4,7 +4,7 @@ import dev.inorder.check.Answered;
 import dev.inorder.check.Fault;
 import dev.inorder.check.LedgerCheck;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.service.Storage.LocalFile;

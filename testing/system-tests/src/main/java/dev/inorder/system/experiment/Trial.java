@@ -1,6 +1,6 @@
 package dev.inorder.system.experiment;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;

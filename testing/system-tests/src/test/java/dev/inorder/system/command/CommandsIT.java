@@ -4,7 +4,7 @@ import static dev.inorder.system.CommandRun.execute;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;

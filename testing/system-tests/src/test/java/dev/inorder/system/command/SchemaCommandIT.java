@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresDatabase;

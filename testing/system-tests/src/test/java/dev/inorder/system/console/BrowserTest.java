@@ -3,7 +3,7 @@ package dev.inorder.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;

@@ -3,7 +3,7 @@ package dev.inorder.system.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Step;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.inorder.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

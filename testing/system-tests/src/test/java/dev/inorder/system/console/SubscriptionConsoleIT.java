@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;

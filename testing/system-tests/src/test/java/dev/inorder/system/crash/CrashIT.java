@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.fixtures.TestSize;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.PatientClient;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.CrashPoint;
 import dev.inorder.system.experiment.CrashTrial;

@@ -9,7 +9,7 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.fixtures.kafka.KafkaBroker;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.inorder.check.LedgerCheck;
 import dev.inorder.check.Report;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.Crowd;
 import dev.inorder.system.PatientClient;

@@ -7,7 +7,7 @@ import dev.inorder.check.Report;
 import dev.inorder.event.Event;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.AdvanceRequest;
 import dev.inorder.system.Crowd;

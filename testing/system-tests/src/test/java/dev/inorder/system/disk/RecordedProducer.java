@@ -3,7 +3,7 @@ package dev.inorder.system.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.inorder.system.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.PemFiles;
 import dev.inorder.system.StackTest;

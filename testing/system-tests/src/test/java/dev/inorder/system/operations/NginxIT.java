@@ -3,7 +3,7 @@ package dev.inorder.system.operations;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.system.StackTest;
 import java.net.URI;

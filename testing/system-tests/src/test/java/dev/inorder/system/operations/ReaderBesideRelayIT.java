@@ -3,8 +3,8 @@ package dev.inorder.system.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.check.Backup;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.NodeProcess;
-import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.CommandRun;
 import dev.inorder.system.StackTest;

@@ -6,7 +6,7 @@ import dev.inorder.check.Answered;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.AdvanceRequest;
 import dev.inorder.system.Backups;

@@ -8,7 +8,7 @@ import dev.inorder.check.Backup;
 import dev.inorder.event.Event;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.PatientClient;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;

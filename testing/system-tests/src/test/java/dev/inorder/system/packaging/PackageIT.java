@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

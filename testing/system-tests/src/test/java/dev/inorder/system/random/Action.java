@@ -3,7 +3,7 @@ package dev.inorder.system.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.random.Database.Rewrite;
 import dev.inorder.system.random.Play.Step;
 import java.sql.SQLException;

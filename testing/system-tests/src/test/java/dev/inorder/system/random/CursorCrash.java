@@ -9,13 +9,13 @@ import java.util.Map;
 /** Byteman rules that halt a reader at the transaction that stores a page with its cursor. */
 enum CursorCrash {
   BEFORE_COMMIT(halt("SqlIntake", "store")),
-  AFTER_COMMIT(halt("SqlUpstreamInbox", "keep")),
+  AFTER_COMMIT(halt("UpstreamStore", "keep")),
 
   /** The control: the same crash, in a reader that first commits the cursor by itself. */
   BEFORE_COMMIT_WITH_CURSOR_FIRST(
       """
       RULE commit the cursor without the events
-      CLASS dev.inorder.consumer.upstream.SqlUpstreamInbox
+      CLASS dev.inorder.consumer.upstream.UpstreamStore
       METHOD keep
       AT ENTRY
       IF !$2.entries().isEmpty()
@@ -23,7 +23,7 @@ enum CursorCrash {
         $2.hasForgotten(), $2.definitions(), java.util.Collections.emptyList(), $2.ends(), $2.receipt()), $3)
       ENDRULE
       RULE store the events without the cursor
-      CLASS dev.inorder.consumer.upstream.SqlUpstreamInbox
+      CLASS dev.inorder.consumer.upstream.UpstreamStore
       METHOD moveCursor
       AT ENTRY
       IF !$3.entries().isEmpty()

@@ -1,7 +1,7 @@
 package dev.inorder.system.random;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.system.handlers.HandledTable;
 import dev.inorder.system.handlers.Judge;

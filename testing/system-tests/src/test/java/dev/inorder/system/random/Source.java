@@ -1,7 +1,7 @@
 package dev.inorder.system.random;
 
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 
 /** A producer, by the ID that the consumer knows it by, and the application that appends to it. */
 record Source(String id, Site site, Application application) {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.handlers.LibraryWorker;
 import dev.inorder.system.handlers.SqlWorker;
 import dev.inorder.system.wire.FaultProxy;

@@ -4,9 +4,9 @@ import static dev.inorder.system.StackTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.launcher.stack.RunningService;
-import dev.inorder.launcher.stack.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.TestSize;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.command.RecordedSession;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.CommandRun;
 import dev.inorder.system.StackTest;
 import java.io.File;

@@ -1,7 +1,7 @@
 package dev.inorder.system.simulation;
 
-import dev.inorder.producer.dispatch.Claim;
-import dev.inorder.producer.outbox.Receipt;
+import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.relay.Claim;
 import java.util.List;
 import java.util.function.BiFunction;
 

@@ -1,12 +1,13 @@
 package dev.inorder.system.simulation;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.append.Advance;
-import dev.inorder.producer.append.AdvanceOutcome;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.SqlFlows;
-import dev.inorder.producer.inspect.FlowReport;
-import dev.inorder.producer.inspect.Situation;
+import dev.inorder.producer.model.Advance;
+import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.Flow.Filter;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.Situation;
 import dev.inorder.storage.Database;
 import java.time.InstantSource;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.inorder.event.Data;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.Payload;
-import dev.inorder.producer.append.Advance.Placement;
+import dev.inorder.producer.model.Advance.Placement;
 import dev.inorder.system.AdvanceRequest;
 import dev.inorder.system.SampleFlow;
 import java.util.List;

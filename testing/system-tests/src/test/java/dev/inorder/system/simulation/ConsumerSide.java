@@ -1,17 +1,17 @@
 package dev.inorder.system.simulation;
 
 import dev.inorder.consumer.apply.Applier;
-import dev.inorder.consumer.apply.ApplyRun;
-import dev.inorder.consumer.apply.SqlSchemas;
+import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.inbox.ReceiveOutcome;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.inbox.ReceiveOutcome.Duplicate;
-import dev.inorder.consumer.inbox.ReceiveOutcome.IdConflict;
-import dev.inorder.consumer.inbox.ReceiveOutcome.InboxFull;
-import dev.inorder.consumer.inbox.ReceiveOutcome.InvalidEvent;
-import dev.inorder.consumer.inbox.ReceiveOutcome.SequenceConflict;
-import dev.inorder.consumer.source.Provenance;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
+import dev.inorder.consumer.model.ReceiveOutcome.InboxFull;
+import dev.inorder.consumer.model.ReceiveOutcome.InvalidEvent;
+import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
@@ -77,7 +77,7 @@ final class ConsumerSide implements AutoCloseable {
   }
 
   void supportSchema2() {
-    new SqlSchemas(database).supportUndecided(Set.of(2));
+    new SchemaStore(database).supportUndecided(Set.of(2));
     if (parts.looksAgain()) {
       wakeAll();
     }
@@ -112,7 +112,7 @@ final class ConsumerSide implements AutoCloseable {
 
   private Database open() {
     var opened = SqliteDatabase.open(file, ConsumerSchema.SQLITE, clock, ignored -> {});
-    new SqlSchemas(opened).supportUndecided(Set.of(1));
+    new SchemaStore(opened).supportUndecided(Set.of(1));
     return opened;
   }
 

@@ -2,7 +2,7 @@ package dev.inorder.system.simulation;
 
 import dev.inorder.event.Event;
 import dev.inorder.event.Scalar;
-import dev.inorder.producer.append.Advance.Placement;
+import dev.inorder.producer.model.Advance.Placement;
 import dev.inorder.system.AdvanceRequest;
 import java.util.ArrayList;
 import java.util.HashMap;

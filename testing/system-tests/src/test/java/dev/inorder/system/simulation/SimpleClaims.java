@@ -1,9 +1,9 @@
 package dev.inorder.system.simulation;
 
-import dev.inorder.producer.dispatch.Claim;
-import dev.inorder.producer.outbox.Outbox;
-import dev.inorder.producer.outbox.OutboxEntry;
-import dev.inorder.producer.outbox.Receipt;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.relay.Claim;
+import dev.inorder.producer.relay.Outbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

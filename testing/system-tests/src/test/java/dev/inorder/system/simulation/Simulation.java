@@ -1,6 +1,6 @@
 package dev.inorder.system.simulation;
 
-import dev.inorder.producer.append.Advance.Placement;
+import dev.inorder.producer.model.Advance.Placement;
 import dev.inorder.relay.delivery.Deliverer;
 import dev.inorder.relay.delivery.Relay;
 import dev.inorder.system.AdvanceRequest;

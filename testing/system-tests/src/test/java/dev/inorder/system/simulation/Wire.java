@@ -6,7 +6,7 @@ import dev.inorder.event.Json;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.StrictJson;
 import dev.inorder.peer.PeerFailed;
-import dev.inorder.producer.outbox.OutboxEntry;
+import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.relay.delivery.Claim;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Inbox;
@@ -197,20 +197,20 @@ final class Wire implements Outbox, Inbox {
         Origin.UNKNOWN);
   }
 
-  private static dev.inorder.producer.outbox.Receipt kept(Receipt receipt) {
+  private static dev.inorder.producer.model.Receipt kept(Receipt receipt) {
     var event = receipt.event().eventId();
     return switch (receipt.result()) {
       case ACCEPTED, DUPLICATE ->
-          new dev.inorder.producer.outbox.Receipt.Delivered(event, receipt.event().digest());
+          new dev.inorder.producer.model.Receipt.Delivered(event, receipt.event().digest());
       case ID_CONFLICT ->
-          new dev.inorder.producer.outbox.Receipt.Quarantine(event, ReceiveWord.ID_CONFLICT);
+          new dev.inorder.producer.model.Receipt.Quarantine(event, ReceiveWord.ID_CONFLICT);
       case SEQUENCE_CONFLICT ->
-          new dev.inorder.producer.outbox.Receipt.Quarantine(event, ReceiveWord.SEQUENCE_CONFLICT);
+          new dev.inorder.producer.model.Receipt.Quarantine(event, ReceiveWord.SEQUENCE_CONFLICT);
       case INVALID_EVENT ->
-          new dev.inorder.producer.outbox.Receipt.Quarantine(event, ReceiveWord.INVALID_EVENT);
-      case INBOX_FULL, DEFERRED -> new dev.inorder.producer.outbox.Receipt.Deferred(event);
-      case RETURNED -> new dev.inorder.producer.outbox.Receipt.Returned(event);
-      case SENT -> new dev.inorder.producer.outbox.Receipt.Sent(event);
+          new dev.inorder.producer.model.Receipt.Quarantine(event, ReceiveWord.INVALID_EVENT);
+      case INBOX_FULL, DEFERRED -> new dev.inorder.producer.model.Receipt.Deferred(event);
+      case RETURNED -> new dev.inorder.producer.model.Receipt.Returned(event);
+      case SENT -> new dev.inorder.producer.model.Receipt.Sent(event);
     };
   }
 

@@ -7,7 +7,7 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Scalar;
-import dev.inorder.producer.append.Advance;
+import dev.inorder.producer.model.Advance;
 import dev.inorder.storage.service.Storage.LocalFile;
 import dev.inorder.system.AdvanceRequest;
 import dev.inorder.system.SampleFlow;

@@ -5,7 +5,7 @@ import static dev.inorder.system.wire.Wire.each;
 import static dev.inorder.system.wire.Wire.none;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.system.experiment.Trial;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import static dev.inorder.system.wire.Wire.none;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.InorderCommand;
-import dev.inorder.launcher.stack.Service;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Step;
 import dev.inorder.system.experiment.Trial;
 import java.io.PrintWriter;

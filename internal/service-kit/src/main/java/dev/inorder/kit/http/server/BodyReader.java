@@ -3,6 +3,7 @@ package dev.inorder.kit.http.server;
 import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Role;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayInputStream;
@@ -21,7 +22,7 @@ import org.eclipse.jetty.io.EndPoint;
  * Reads the body of one request within bounds of type, size, time and memory. The memory is taken
  * until this is closed: whatever is made of the body is gone by then.
  */
-public final class BodyReader implements AutoCloseable {
+final class BodyReader implements Request.Body, AutoCloseable {
   /**
    * How long a body may take altogether. The idle time-out of a connection is no bound: one byte a
    * second never meets it.
@@ -53,12 +54,14 @@ public final class BodyReader implements AutoCloseable {
    */
   record Limits(Duration deadline, BodyMemory memory, int connections) {}
 
+  @Override
   public void requireJson() {
     format.requireJson();
   }
 
-  public boolean isJson() {
-    return format.isJson();
+  @Override
+  public boolean isProxiedJson() {
+    return Proxied.isLikely(request) && format.isJson();
   }
 
   /** Whether this is an NDJSON stream. One that cannot be read is refused. */
@@ -70,11 +73,7 @@ public final class BodyReader implements AutoCloseable {
     return isLines;
   }
 
-  /**
-   * Reads it all; to be called once.
-   *
-   * @param limit bytes that it may have, both as it is sent and after decompression
-   */
+  @Override
   public byte[] read(int limit) {
     boolean isGzip = format.isGzip();
     if (request.getContentLengthLong() > limit) {
@@ -97,7 +96,7 @@ public final class BodyReader implements AutoCloseable {
         .consumeAvailable();
   }
 
-  /** Releases the body's memory, and returns whether the request may wait with so many bytes. */
+  @Override
   public boolean beginWait(Role role, int retained) {
     return place.beginWait(role, retained);
   }
@@ -188,7 +187,7 @@ public final class BodyReader implements AutoCloseable {
         .getEndPoint();
   }
 
-  /** Whether the body has this media type. It is refused if it has, but is not in UTF-8. */
+  @Override
   public boolean isOf(String wanted) {
     boolean isOf = format.mediaType().equals(wanted);
     if (isOf) {

@@ -10,14 +10,14 @@ import java.util.Collections;
 import java.util.List;
 
 /** Adapts to requests that come through a reverse proxy. */
-public final class Proxied {
+final class Proxied {
   /** Bytes of the largest NDJSON body that is read before the response begins. */
   private static final int READ_AHEAD = 8 * 1024 * 1024;
 
   private Proxied() {}
 
   /** Whether a request looks like a proxy's. Any client can cause this, so it grants no access. */
-  public static boolean isLikely(HttpServletRequest request) {
+  static boolean isLikely(HttpServletRequest request) {
     return "close".equalsIgnoreCase(request.getHeader("Connection"))
         || request.getHeader("X-Forwarded-For") != null;
   }

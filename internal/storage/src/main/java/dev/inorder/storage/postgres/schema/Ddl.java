@@ -3,7 +3,6 @@ package dev.inorder.storage.postgres.schema;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.storage.Schema;
-import dev.inorder.storage.postgres.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -47,6 +46,13 @@ public record Ddl(Schema schema) {
       AS 'SELECT json_array_elements_text(list::json)';
       CREATE FUNCTION json_extract(element text, path text) RETURNS text LANGUAGE sql IMMUTABLE
       AS 'SELECT jsonb_path_query_first(element::jsonb, path::jsonpath) #>> ''{}''';
+      """;
+
+  /** This query names the server and the database. */
+  public static final String CLUSTER =
+      """
+      SELECT system_identifier || '-' || (SELECT oid FROM pg_database WHERE datname = current_database())
+      FROM pg_control_system()\
       """;
 
   private static final String INSERT_IDENTITY =
@@ -149,8 +155,7 @@ public record Ddl(Schema schema) {
 
   /** The arguments are SQL expressions. */
   public String insertIdentity(String id, String isWhole, String createdAt) {
-    return INSERT_IDENTITY.formatted(
-        schema.applicationId(), Identity.CLUSTER, id, isWhole, createdAt);
+    return INSERT_IDENTITY.formatted(schema.applicationId(), CLUSTER, id, isWhole, createdAt);
   }
 
   /** The statements that lead to a version from the one before. The last brings the functions. */

@@ -1,0 +1,67 @@
+package dev.inorder.consumer.inspect;
+
+import dev.inorder.consumer.model.InboxTotals;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
+import dev.inorder.consumer.store.StallTable;
+import dev.inorder.event.Word;
+import dev.inorder.flowtypes.StoredTime;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Sql;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The overview of consumer.db. */
+public record OverviewStore(Database database) {
+  /**
+   * What is to apply is indexed flow by flow, not by its age: an index for that would cost every
+   * event something, and looking at each of the first so many costs a millisecond.
+   */
+  private static final Sql TOTALS =
+      SqlUnappliedEvents.onPending(
+          """
+          SELECT
+            accepted,
+            applied,
+            (SELECT received_at FROM inbox ORDER BY position LIMIT 1),
+            (SELECT received_at FROM inbox WHERE position = (
+              SELECT min(position) FROM (
+                SELECT position FROM %1$s WHERE state <> 'applied' LIMIT ?1
+              ) AS waiting
+            )),
+            (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason IS NULL LIMIT ?1) AS gap),
+            (SELECT since FROM stall WHERE reason IS NULL AND schema IS NULL ORDER BY since LIMIT 1)
+          FROM ledgers\
+          """);
+
+  private static final String COUNT_BLOCKED =
+      """
+      SELECT reason, count(*) FROM (SELECT reason FROM stall WHERE reason > '' LIMIT ?) AS blocked
+      GROUP BY reason\
+      """;
+
+  /** What there is at this moment, found in a few milliseconds however much it is. */
+  public InboxTotals totals() {
+    return database.read(view -> {
+      Map<Word, Long> blocked = new HashMap<>();
+      view.list(
+              COUNT_BLOCKED,
+              row -> Map.entry(row.text(1), row.integer(2)),
+              InboxTotals.COUNTED_UP_TO)
+          .forEach(count -> blocked.put(StallTable.reason(count.getKey()), count.getValue()));
+      return view.find(TOTALS.in(view), row -> totals(row, blocked), InboxTotals.COUNTED_UP_TO)
+          .orElseThrow();
+    });
+  }
+
+  private static InboxTotals totals(Row row, Map<Word, Long> blocked) {
+    return new InboxTotals(
+        row.integer(1),
+        row.integer(2),
+        row.time(3),
+        row.time(4),
+        row.integer(5),
+        row.optionalText(6).map(StoredTime::parse),
+        blocked);
+  }
+}

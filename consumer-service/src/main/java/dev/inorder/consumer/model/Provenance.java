@@ -1,0 +1,22 @@
+package dev.inorder.consumer.model;
+
+import dev.inorder.event.Event;
+import dev.inorder.event.Mark;
+import dev.inorder.event.Signature;
+import dev.inorder.event.SourceId;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Where events say that they are from.
+ *
+ * @param source the producer's database
+ * @param mark the latest place in its outbox among them
+ * @param voided those that an operator voided after an earlier delivery
+ */
+public record Provenance(
+    Optional<SourceId> source, Optional<Mark> mark, Map<Event, Signature> voided) {
+  /** Of events whose sender says nothing of it. */
+  public static final Provenance UNKNOWN =
+      new Provenance(Optional.empty(), Optional.empty(), Map.of());
+}

@@ -1,0 +1,96 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.event.Base;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Standing;
+import dev.inorder.flowtypes.retention.Cut;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The columns of {@code projection} that hold a flow's base. */
+public final class BaseTable {
+  private static final String FIND_ALL =
+      """
+      SELECT flow_id, type, base_seq, base_state, amount, coalesce(base_history, CASE WHEN base_seq = last_seq THEN history END),
+        (SELECT seq FROM erasure WHERE flow_id = projection.flow_id)
+      FROM projection WHERE flow_id IN (?) AND base_seq IS NOT NULL\
+      """;
+
+  private static final String BETWEEN =
+      """
+      SELECT base_position, flow_id, base_seq FROM projection WHERE base_position > ? AND base_position <= ?
+      ORDER BY base_position LIMIT (SELECT ?)\
+      """;
+
+  /** Without a join, which might read the whole table. */
+  private static final Sql PUT =
+      new Sql(
+          """
+          UPDATE projection SET base_seq = ?2, base_position = ?3, base_state = ?4, base_history = ?5
+          WHERE flow_id = ?1 AND coalesce(base_seq, 0) < ?2\
+          """,
+          """
+          UPDATE projection SET (base_seq, base_position, base_state, base_history) = (
+            SELECT (?2::bigint[])[place], (?3::bigint[])[place], (?4::text[])[place], (?5::text[])[place]
+            FROM array_position(?1::text[], flow_id) AS place)
+          WHERE flow_id = ANY (?1::text[]) AND coalesce(base_seq, 0) < (?2::bigint[])[array_position(?1::text[], flow_id)]\
+          """);
+
+  private BaseTable() {}
+
+  /** A flow's last deleted effect. */
+  public record Last(long position, FlowId flow, long seq) {}
+
+  public static Optional<Base> find(Snapshot view, FlowId flow) {
+    return findAll(view, List.of(flow)).values().stream().findFirst();
+  }
+
+  /** Those whose positions are after one and up to another, in that order. */
+  public static List<Last> between(Snapshot view, long after, long last, int limit) {
+    return view.list(
+        BETWEEN,
+        row -> new Last(row.integer(1), new FlowId(row.text(2)), row.integer(3)),
+        after,
+        last,
+        limit);
+  }
+
+  public static Map<FlowId, Base> findAll(Snapshot view, List<FlowId> flows) {
+    return view.map(
+        FIND_ALL,
+        row -> new FlowId(row.text(1)),
+        BaseTable::base,
+        flows.stream().map(FlowId::value).toList());
+  }
+
+  public static void put(Transaction tx, List<Cut> cuts) {
+    tx.changeEach(
+        PUT,
+        cuts.stream()
+            .map(cut ->
+                List.of(
+                    cut.base().flowId().value(),
+                    cut.base().seq(),
+                    cut.last().position(),
+                    cut.base().standing().state(),
+                    cut.storedHistory()))
+            .toList());
+  }
+
+  private static Base base(Row row) {
+    boolean isErased = row.integer(7) > 0;
+    return new Base(
+        new FlowId(row.text(1)),
+        row.optionalText(2),
+        row.integer(3),
+        new Standing(row.text(4), row.integer(5)),
+        History.of(row.optionalText(6).filter(ignored -> !isErased)),
+        isErased);
+  }
+}

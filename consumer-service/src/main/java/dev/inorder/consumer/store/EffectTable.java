@@ -1,0 +1,126 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.StepOutcome.Applied;
+import dev.inorder.event.Damage;
+import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Kind;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The table {@code effect}. */
+public final class EffectTable {
+  private static final Sql ADD =
+      new Sql(
+          """
+          INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to)
+          VALUES (?, ?, ?, ?, ?, ?, ?)\
+          """,
+          """
+          WITH changed AS (
+            INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to)
+            SELECT * FROM unnest(
+              ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::bigint[], ?6::bigint[], ?7::text[])
+            RETURNING 1
+          )\
+          """);
+  private static final String LIST =
+      """
+      SELECT position, event_id, flow_id, seq, kind, held, at, voided_to FROM effect
+      WHERE position > ? ORDER BY position LIMIT ?\
+      """;
+
+  /**
+   * Within a flow positions rise with seq, so the page is a range of the index by seq. {@code + 0}
+   * keeps the planner from scanning the primary key instead.
+   */
+  private static final String LIST_OF_FLOW =
+      """
+      SELECT position, event_id, flow_id, seq, kind, held, at, voided_to FROM effect
+      WHERE flow_id = ?1 AND position + 0 > ?2
+      AND seq > coalesce((SELECT CASE WHEN flow_id = ?1 THEN seq END FROM effect WHERE position = ?2), 0)
+      ORDER BY seq LIMIT (SELECT ?3)\
+      """;
+
+  private static final String LIST_BY_SEQ =
+      """
+      SELECT position, event_id, flow_id, seq, kind, held, at, voided_to FROM effect
+      WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)\
+      """;
+
+  private static final String FIND_EVENT = "SELECT event_id FROM effect WHERE position = ?";
+
+  private static final String MARK_VOIDED =
+      "UPDATE effect SET voided_to = ? WHERE flow_id = ? AND seq = ?";
+
+  private static final String KINDS = "SELECT kind FROM effect WHERE flow_id = ? ORDER BY seq";
+
+  private EffectTable() {}
+
+  public static void add(Transaction tx, List<Applied> steps, Instant now) {
+    tx.changeOneEach(ADD, steps.stream().map(step -> row(step, now)).toList());
+    for (var step : steps) {
+      var effect = step.effect();
+      effect
+          .voidedTo()
+          .ifPresent(
+              state -> tx.changeOne(MARK_VOIDED, state, effect.flowId().value(), effect.seq()));
+    }
+  }
+
+  public static List<Kind> kinds(Snapshot view, FlowId flow) {
+    return view.list(KINDS, row -> new Kind(row.text(1)), flow.value());
+  }
+
+  private static List<?> row(Applied step, Instant now) {
+    var effect = step.effect();
+    return List.of(
+        effect.eventId().value(),
+        effect.flowId().value(),
+        effect.seq(),
+        effect.kind().value(),
+        effect.held(),
+        now.toEpochMilli(),
+        step.moved().type().map(ignored -> step.moved().standing().state()));
+  }
+
+  public static List<Effect> listBySeq(Snapshot view, FlowId flow, long afterSeq, int limit) {
+    return view.list(LIST_BY_SEQ, EffectTable::effect, flow.value(), afterSeq, limit);
+  }
+
+  public static List<Effect> list(Snapshot view, Optional<FlowId> flow, long after, int limit) {
+    return flow.isPresent()
+        ? view.list(LIST_OF_FLOW, EffectTable::effect, flow.get().value(), after, limit)
+        : view.list(LIST, EffectTable::effect, after, limit);
+  }
+
+  /**
+   * What tells the effect at a position from another one there, in a store that somebody restored
+   * without its knowing; {@code 0} where there is none.
+   */
+  public static String markOf(Snapshot view, long position) {
+    return view.find(FIND_EVENT, row -> markOf(row.text(1)), position).orElse("0");
+  }
+
+  public static String markOf(String eventId) {
+    return Integer.toHexString(eventId.hashCode());
+  }
+
+  private static Effect effect(Row row) {
+    return new Effect(
+        row.integer(1),
+        new EventId(row.text(2)),
+        new FlowId(row.text(3)),
+        row.integer(4),
+        Kind.parse(row.text(5)).orElseGet(() -> new Kind(Damage.DAMAGED.word())),
+        row.integer(6),
+        row.time(7),
+        row.optionalText(8));
+  }
+}

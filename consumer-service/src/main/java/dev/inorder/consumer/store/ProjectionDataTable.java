@@ -1,0 +1,70 @@
+package dev.inorder.consumer.store;
+
+import static java.util.stream.Collectors.toMap;
+
+import dev.inorder.consumer.model.FlowProgress;
+import dev.inorder.consumer.model.Projection;
+import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import dev.inorder.types.MergedData;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The table {@code projection_data}. */
+public final class ProjectionDataTable {
+  private static final String FIND = "SELECT data FROM projection_data WHERE flow_id = ?";
+  private static final String SIZES =
+      "SELECT flow_id, octet_length(data) FROM projection_data WHERE flow_id IN (?)";
+  private static final String PUT =
+"""
+INSERT INTO projection_data (flow_id, data) VALUES (?, ?)
+ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
+""";
+
+  private ProjectionDataTable() {}
+
+  public static Optional<FlowProgress.Merged> find(Snapshot view, FlowId flow) {
+    return view.find(
+        FIND,
+        row ->
+            new FlowProgress.Merged(
+                row.optionalText(1).flatMap(MergedData::ofStored).flatMap(MergedData::text)),
+        flow.value());
+  }
+
+  /** The bytes of merged data, for the flows that have some. */
+  public static Map<FlowId, Long> sizes(Snapshot view, Collection<Projection> flows) {
+    var typed = flows.stream().filter(flow -> flow.type().isPresent());
+    var ids = typed.map(flow -> flow.flowId().value()).toList();
+    if (ids.isEmpty()) {
+      return Map.of();
+    }
+    return view.list(SIZES, row -> Map.entry(new FlowId(row.text(1)), row.integer(2)), ids).stream()
+        .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** Notes that a flow's data can no longer be complete. */
+  public static void abandon(Transaction tx, FlowId flow) {
+    tx.defer(PUT, flow.value(), Optional.empty());
+  }
+
+  /** Merges the payloads of a flow's next events. One flow's data is in memory at a time. */
+  public static void merge(Transaction tx, List<Event> events) {
+    var first = events.getFirst();
+    var before =
+        first.seq() == 1
+            ? Optional.of("{}")
+            : tx.find(FIND, row -> row.optionalText(1), first.flowId().value())
+                .orElse(Optional.of("{}"));
+    before
+        .flatMap(MergedData::ofStored)
+        .ifPresent(merged -> {
+          events.forEach(merged::add);
+          tx.changeOne(PUT, first.flowId().value(), merged.text());
+        });
+  }
+}

@@ -1,0 +1,146 @@
+package dev.inorder.consumer.subscription.definition;
+
+import static java.util.function.Predicate.not;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.inorder.event.Word;
+import dev.inorder.kit.text.Secrets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.regex.Pattern;
+import okhttp3.HttpUrl;
+
+/**
+ * What a user has asked for.
+ *
+ * @param kinds exact kinds, or prefixes that end in {@code *}
+ * @param webhook empty if workers take the events in SQL
+ * @param roles the PostgreSQL roles that may take the events; if empty, all that may call {@code
+ *     take}
+ */
+public record Definition(
+    String name, List<String> kinds, Start from, Optional<Webhook> webhook, List<String> roles) {
+  public static final String NAME_RULE =
+      "must be 1 to 64 letters, digits, _ or -, starting with a letter or digit";
+
+  /** The variable that names the file of definitions. */
+  public static final String FILE_VARIABLE = "CONSUMER_SUBSCRIPTIONS";
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+
+  /** Where a new subscription starts. */
+  public sealed interface Start {}
+
+  /** It takes over the progress and the unhandled events of this subscription. */
+  public record Predecessor(String name) implements Start {}
+
+  /** A start that needs no other subscription. */
+  public enum From implements Word, Start {
+    NOW,
+    BEGINNING
+  }
+
+  /**
+   * Where and how events are sent.
+   *
+   * @param headers added to each request to {@code url}; their values are secrets
+   * @param rateLimit the limit on requests per second
+   * @param concurrency the limit on requests in flight
+   * @param isTemporary whether the subscription is deleted once its receiver is gone
+   */
+  public record Webhook(
+      HttpUrl url,
+      List<String> secrets,
+      Map<String, String> headers,
+      OptionalDouble rateLimit,
+      int concurrency,
+      Duration timeout,
+      boolean isTemporary) {
+    /** The URL without the parts that may hold a key. */
+    public String publicUrl() {
+      return WebhookSecrets.shown(url);
+    }
+
+    private Webhook withKeysOf(Webhook stored) {
+      var whole = WebhookSecrets.restored(url, stored.url);
+      return new Webhook(whole, secrets, headers, rateLimit, concurrency, timeout, isTemporary);
+    }
+
+    /** Whether a receiver's verdict on one holds for the other. Only the limits may differ then. */
+    public boolean isSameEndpoint(Webhook other) {
+      return url.equals(other.url)
+          && headers.equals(other.headers)
+          && secrets.equals(other.secrets);
+    }
+
+    @Override
+    public String toString() {
+      return publicUrl();
+    }
+  }
+
+  public static boolean isName(String text) {
+    return NAME.matcher(text).matches();
+  }
+
+  /** No wildcard matches Inorder's own kinds, the only ones with an {@code @}. */
+  public boolean matches(String kind) {
+    return kinds.stream()
+        .anyMatch(pattern ->
+            pattern.endsWith("*")
+                ? !kind.contains("@") && kind.regionMatches(0, pattern, 0, pattern.length() - 1)
+                : kind.equals(pattern));
+  }
+
+  /** What to hide in a stored error, which an earlier release may have written. */
+  public Secrets secrets() {
+    return webhook.map(WebhookSecrets::of).map(Secrets::new).orElse(Secrets.NONE);
+  }
+
+  /** Whether both have a webhook, and the failures of one say nothing about the other. */
+  public boolean hasOtherEndpointThan(Definition other) {
+    return webhook.flatMap(own -> other.webhook.filter(not(own::isSameEndpoint))).isPresent();
+  }
+
+  /** This definition with the path of the stored webhook, if it repeats that as it is shown. */
+  public Definition withKeysOf(Definition stored) {
+    var whole = webhook.map(own -> stored.webhook.map(own::withKeysOf).orElse(own));
+    return new Definition(name, kinds, from, whole, roles);
+  }
+
+  public Optional<String> predecessor() {
+    return from instanceof Predecessor(var other) ? Optional.of(other) : Optional.empty();
+  }
+
+  public JsonNode fromJson() {
+    return switch (from) {
+      case From plain -> TextNode.valueOf(plain.word());
+      case Predecessor(var other) ->
+          JsonNodeFactory.instance.objectNode().put("subscription", other);
+    };
+  }
+
+  /** The JSON that {@link DefinitionReader} reads back. It includes the secrets. */
+  public ObjectNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
+    kinds.forEach(json.putArray("kinds")::add);
+    json.set("from", fromJson());
+    webhook.ifPresent(hook -> {
+      var member = json.putObject("webhook").put("url", hook.url.toString());
+      hook.secrets.forEach(member.putArray("secrets")::add);
+      member.put("concurrency", hook.concurrency).put("timeout_ms", hook.timeout.toMillis());
+      member.put("temporary", hook.isTemporary);
+      hook.headers.forEach(
+          (header, value) -> member.withObjectProperty("headers").put(header, value));
+      hook.rateLimit.ifPresent(rate -> member.put("rate_limit", rate));
+    });
+    roles.forEach(role -> json.withArrayProperty("roles").add(role));
+    return json;
+  }
+}

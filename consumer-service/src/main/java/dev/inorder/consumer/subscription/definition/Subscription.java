@@ -1,0 +1,40 @@
+package dev.inorder.consumer.subscription.definition;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A stored subscription.
+ *
+ * @param isDeclared whether its definition comes from a subscriptions file
+ * @param starts for each database, by its identity, the effect position after which it begins
+ * @param outage present while its endpoint is considered down
+ */
+public record Subscription(
+    long id,
+    Definition definition,
+    boolean isDeclared,
+    Map<String, Long> starts,
+    Optional<Condition> pause,
+    Optional<Condition> outage) {
+
+  /** Why a subscription pauses after status 410. */
+  public static final String GONE = "the receiver responded with status 410";
+
+  /** Why a subscription pauses after a restore. */
+  public static final String REWOUND =
+      "the consumer's database was restored or lost, so events that were already delivered may be applied again;"
+          + " resume to deliver them again, or delete and recreate the subscription after the refill";
+
+  /** Since when and why. */
+  public record Condition(Instant since, String reason) {}
+
+  public String name() {
+    return definition.name();
+  }
+
+  public Subscription withOutage(Optional<Condition> now) {
+    return new Subscription(id, definition, isDeclared, starts, pause, now);
+  }
+}

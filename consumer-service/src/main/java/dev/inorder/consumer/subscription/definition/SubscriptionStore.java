@@ -1,0 +1,315 @@
+package dev.inorder.consumer.subscription.definition;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.consumer.model.OperatorAction.What;
+import dev.inorder.consumer.store.OperatorActionTable;
+import dev.inorder.consumer.subscription.definition.Subscription.Condition;
+import dev.inorder.event.Signature;
+import dev.inorder.event.Word;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import dev.inorder.storage.service.AuditTable;
+import java.io.UncheckedIOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * The table {@code subscription}. Each change extends the audit chain, which other consumers poll.
+ */
+public final class SubscriptionStore {
+  public static final int LIMIT = 64;
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private static final String LIST =
+      """
+      SELECT name, id, definition, declared, starts, paused_at, paused_reason, down_at, down_reason
+      FROM subscription WHERE ?1 IN ('', name) ORDER BY name\
+      """;
+  private static final String DEFINITION = "SELECT definition FROM subscription WHERE id = ?";
+
+  /** What {@code subscribe} has created stays open to it, unless a file takes it over. */
+  private static final String PUT =
+      """
+      INSERT INTO subscription (name, id, definition, declared, starts) VALUES (?, ?, ?, ?, ?)
+      ON CONFLICT (name) DO UPDATE SET definition = excluded.definition, declared =
+        CASE WHEN subscription.declared = 2 AND excluded.declared = 0 THEN 2 ELSE excluded.declared END\
+      """;
+
+  /** The row keeps its lease and outage, because its runner carries on. */
+  private static final String RENAME =
+      "UPDATE subscription SET name = ?, paused_at = NULL, paused_reason = NULL WHERE id = ?";
+
+  /** By name too, because the ID may have passed to a successor. */
+  private static final String DELETE = "DELETE FROM subscription WHERE id = ? AND name = ?";
+
+  /** Any other pause replaces that by status 410, so that it outlasts a change of the webhook. */
+  private static final String PAUSE =
+      """
+      UPDATE subscription SET paused_at = ?1, paused_reason = ?2
+      WHERE id = ?3 AND (paused_at IS NULL OR (paused_reason LIKE ?4 || '%' AND ?2 <> ?4))\
+      """;
+
+  private static final String LAST_PAUSE =
+      """
+      SELECT actor, reason FROM act WHERE act = 'pause' AND position =
+        (SELECT max(position) FROM act WHERE subscription = ? AND act IN ('pause', 'resume'))\
+      """;
+  private static final String RESUME =
+      """
+      UPDATE subscription SET paused_at = NULL, paused_reason = NULL
+      WHERE id = ? AND paused_at IS NOT NULL\
+      """;
+  private static final String SET_OUTAGE =
+      "UPDATE subscription SET down_at = ?, down_reason = ? WHERE id = ? AND definition = ?";
+  private static final String END_OUTAGE =
+      "UPDATE subscription SET down_at = NULL, down_reason = NULL WHERE id = ?";
+
+  private static final String LAST_CHANGE =
+      "SELECT digest FROM audit ORDER BY position DESC LIMIT 1";
+
+  private record Listed(Optional<String> lastChange, List<Subscription> subscriptions) {}
+
+  private volatile Listed listed = new Listed(Optional.empty(), List.of());
+  private final Database database;
+  private final InstantSource clock;
+
+  public SubscriptionStore(Database database, InstantSource clock) {
+    this.database = database;
+    this.clock = clock;
+  }
+
+  public List<Subscription> list() {
+    return database.read(view -> list(view, ""));
+  }
+
+  /** The same for frequent calls that need only IDs and definitions. */
+  public List<Subscription> definitions() {
+    var known = listed;
+    if (!database.peek(LAST_CHANGE, row -> row.text(1)).equals(known.lastChange)) {
+      known =
+          database.read(
+              view -> new Listed(view.find(LAST_CHANGE, row -> row.text(1)), list(view, "")));
+      listed = known;
+    }
+    return known.subscriptions;
+  }
+
+  public Optional<Subscription> find(String name) {
+    return database.read(view -> list(view, name)).stream().findFirst();
+  }
+
+  /** Its definition as it is now, or nothing if it was deleted. */
+  public Optional<Definition> definition(Subscription subscription) {
+    var name = subscription.name();
+    return database.peek(
+        DEFINITION, row -> DefinitionReader.read(name, row.text(1)), subscription.id());
+  }
+
+  /** By its ID, which outlasts a {@linkplain Handover handover}. */
+  public Optional<Subscription> find(long id) {
+    return list().stream().filter(each -> each.id() == id).findFirst();
+  }
+
+  /**
+   * Stores all definitions or none. An existing subscription keeps its ID, start and pause. A new
+   * one with a predecessor swaps ID and start with it.
+   *
+   * @param check sees each definition with the subscriptions stored before it, and throws to refuse
+   */
+  public List<Result> put(
+      List<Subscription> subscriptions, BiConsumer<Definition, List<Subscription>> check) {
+    return database.write(tx ->
+        subscriptions.stream()
+            .map(wanted -> {
+              var stored = list(tx, "");
+              check.accept(wanted.definition(), stored);
+              return stored.stream()
+                  .filter(each -> each.name().equals(wanted.name()))
+                  .findFirst()
+                  .map(old -> update(tx, wanted, old))
+                  .orElseGet(() -> create(tx, wanted, stored));
+            })
+            .toList());
+  }
+
+  private Result update(Transaction tx, Subscription wanted, Subscription old) {
+    if (old.definition().equals(wanted.definition()) && old.isDeclared() == wanted.isDeclared()) {
+      return Result.UNCHANGED;
+    }
+    // inorder check can find missing events only while the kinds have never changed.
+    write(
+        tx,
+        wanted,
+        old.definition().kinds().equals(wanted.definition().kinds()) ? "update" : "change_kinds");
+    forgetEndpoint(tx, wanted, old);
+    return Result.UPDATED;
+  }
+
+  /** Ends the outage and the pause that a replaced webhook has caused. */
+  private void forgetEndpoint(Transaction tx, Subscription wanted, Subscription old) {
+    if (!wanted.definition().hasOtherEndpointThan(old.definition())) {
+      return;
+    }
+    tx.changeOne(END_OUTAGE, old.id());
+    if (old.pause().map(Condition::reason).equals(Optional.of(Subscription.GONE))) {
+      resume(tx, old, new Signature("consumer-service", "the webhook was changed"));
+    }
+  }
+
+  private Result create(Transaction tx, Subscription wanted, List<Subscription> stored) {
+    var predecessor = Handover.predecessor(wanted.definition(), stored);
+    if (predecessor.isPresent()) {
+      takeOver(tx, wanted, predecessor.get());
+      return Result.CREATED;
+    }
+    write(tx, wanted, "create");
+    // An older file may still have a name that was handed over and then deleted.
+    if (wanted.isDeclared()) {
+      tx.find(LAST_PAUSE, row -> new Signature(row.text(1), row.text(2)), wanted.name())
+          .filter(last -> Handover.isMoved(last.reason()))
+          .ifPresent(last -> pause(tx, wanted, last));
+    }
+    return Result.CREATED;
+  }
+
+  private void takeOver(Transaction tx, Subscription wanted, Subscription old) {
+    tx.changeOne(RENAME, wanted.name(), old.id());
+    write(tx, wanted, "take_over");
+    if (wanted.definition().hasOtherEndpointThan(old.definition())) {
+      tx.changeOne(END_OUTAGE, old.id());
+    }
+    Handover.inheritedPause(old).ifPresent(by -> pause(tx, list(tx, wanted.name()).getFirst(), by));
+    var left =
+        new Subscription(
+            wanted.id(),
+            old.definition(),
+            old.isDeclared(),
+            wanted.starts(),
+            Optional.empty(),
+            Optional.empty());
+    write(tx, left, "create");
+    pause(tx, left, Handover.pauseFor(wanted.name()));
+  }
+
+  private void write(Transaction tx, Subscription wanted, String action) {
+    tx.changeOne(
+        PUT,
+        wanted.name(),
+        wanted.id(),
+        wanted.definition().json().toString(),
+        wanted.isDeclared(),
+        JSON.valueToTree(wanted.starts()).toString());
+    audit(tx, action, wanted);
+  }
+
+  public boolean delete(Subscription subscription) {
+    return database.write(tx -> {
+      boolean isDeleted = tx.change(DELETE, subscription.id(), subscription.name()) == 1;
+      if (isDeleted) {
+        audit(tx, "delete", subscription);
+      }
+      return isDeleted;
+    });
+  }
+
+  /** Returns false if it was paused already. */
+  public boolean pause(Subscription subscription, Signature by) {
+    return database.write(tx ->
+        (!by.reason().equals(Subscription.GONE) || unlessRedirected(tx, subscription).isPresent())
+            && pause(tx, subscription, by));
+  }
+
+  private boolean pause(Transaction tx, Subscription subscription, Signature by) {
+    return record(
+        tx,
+        action(What.PAUSE, subscription, by),
+        tx.change(PAUSE, clock.millis(), by.reason(), subscription.id(), Subscription.GONE));
+  }
+
+  /** Returns false if it was not paused. */
+  public boolean resume(Subscription subscription, Signature by) {
+    return database.write(tx -> resume(tx, subscription, by));
+  }
+
+  private boolean resume(Transaction tx, Subscription subscription, Signature by) {
+    return record(tx, action(What.RESUME, subscription, by), tx.change(RESUME, subscription.id()));
+  }
+
+  public void setOutage(Subscription subscription, Optional<Condition> outage) {
+    var since = outage.map(down -> down.since().toEpochMilli());
+    database.writeReadCommitted(tx ->
+        unlessRedirected(tx, subscription)
+            .map(stored ->
+                tx.change(
+                    SET_OUTAGE, since, outage.map(Condition::reason), subscription.id(), stored)));
+  }
+
+  /** The stored definition, unless another consumer has changed the endpoint meanwhile. */
+  private static Optional<String> unlessRedirected(Transaction tx, Subscription known) {
+    return tx.find(DEFINITION, row -> row.text(1), known.id())
+        .filter(stored ->
+            !DefinitionReader.read(known.name(), stored).hasOtherEndpointThan(known.definition()));
+  }
+
+  private static OperatorActionTable.OnSubscription action(
+      What what, Subscription subscription, Signature by) {
+    return new OperatorActionTable.OnSubscription(what, subscription.name(), Optional.empty(), by);
+  }
+
+  /** Records an action if it has changed a row, and returns whether it has. */
+  private boolean record(Transaction tx, OperatorActionTable.OnSubscription action, int rows) {
+    if (rows == 1) {
+      OperatorActionTable.add(tx, action, clock.instant());
+    }
+    return rows == 1;
+  }
+
+  private void audit(Transaction tx, String action, Subscription subscription) {
+    var entry = new AuditTable.Entry(action, "subscription " + subscription.name(), "", "");
+    AuditTable.add(tx, clock.instant(), entry);
+  }
+
+  /** The one with this name, or all if the name is empty. */
+  private static List<Subscription> list(Snapshot view, String name) {
+    return view.list(LIST, SubscriptionStore::subscription, name);
+  }
+
+  /** An earlier release stored the receiver's text with a pause by 410. */
+  private static String pauseReason(String stored) {
+    return stored.startsWith(Subscription.GONE) ? Subscription.GONE : stored;
+  }
+
+  private static Subscription subscription(Row row) {
+    try {
+      var definition = DefinitionReader.read(row.text(1), row.text(3));
+      return new Subscription(
+          row.integer(2),
+          definition,
+          row.integer(4) == 1,
+          JSON.readValue(row.text(5), new TypeReference<Map<String, Long>>() {}),
+          row.time(6).map(since -> new Condition(since, pauseReason(row.text(7)))),
+          // A successor in SQL has no endpoint, whatever its predecessor recorded.
+          definition
+              .webhook()
+              .flatMap(ignored -> row.time(8))
+              .map(since -> new Condition(since, definition.secrets().hide(row.text(9)))));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** What storing a definition did. */
+  public enum Result implements Word {
+    CREATED,
+    UPDATED,
+    UNCHANGED
+  }
+}

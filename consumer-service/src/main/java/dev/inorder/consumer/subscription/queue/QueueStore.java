@@ -1,0 +1,317 @@
+package dev.inorder.consumer.subscription.queue;
+
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.OperatorAction.What;
+import dev.inorder.consumer.model.Step;
+import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.store.OperatorActionTable;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.Backlog.Failure;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Intervention;
+import dev.inorder.event.SourceId;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The subscriptions' queues in one source's database. */
+public final class QueueStore {
+  private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
+
+  /** In place of an incarnation, so that it differs from every real one. */
+  private static final String REFILLING = "refilling";
+
+  private final SqlQueuedEvents events = new SqlQueuedEvents();
+  private final Database database;
+  private final OriginStore origin;
+  private final InstantSource clock;
+  private final String identity;
+  private final Consumer<Subscription> queued;
+  private final Supplier<String> incarnation;
+
+  /**
+   * Opens the queues.
+   *
+   * @param queued told when {@link #advance} has committed new events for a subscription
+   */
+  public QueueStore(
+      Database database, OriginStore origin, InstantSource clock, Consumer<Subscription> queued) {
+    this.queued = queued;
+    this.database = database;
+    this.origin = origin;
+    this.clock = clock;
+    this.identity = database.identity();
+    this.incarnation = database.incarnations();
+  }
+
+  /** The identity of the source's database. */
+  public String identity() {
+    return identity;
+  }
+
+  public Optional<SourceId> source() {
+    return origin.source();
+  }
+
+  /** The position of the last effect. */
+  public long position() {
+    return database.read(view -> view.find(LAST_EFFECT, row -> row.integer(1))).orElseThrow();
+  }
+
+  /**
+   * Records webhook attempts, then queues the next page of applied events.
+   *
+   * @param stored reads the subscription's definition, unless it was deleted. It is called after
+   *     the page's events were applied, so it has every change that was confirmed before them.
+   */
+  public Feed advance(
+      Subscription subscription, List<Attempt> attempts, Supplier<Optional<Definition>> stored) {
+    long id = subscription.id();
+    var seen = SubscriptionFeedTable.peek(database, id);
+    boolean isCaughtUp = seen.filter(feed -> feed.position() >= feed.end()).isPresent();
+    if (attempts.isEmpty() && isCaughtUp && !isRewound(seen.orElseThrow())) {
+      return Feed.CAUGHT_UP;
+    }
+    long end = seen.map(SubscriptionFeedTable.Feed::end).orElseGet(this::position);
+    var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
+    record Advanced(Feed feed, int added) {}
+    var advanced =
+        database.writeReadCommitted(tx -> {
+          tx.reusePlans();
+          var feed = lock(tx, subscription);
+          SubscriptionEventTable.record(tx, id, attempts);
+          if (isRewound(feed) || definition.isEmpty()) {
+            return new Advanced(isRewound(feed) ? Feed.REWOUND : Feed.CAUGHT_UP, 0);
+          }
+          var page = SubscriptionFeedTable.next(tx, id, feed.position(), end);
+          var wanted =
+              page.stream()
+                  .filter(each -> each.kind().filter(definition.get()::matches).isPresent())
+                  .toList();
+          SubscriptionEventTable.add(tx, id, wanted);
+          return new Advanced(
+              SubscriptionFeedTable.isFull(page) ? Feed.BEHIND : Feed.CAUGHT_UP, wanted.size());
+        });
+    if (advanced.added > 0) {
+      queued.accept(subscription);
+    }
+    return advanced.feed;
+  }
+
+  /**
+   * Queues the effects that a PostgreSQL transaction has just written, for each subscription that
+   * has caught up. Asking for the result after the commit costs no round trip.
+   */
+  public Supplier<List<CaughtUp>> follow(
+      Transaction tx, List<Subscription> subscriptions, List<Effect> effects) {
+    var results =
+        subscriptions.stream()
+            .map(each -> SubscriptionFeedTable.follow(tx, each, incarnation.get(), effects))
+            .toList();
+    return () -> results.stream().flatMap(result -> result.get().stream()).toList();
+  }
+
+  /** Makes {@link #advance} report that the source is about to resend what was lost. */
+  public void markRewound(Subscription subscription) {
+    setIncarnation(subscription, REFILLING);
+  }
+
+  public void acceptRewind(Subscription subscription) {
+    setIncarnation(subscription, incarnation.get());
+  }
+
+  public List<QueuedEvent> next(Subscription subscription, Wanted wanted) {
+    return database.poll(
+        view -> events.next(view, subscription.id(), wanted, clock.instant()),
+        found -> !found.isEmpty());
+  }
+
+  /** Whether nothing is left to queue or to handle. It is a cheap hint, for polling. */
+  public boolean isIdle(Subscription subscription) {
+    return SubscriptionFeedTable.peekIfEmpty(database, subscription.id())
+        .filter(feed -> feed.position() >= feed.end() && !isRewound(feed))
+        .isPresent();
+  }
+
+  /** Whether no event is queued. */
+  public boolean isEmpty(Subscription subscription) {
+    return database.read(view -> SubscriptionEventTable.isEmpty(view, subscription.id()));
+  }
+
+  /** Counts an attempt for events that a SQL worker took and rolled back. */
+  public void countRollbacks(Subscription subscription) {
+    write(tx -> SubscriptionEventTable.countRollbacks(tx, subscription.id()));
+  }
+
+  /** Ends the backoffs that began before a backward step of the clock. */
+  public void endFutureBackoffs(Subscription subscription) {
+    new SqlFutureFailures(database, clock).makeDue(subscription);
+  }
+
+  public Backlog backlog(Subscription subscription) {
+    return database.read(view -> backlogs(view, subscription).ofAll());
+  }
+
+  /** The backlog of one flow, and the last of its events that was handled. */
+  public Backlog.OfFlow backlog(Subscription subscription, FlowId flow) {
+    return database.read(view -> backlogs(view, subscription).of(flow));
+  }
+
+  public List<Failure> failing(Subscription subscription, Optional<FlowId> after, int limit) {
+    return database.read(view -> backlogs(view, subscription).failing(after, limit));
+  }
+
+  /** Ends the backoff. Returns the event, or nothing if there is no such failed one. */
+  public Optional<Failure> retry(Subscription subscription, Action action) {
+    return act(
+        subscription,
+        action,
+        What.RETRY,
+        (tx, event) ->
+            SubscriptionEventTable.retry(tx, subscription.id(), event.flow(), event.seq()));
+  }
+
+  /** Drops the event without handling it. Returns it, or nothing if there is no such failed one. */
+  public Optional<Failure> skip(Subscription subscription, Action action) {
+    return act(
+        subscription,
+        action,
+        What.SKIP,
+        (tx, event) -> {
+          if (subscription.definition().webhook().isEmpty()) {
+            SubscriptionEventTable.lowerBound(tx, subscription.id());
+          }
+          return SubscriptionEventTable.skip(tx, subscription.id(), event.flow(), event.seq());
+        });
+  }
+
+  /** Makes every failed event ready, as if it had never been tried. */
+  public void forgetFailures(Subscription subscription) {
+    write(tx -> {
+      SubscriptionFeedTable.lockIfPresent(tx, subscription.id());
+      SubscriptionEventTable.forgetFailures(tx, subscription.id());
+    });
+  }
+
+  /** The IDs of the subscriptions that have rows here. */
+  public List<Long> subscriptionIds() {
+    return database.read(SubscriptionFeedTable::ids);
+  }
+
+  /**
+   * Deletes some rows of a deleted subscription. Returns false if a worker holds all that are left.
+   */
+  public boolean purge(long id) {
+    return database.writeReadCommitted(tx -> {
+      SubscriptionFeedTable.lockIfPresent(tx, id);
+      if (!SubscriptionEventTable.isEmpty(tx, id)) {
+        return SubscriptionEventTable.purgeEvents(tx, id);
+      }
+      if (!SubscriptionEventTable.purgeCursors(tx, id)) {
+        SubscriptionFeedTable.delete(tx, id);
+      }
+      return true;
+    });
+  }
+
+  private Optional<Failure> act(
+      Subscription subscription,
+      Action action,
+      What what,
+      BiPredicate<Transaction, Failure> change) {
+    return database.writeReadCommitted(tx -> {
+      lock(tx, subscription);
+      var failure =
+          backlogs(tx, subscription)
+              .failure(action.flow())
+              .filter(found -> action.seq().orElse(found.seq()) == found.seq());
+      if (failure.isEmpty() || action.request().isDryRun()) {
+        return failure;
+      }
+      if (!change.test(tx, failure.get())) {
+        return Optional.empty();
+      }
+      var step = Optional.of(new Step(action.flow(), failure.get().seq()));
+      OperatorActionTable.add(
+          tx,
+          new OperatorActionTable.OnSubscription(
+              what, subscription.name(), step, action.request().by()),
+          clock.instant());
+      return failure;
+    });
+  }
+
+  private void setIncarnation(Subscription subscription, String value) {
+    write(tx -> {
+      lock(tx, subscription);
+      SubscriptionFeedTable.setIncarnation(tx, subscription.id(), value);
+    });
+  }
+
+  private void write(Consumer<Transaction> work) {
+    database.writeReadCommitted(tx -> {
+      work.accept(tx);
+      return true;
+    });
+  }
+
+  private SubscriptionFeedTable.Feed lock(Transaction tx, Subscription subscription) {
+    return SubscriptionFeedTable.lock(
+        tx, subscription.id(), start(subscription), incarnation.get());
+  }
+
+  private boolean isRewound(SubscriptionFeedTable.Feed feed) {
+    return !feed.incarnation().equals(incarnation.get());
+  }
+
+  private SqlBacklogs backlogs(Snapshot view, Subscription subscription) {
+    return new SqlBacklogs(view, subscription, start(subscription));
+  }
+
+  /** A source that was added later starts at its first event. */
+  private long start(Subscription subscription) {
+    return subscription.starts().getOrDefault(identity, 0L);
+  }
+
+  /** What is left to do after {@link #advance}. */
+  public enum Feed {
+    CAUGHT_UP,
+    BEHIND,
+    /** The database was restored or is being refilled. Nothing is queued until that is accepted. */
+    REWOUND
+  }
+
+  /** A subscription for which nothing is left to queue, and whether it has got new events. */
+  public record CaughtUp(Subscription subscription, boolean hasNews) {}
+
+  /** Which of the flows' next events to read. */
+  public enum Selection {
+    OLDEST,
+    NEWEST,
+    /** Those that have failed and whose backoff has ended. */
+    RETRIES
+  }
+
+  /**
+   * A bounded request for next events.
+   *
+   * @param busy flows to leave out
+   * @param bytes the budget for large events; the one that exceeds it is the last of them
+   */
+  public record Wanted(Selection selection, Collection<FlowId> busy, int limit, long bytes) {}
+
+  /**
+   * An operator's action on a flow's failed next event.
+   *
+   * @param seq if given, the action applies only to this event
+   */
+  public record Action(FlowId flow, Optional<Long> seq, Intervention request) {}
+}

@@ -1,0 +1,76 @@
+package dev.inorder.consumer.upstream;
+
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.store.OperatorActionTable;
+import dev.inorder.consumer.store.ParkedTable;
+import dev.inorder.consumer.store.SqlInboxPages;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Intervention;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** The parked flows in a source's database. */
+public record ParkingStore(Database database, InstantSource clock) {
+
+  public Optional<Parked> find(FlowId flow) {
+    return database.read(view -> find(view, flow));
+  }
+
+  public List<Parked> list(Optional<FlowId> after, int limit) {
+    return database.read(view -> ParkedTable.list(view, after, limit));
+  }
+
+  /**
+   * Keeps this inbox's own event, passes over the producer's, and stops comparing the flow's
+   * history.
+   */
+  public Intervention.Outcome acknowledge(FlowId flow, Intervention request) {
+    return database.write(tx ->
+        find(tx, flow)
+            .map(parked -> acknowledge(tx, parked, request))
+            .orElseGet(Intervention.NotFound::new));
+  }
+
+  private Intervention.Outcome acknowledge(Transaction tx, Parked parked, Intervention request) {
+    if (parked.reason() == Parked.Reason.INBOX_FULL || !parked.isStalled()) {
+      return new Intervention.NotApplicable(
+          "no_conflict", "flow %s has no conflict. %s".formatted(parked.flow(), parked.detail()));
+    }
+    long seq =
+        parked.reason() == Parked.Reason.DIVERGED && parked.seq() > 1
+            ? parked.seq() - 1
+            : parked.seq();
+    var own =
+        SqlInboxPages.listBySeq(tx, parked.flow(), seq - 1, 1).stream()
+            .filter(entry -> entry.seq() == seq)
+            .findFirst();
+    if (own.isEmpty()) {
+      return new Intervention.NotApplicable(
+          "no_rival",
+          ("this inbox has no event at seq %d of flow %s to keep. To go on without the producer's event, first post a"
+                  + " placeholder with a new event_id to /inbox")
+              .formatted(seq, parked.flow()));
+    }
+    var outcome =
+        new Intervention.Done(
+            "acknowledged",
+            own.get(),
+            "This inbox keeps its events up to seq %d. The producer's later events follow, and their history is no longer compared."
+                .formatted(seq));
+    if (request.takesEffect(outcome)) {
+      OperatorActionTable.addOnEvent(
+          tx, OperatorAction.What.ACKNOWLEDGE, own.get(), request.by(), clock.instant());
+      ParkedTable.refetch(tx, parked.flow(), parked.seq(), clock.instant());
+    }
+    return outcome;
+  }
+
+  private static Optional<Parked> find(Snapshot view, FlowId flow) {
+    return Optional.ofNullable(ParkedTable.findAll(view, List.of(flow)).get(flow));
+  }
+}

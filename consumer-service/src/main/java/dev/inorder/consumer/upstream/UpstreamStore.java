@@ -1,0 +1,397 @@
+package dev.inorder.consumer.upstream;
+
+import dev.inorder.consumer.apply.ApplyEvent;
+import dev.inorder.consumer.inbox.SqlInbox;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxTotals;
+import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.Unhandled;
+import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.store.OperatorActionTable;
+import dev.inorder.consumer.store.ParkedTable;
+import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.kit.database.CommitUnknown;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.Transaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The table {@code upstream}, and the transaction that moves its cursor. */
+public final class UpstreamStore {
+  private static final String SQLITE_NOW = "CAST(unixepoch('subsec') * 1000 AS INTEGER)";
+  private static final String POSTGRES_NOW =
+      "CAST(date_part('epoch', clock_timestamp()) * 1000 AS bigint)";
+
+  /** Skips the queries that would find nothing, since an idle reader runs this again and again. */
+  private static final String STATE =
+      """
+      SELECT (SELECT source FROM source WHERE one = 1), from_now, cursor, version, reported,
+        (SELECT max(position) FROM act WHERE event_id IS NOT NULL), (SELECT min(flow_id) FROM parked)
+      FROM upstream\
+      """;
+
+  /** No lease is this long, so one that ends later is from before a backward step of the clock. */
+  private static final String FARTHEST = "%1$s + 20000";
+
+  /** A lease may lapse for some seconds during a slow fetch or a takeover. */
+  private static final Sql IS_FETCHED =
+      Sql.on("lease_until BETWEEN %1$s - 10000 AND " + FARTHEST, SQLITE_NOW, POSTGRES_NOW);
+
+  private static final String STATUS_WITH =
+      """
+      SELECT (SELECT source FROM source WHERE one = 1), from_now, contact_at, lag, error, error_since, %s,
+        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason > '' LIMIT %d) AS blocked), %%s
+      FROM upstream\
+      """
+          .formatted(ParkedTable.STALLED, InboxTotals.COUNTED_UP_TO);
+
+  private static final Sql STATUS = Sql.on(STATUS_WITH, IS_FETCHED.sqlite(), IS_FETCHED.postgres());
+
+  private static final String MOVE =
+      """
+      UPDATE upstream SET cursor = ?1, version = version + 1, from_now = coalesce(from_now, ?2), lag = ?3,
+        reported = CASE WHEN ?4 < 0 THEN reported ELSE ?4 END
+      WHERE cursor = ?5 AND version = ?6\
+      """;
+
+  private static final Sql LEASE =
+      Sql.on(
+          """
+          UPDATE upstream SET lease_owner = ?1, lease_until = %1$s + ?2, error = ?4, error_since = CAST(?5 AS bigint),
+            contact_at = coalesce(CAST(?6 AS bigint), contact_at), lag = coalesce(CAST(?7 AS bigint), lag)
+          WHERE lease_owner = ?1 OR lease_until <= %1$s OR ?3 = 1 OR lease_until > \
+          """
+              + FARTHEST,
+          SQLITE_NOW,
+          POSTGRES_NOW);
+
+  private static final Sql IS_LEASED =
+      Sql.on(
+          "SELECT 1 FROM upstream WHERE lease_owner <> ? AND lease_until BETWEEN %1$s + 1 AND "
+              + FARTHEST,
+          SQLITE_NOW,
+          POSTGRES_NOW);
+
+  /** A shortcut that fails may have waited seconds for a lock, which must not recur per page. */
+  private static final Duration WITHOUT_SHORTCUT = Duration.ofMinutes(1);
+
+  /** An operator's action or a failing handler is reported this much later at most. */
+  private static final Duration STATE_TRUSTED = Duration.ofMillis(250);
+
+  private final Database database;
+  private final SqlInbox inbox;
+  private final InstantSource clock;
+  private final Supplier<List<Unhandled>> unhandled;
+  private final String identity;
+  private final String place;
+  private final Optional<SqlShortcut> shortcut;
+
+  /** The state after the last page, if only the cursor has changed. */
+  private Optional<State> next = Optional.empty();
+
+  private long readAt;
+  private long shortcutFrom = System.nanoTime();
+  private final Chains chains = new Chains();
+
+  /**
+   * Prepares to read into an inbox.
+   *
+   * @param place its schema or file, for messages
+   * @param unhandled finds the flows that a subscription is not handling
+   * @param shortcut empty if events are applied only on request
+   */
+  public UpstreamStore(
+      SqlInbox inbox,
+      String place,
+      Supplier<List<Unhandled>> unhandled,
+      Optional<SqlShortcut> shortcut) {
+    this.shortcut = shortcut;
+    this.database = inbox.database();
+    this.inbox = inbox;
+    this.clock = inbox.clock();
+    this.unhandled = unhandled;
+    this.identity = database.identity();
+    this.place = place;
+  }
+
+  private record Stored(
+      Optional<SourceId> source,
+      Optional<Definition.From> from,
+      String cursor,
+      long version,
+      long reported,
+      long lastAction,
+      boolean hasParked) {
+    static Stored read(Row row) {
+      return new Stored(
+          row.optionalText(1).map(SourceId::new),
+          readFrom(row),
+          row.text(3),
+          row.integer(4),
+          row.integer(5),
+          row.integer(6),
+          row.optionalText(7).isPresent());
+    }
+  }
+
+  /** What the next fetch starts from. */
+  public State state(Scope scope) {
+    var known = next.filter(ignored -> System.nanoTime() - readAt < STATE_TRUSTED.toNanos());
+    next = Optional.empty();
+    return known.orElseGet(() -> readState(scope));
+  }
+
+  private State readState(Scope scope) {
+    readAt = System.nanoTime();
+    var notHandled = unhandled.get();
+    return database.read(view -> {
+      var own = view.one(STATE, Stored::read);
+      var now = clock.instant();
+      var parked =
+          own.hasParked
+              ? ParkedTable.list(view, scope.after(), FeedLimits.REPORTED_FLOWS + 1)
+              : List.<Parked>of();
+      return new State(
+          identity,
+          place,
+          own.source,
+          own.from,
+          own.cursor,
+          own.version,
+          SqlReport.of(view, scope, parked, notHandled),
+          own.lastAction > own.reported
+              ? OperatorActionTable.onEvents(view, own.reported + 1, FeedLimits.DECISIONS)
+              : List.of(),
+          own.hasParked ? ParkedTable.due(view, now, FeedLimits.FLOWS_BY_SEQ) : List.of());
+    });
+  }
+
+  /**
+   * Stores a page's events together with its cursor, or nothing if another process or an operator
+   * has changed the state since.
+   */
+  public Optional<Kept> keep(Feed.Fetch request, Feed.Page page, Definition.From from) {
+    if (shortcut.isEmpty() || page.entries().isEmpty() || System.nanoTime() - shortcutFrom < 0) {
+      return store(request, page, from, Optional.empty());
+    }
+    try {
+      return store(request, page, from, shortcut.map(SqlShortcut::forPage));
+    } catch (CommitUnknown e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+      // One flow must not stop the cursor. The apply loop isolates it.
+      var kept = store(request, page, from, Optional.empty());
+      shortcutFrom = System.nanoTime() + WITHOUT_SHORTCUT.toNanos();
+      shortcut.get().failures().accept(e);
+      return kept;
+    }
+  }
+
+  private Optional<Kept> store(
+      Feed.Fetch request, Feed.Page page, Definition.From from, Optional<SqlShortcut> taken) {
+    var state = request.state();
+    chains.continueAt(state.version());
+    var intake =
+        database.write(tx -> {
+          if (!moveCursor(tx, state, page, from)) {
+            return Optional.<SqlIntake>empty();
+          }
+          if (!state.source().equals(Optional.of(page.source()))) {
+            OriginStore.settle(tx, page.source(), clock.instant());
+            SourceTable.require(
+                tx, new Provenance(Optional.of(page.source()), Optional.empty(), Map.of()));
+          }
+          var each = new SqlIntake(tx, chains, state.from().orElse(from), clock.instant());
+          each.store(request.flows(), page, inbox, taken);
+          return Optional.of(each);
+        });
+    intake.ifPresent(stored -> chains.remember(state.version() + 1, stored.links()));
+    next =
+        intake
+            .filter(stored -> stored.isAllApplied(page) && !page.hasForgotten())
+            .flatMap(ignored -> state.movedTo(page.cursor()));
+    return intake.map(SqlIntake::kept);
+  }
+
+  /** A producer that was restored, or has forgotten this reader, hears of every action again. */
+  private static boolean moveCursor(
+      Transaction tx, State state, Feed.Page page, Definition.From from) {
+    long reported =
+        page.hasForgotten()
+            ? 0
+            : state.actions().isEmpty() ? -1 : state.actions().getLast().position();
+    return tx.change(
+            MOVE,
+            page.cursor(),
+            from == Definition.From.NOW,
+            page.lag(),
+            reported,
+            state.cursor(),
+            state.version())
+        == 1;
+  }
+
+  /**
+   * Takes or renews the lease, and publishes how fetching goes. The lease only saves work.
+   *
+   * @return false if another replica holds it
+   */
+  public boolean lease(Lease lease, Contact contact) {
+    return database.writeReadCommitted(tx ->
+        tx.change(
+                LEASE.in(tx),
+                lease.owner(),
+                lease.duration().toMillis(),
+                lease.isForced(),
+                contact.failure().map(Failure::message),
+                contact.failure().map(failure -> failure.since().toEpochMilli()),
+                contact.at().map(Instant::toEpochMilli),
+                contact.at().map(ignored -> contact.lag()))
+            == 1);
+  }
+
+  /** Whether another replica holds the lease. */
+  public boolean isLeased(String owner) {
+    return database.poll(view -> view.exists(IS_LEASED.in(view), owner), ignored -> false);
+  }
+
+  public Status status() {
+    return database.poll(
+        view -> view.one(STATUS.in(view), UpstreamStore::status), ignored -> false);
+  }
+
+  private static Status status(Row row) {
+    var failure =
+        row.optionalText(5).map(message -> new Failure(message, row.time(6).orElseThrow()));
+    return new Status(
+        row.optionalText(1).map(SourceId::new),
+        readFrom(row),
+        new Contact(row.time(3), row.integer(4), failure),
+        row.integer(7),
+        row.integer(8),
+        row.flag(9));
+  }
+
+  private static Optional<Definition.From> readFrom(Row row) {
+    return row.optionalText(2)
+        .map(flag -> flag.equals("1") ? Definition.From.NOW : Definition.From.BEGINNING);
+  }
+
+  /**
+   * One snapshot of the inbox.
+   *
+   * @param consumer the identity of its database
+   * @param place its schema or file
+   * @param from empty until the first page is stored
+   * @param actions the operator actions that the producer has yet to hear of
+   * @param due the parked flows whose backoff is over
+   */
+  public record State(
+      String consumer,
+      String place,
+      Optional<SourceId> source,
+      Optional<Definition.From> from,
+      String cursor,
+      long version,
+      Report report,
+      List<OperatorAction> actions,
+      List<Parked> due) {
+    State with(List<OperatorAction> fewer) {
+      return new State(consumer, place, source, from, cursor, version, report, fewer, due);
+    }
+
+    /** The state after a page that was wholly applied; empty if it could differ in more. */
+    Optional<State> movedTo(String next) {
+      boolean isPlain =
+          from.isPresent() && report.isWhole() && report.behind.isEmpty() && actions.isEmpty();
+      return isPlain
+          ? Optional.of(
+              new State(consumer, place, source, from, next, version + 1, report, actions, due))
+          : Optional.empty();
+    }
+  }
+
+  /** The flows to report on: as many as fit after an ID, and some others by name. */
+  public record Scope(Optional<FlowId> after, Collection<FlowId> named) {}
+
+  /**
+   * The flows of a scope that are behind the cursor.
+   *
+   * @param through the end of the range of IDs; empty if it has none
+   * @param behind all in the range, those that are merely unhandled last
+   * @param named those among the flows that the scope names
+   */
+  public record Report(
+      Optional<FlowId> after,
+      Optional<FlowId> through,
+      List<BehindFlow> behind,
+      Map<FlowId, BehindFlow> named,
+      long stalledFlows) {
+    boolean isWhole() {
+      return after.isEmpty() && through.isEmpty();
+    }
+  }
+
+  /** What became of a page's events, and the flows that are parked for a new reason. */
+  public record Kept(
+      List<ReceiveOutcome> outcomes,
+      Map<EventId, EventContext> contexts,
+      Set<Event> voided,
+      List<Parked> parked,
+      Optional<Applied> applied) {}
+
+  /** What was applied and queued together with a page. */
+  public record Applied(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {}
+
+  /** A lease of no duration releases it. A forced one is taken from its holder. */
+  public record Lease(String owner, Duration duration, boolean isForced) {}
+
+  /**
+   * When the producer last responded, how many events were left then, and what has failed since.
+   */
+  public record Contact(Optional<Instant> at, long lag, Optional<Failure> failure) {
+    public static final Contact NONE = new Contact(Optional.empty(), 0, Optional.empty());
+  }
+
+  /** Why fetching fails. */
+  public record Failure(String message, Instant since) {}
+
+  /**
+   * What every replica can show.
+   *
+   * @param isFetched whether a replica holds the lease, or did a moment ago
+   */
+  public record Status(
+      Optional<SourceId> source,
+      Optional<Definition.From> from,
+      Contact contact,
+      long parkedFlows,
+      long blockedFlows,
+      boolean isFetched) {
+    Status withFailureIfNone(Failure failure) {
+      var failing =
+          new Contact(contact.at(), contact.lag(), Optional.of(contact.failure().orElse(failure)));
+      return new Status(source, from, failing, parkedFlows, blockedFlows, isFetched);
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package dev.inorder.consumer.inspect;
+
+import dev.inorder.consumer.SqlStores;
+import dev.inorder.consumer.Store;
+import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.fixtures.Engine;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@ParameterizedClass
+@MethodSource("dev.inorder.fixtures.Engine#all")
+class ProjectionStoreTest extends ProjectionsContract {
+  private final SqlStores stores;
+
+  ProjectionStoreTest(Engine engine, @TempDir Path folder) {
+    this.stores = new SqlStores(engine, folder);
+  }
+
+  @Override
+  protected Store open(InstantSource clock, InboxLimits limits) {
+    return stores.open(clock, limits);
+  }
+}

@@ -1,5 +1,0 @@
-/** Dispatch state in memory, for the one process that owns a SQLite file. */
-@NullMarked
-package dev.inorder.producer.dispatch.sqlite;
-
-import org.jspecify.annotations.NullMarked;

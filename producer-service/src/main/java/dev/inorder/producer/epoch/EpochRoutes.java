@@ -1,0 +1,49 @@
+package dev.inorder.producer.epoch;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.HttpInterventions;
+import dev.inorder.kit.http.Problem;
+import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Timestamp;
+import dev.inorder.producer.api.ProducerJson;
+import dev.inorder.producer.model.Epoch;
+import java.util.List;
+
+/** Which producer this is, whether it was restored, and how it goes on then. */
+public record EpochRoutes(Recovery recovery, SourceId source, Runnable resumed) {
+  public List<Route> routes() {
+    return List.of(
+        Route.get(Role.READ, "/epoch", ignored -> answer(recovery.epoch())),
+        Route.post(Role.OPERATE, "/epoch", this::goOn));
+  }
+
+  private Response goOn(Request request) {
+    var by = HttpInterventions.signature(request);
+    var epoch = recovery.goOn(by).orElseThrow(EpochRoutes::notRestored);
+    resumed.run();
+    return answer(epoch);
+  }
+
+  private Response answer(Epoch epoch) {
+    var body = ProducerJson.object().put("source", source.value()).put("epoch", epoch.number());
+    body.put("since", Timestamp.of(epoch.since()));
+    epoch.restored().ifPresent(restored -> body.set("restored", restored(restored)));
+    return Response.json(200, body);
+  }
+
+  public static ObjectNode restored(Epoch.Restored restored) {
+    return ProducerJson.object()
+        .put("since", Timestamp.of(restored.since()))
+        .put("why", restored.why());
+  }
+
+  private static Refused notRestored() {
+    var detail = "there is nothing to resume, so the current epoch continues; nothing was written";
+    return new Refused(new Problem(409, "not_restored", "The producer was not restored", detail));
+  }
+}

@@ -1,0 +1,192 @@
+package dev.inorder.producer.epoch;
+
+import dev.inorder.event.Mark;
+import dev.inorder.event.Signature;
+import dev.inorder.flowtypes.retention.DeletionTable;
+import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.model.Epoch.Restored;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.Transaction;
+import dev.inorder.storage.service.AuditTable;
+import dev.inorder.storage.service.AuditTable.Entry;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The epochs in producer.db. */
+public record EpochStore(Database database) {
+  private static final String LAST = "WHERE number = (SELECT max(number) FROM epoch)";
+  private static final String PRESENT =
+      "SELECT number, opened_at, restored_at, restored FROM epoch " + LAST;
+  private static final String OPEN =
+      """
+      INSERT INTO epoch (number, incarnation, opened_at, actor, reason) VALUES (?, ?, ?, ?, ?)\
+      """;
+
+  /**
+   * This statement records where the cursors that a restore has lost continue. The recorded cursor
+   * of a reader that is ahead has not moved since the state that was restored.
+   */
+  private static final String OPEN_IN_FEED =
+      "INSERT INTO feed_epoch (epoch, start) SELECT ?, coalesce(min(fetched), 0) FROM reader";
+
+  /** An epoch that was opened in another incarnation is that of a copy. */
+  private static final String RESTORE_COPY =
+      """
+      UPDATE epoch SET restored_at = ?, restored = ?, incarnation = ?3
+      WHERE number = (SELECT max(number) FROM epoch) AND incarnation <> ?3
+      AND (restored_at IS NULL OR restored = ?4)\
+      """;
+
+  private static final String RESTORE =
+      """
+      UPDATE epoch SET restored_at = ?, restored = ?
+      WHERE number = ? AND number = (SELECT max(number) FROM epoch)\
+      """;
+
+  /**
+   * Only pg_upgrade leaves a row that is older than its table: it recreates the catalog and keeps
+   * the data files.
+   */
+  private static final Sql IS_UPGRADED =
+      new Sql(
+          "SELECT 0",
+          """
+          SELECT age(xmin) NOT BETWEEN 0 AND (
+            SELECT age(xmin) FROM pg_attribute WHERE attrelid = epoch.tableoid AND attname = 'ctid'
+          ) FROM epoch ORDER BY number DESC LIMIT 1\
+          """);
+
+  private static final String CONFIRM =
+      """
+      UPDATE epoch SET restored_at = NULL, restored = NULL
+      WHERE number = (SELECT max(number) FROM epoch) AND restored = ?\
+      """;
+
+  private static final String IS_STAMPED =
+      "(stamp, home) IS NOT DISTINCT FROM (epoch_stamp(xmin, tableoid), epoch_home(tableoid))";
+
+  private static final Sql PRESENT_IF_STAMPED = new Sql(PRESENT, PRESENT + " AND " + IS_STAMPED);
+
+  /** The stamp tells PostgreSQL's function append that this very database was checked. */
+  private static final Sql STAMP_PRESENT =
+      new Sql(
+          PRESENT,
+          """
+          WITH stamped AS (
+            UPDATE epoch SET stamp = epoch_stamp(pg_current_xact_id()::xid, tableoid), home = epoch_home(tableoid)
+            %s AND NOT (%s)
+          ) %s\
+          """
+              .formatted(LAST, IS_STAMPED, PRESENT));
+
+  /** SQLite never skips a position, so one that is missing from its outbox is archived. */
+  private static final Sql HOLDS =
+      new Sql(
+          """
+          SELECT 1 FROM outbox WHERE position = ?1 AND event_id = ?2
+          UNION ALL
+          SELECT 1 WHERE ?1 < (SELECT max(position) FROM outbox)
+          AND NOT EXISTS (SELECT 1 FROM outbox WHERE position = ?1)\
+          """,
+          """
+          SELECT 1 FROM outbox WHERE position = ?1 AND event_id = ?2
+          UNION ALL
+          SELECT 1 FROM archived WHERE position = ?1 AND event_id = ?2
+          UNION ALL
+          SELECT 1 FROM late_mark WHERE position = ?1 AND event_id = ?2\
+          """);
+
+  /**
+   * The present epoch, to be asked for once at the start. It is the first one in a new store, and
+   * restored where the store was put back from a copy.
+   */
+  public Epoch present(Instant now) {
+    return database.write(tx -> detectCopy(tx, now));
+  }
+
+  /** Reports the present epoch whenever the server has changed, before anything else is written. */
+  public void onReconnect(InstantSource clock, Consumer<Epoch> listener) {
+    database.onReconnect(tx -> listener.accept(detectCopy(tx, clock.instant())));
+  }
+
+  private Epoch detectCopy(Transaction tx, Instant now) {
+    if (tx.find(PRESENT, EpochStore::epoch).isEmpty()) {
+      // The first incarnation has the name of the database itself.
+      var identity = database.identity();
+      tx.changeOne(OPEN, 1, identity, now.toEpochMilli(), Optional.empty(), Optional.empty());
+    }
+    boolean isUpgraded = tx.one(IS_UPGRADED.in(tx), row -> row.flag(1));
+    var why = isUpgraded ? Restored.UPGRADED : "the database was restored from a copy";
+    tx.change(RESTORE_COPY, now.toEpochMilli(), why, database.incarnation(), Restored.UPGRADED);
+    return stamp(tx);
+  }
+
+  /** Continues an epoch that {@linkplain Epoch#awaitsConfirmation awaits confirmation}. */
+  public Epoch confirm(Instant now) {
+    return database.write(tx -> {
+      boolean isConfirmed = tx.change(CONFIRM, Restored.UPGRADED) == 1;
+      var epoch = stamp(tx);
+      if (isConfirmed) {
+        var subject = "epoch " + epoch.number();
+        var reason = "nothing was lost in pg_upgrade";
+        AuditTable.add(tx, now, new Entry("go_on", subject, "producer", reason));
+      }
+      return epoch;
+    });
+  }
+
+  /** The present epoch by now: another process may have opened it, or found it restored. */
+  public Epoch latest() {
+    // Maintenance may have rewritten or recreated the table.
+    return database
+        .poll(view -> view.find(PRESENT_IF_STAMPED.in(view), EpochStore::epoch), ignored -> false)
+        .orElseGet(() -> database.write(EpochStore::stamp));
+  }
+
+  /** Whether the outbox has the event of a mark at its place. */
+  public boolean holds(Mark mark) {
+    return database.read(view ->
+        view.exists(HOLDS.in(view), mark.position(), mark.event().value())
+            || mark.position() <= DeletionTable.position(view));
+  }
+
+  /**
+   * Notes that the outbox has lost events that it gave out, if the present epoch is still that one.
+   *
+   * @return the present epoch
+   */
+  public Epoch restored(Epoch present, String why, Instant now) {
+    return database.write(tx -> {
+      tx.change(RESTORE, now.toEpochMilli(), why, present.number());
+      return stamp(tx);
+    });
+  }
+
+  /** Begins an epoch that is later than the present one. */
+  public Epoch open(long number, Signature by, Instant now) {
+    return database.write(tx -> {
+      tx.changeOne(
+          OPEN, number, database.incarnation(), now.toEpochMilli(), by.actor(), by.reason());
+      tx.changeOne(OPEN_IN_FEED, number);
+      var subject = "epoch " + number;
+      AuditTable.add(tx, now, new Entry("go_on", subject, by.actor(), by.reason()));
+      return stamp(tx);
+    });
+  }
+
+  /** Ends each change of the epoch. */
+  private static Epoch stamp(Transaction tx) {
+    return tx.one(STAMP_PRESENT.in(tx), EpochStore::epoch);
+  }
+
+  private static Epoch epoch(Row row) {
+    return new Epoch(
+        row.integer(1),
+        row.time(2).orElseThrow(),
+        row.time(3).map(since -> new Restored(since, row.text(4))));
+  }
+}

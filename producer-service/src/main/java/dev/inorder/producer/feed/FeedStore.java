@@ -1,0 +1,229 @@
+package dev.inorder.producer.feed;
+
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.producer.model.Cursor;
+import dev.inorder.producer.model.Point;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.store.FeedRunTable;
+import dev.inorder.producer.store.ReaderTable;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The feed in the producer's database. */
+public record FeedStore(Database database) {
+  private static final String STATE =
+      "SELECT cursor_key, (SELECT max(number) FROM epoch), " + FeedRunTable.HEAD + " FROM feed";
+
+  /** Nothing is known of an epoch that was itself lost in a restore. */
+  private static final String SHARED_WITH_EPOCH =
+      """
+      SELECT coalesce(min(start), 0) FROM feed_epoch
+      WHERE epoch > ?1 AND EXISTS (SELECT 1 FROM epoch WHERE number = ?1)\
+      """;
+
+  private static final String DIGESTS = "SELECT type, digest FROM flow_type ORDER BY type";
+  private static final String DEFINITION = "SELECT definition FROM flow_type WHERE type = ?";
+
+  private record State(String key, long epoch, long head) {
+    static State find(Snapshot view) {
+      return view.one(STATE, row -> new State(row.text(1), row.integer(2), row.integer(3)));
+    }
+  }
+
+  /** What the store has of a reader and its cursor. */
+  public Place locate(Fetch request) {
+    return database.poll(view -> locate(view, request), ignored -> false);
+  }
+
+  private Place locate(Snapshot view, Fetch request) {
+    var digests = digests(view);
+    var state = State.find(view);
+    var reader = ReaderTable.find(view, request.caller().name());
+    var given = Cursor.parse(request.cursor());
+    var signed = given.filter(cursor -> cursor.text(state.key).equals(request.cursor()));
+    var held = signed.filter(cursor -> isHeld(view, state, cursor));
+    if (held.isPresent()) {
+      return held(request, held.get(), state, reader, missingTypes(digests.get(), request));
+    }
+    // A later epoch means a rollback to before a resume. A clone's cursor looks the same.
+    boolean isLost = signed.filter(cursor -> cursor.epoch() >= state.epoch).isPresent();
+    var status = request.cursor().isEmpty() ? Status.NEW : isLost ? Status.LOST : Status.FOREIGN;
+    long shared =
+        signed.map(cursor -> Math.min(cursor.number(), sharedWith(view, cursor))).orElse(0L);
+    // Only a reader that joined after the backup lacks a row. What was committed since the restore
+    // is news to it.
+    long start =
+        given
+            .filter(ignored -> reader.isEmpty())
+            .map(cursor ->
+                FeedRunTable.lastCommittedBy(
+                    view, cursor.start().at(), Math.min(cursor.start().number(), state.head)))
+            .orElse(status == Status.NEW ? state.head : 0);
+    return new Place(
+        reader,
+        signed,
+        status,
+        shared,
+        start,
+        FeedRunTable.point(view, state.head, List.of()),
+        Optional.empty());
+  }
+
+  private static Place held(
+      Fetch request, Cursor cursor, State state, Optional<Reader> reader, List<?> missingTypes) {
+    var idle =
+        reader
+            .filter(known ->
+                cursor.equals(
+                    new Cursor(
+                        state.epoch,
+                        state.head,
+                        cursor.furthest(),
+                        known.start(),
+                        request.filter())))
+            .filter(ignored -> request.flows().isEmpty() && missingTypes.isEmpty())
+            .map(ignored ->
+                new Page(cursor.text(state.key), 0, false, List.of(), List.of(), Map.of()));
+    return new Place(
+        reader,
+        Optional.of(cursor),
+        Status.HELD,
+        cursor.number(),
+        cursor.start().number(),
+        cursor.furthest(),
+        idle);
+  }
+
+  private static boolean isHeld(Snapshot view, State state, Cursor cursor) {
+    var furthest = cursor.furthest();
+    if (furthest.number() > state.head) {
+      return false;
+    }
+    var check = FeedRunTable.point(view, furthest.number(), List.of()).check();
+    return List.of(check, furthest.check()).contains(Point.UNCHECKED)
+        ? cursor.epoch() == state.epoch || furthest.number() <= sharedWith(view, cursor)
+        : check.equals(furthest.check());
+  }
+
+  private static long sharedWith(Snapshot view, Cursor cursor) {
+    return view.one(SHARED_WITH_EPOCH, row -> row.integer(1), cursor.epoch());
+  }
+
+  /**
+   * The events after a number, or those of the request's flows. Events follow only once the reader
+   * has every definition.
+   */
+  public Read read(Fetch request, Place place, Reader reader, long after) {
+    return database.read(view -> {
+      view.reusePlans();
+      var digests = digests(view);
+      var nearby = FeedRunTable.slotsLater(view, after, after + request.limit());
+      var events = new SqlFeedEvents(view, request);
+      var state = State.find(view);
+      var slots = nearby.get();
+      FeedRunTable.require(view, place.anchor(), slots);
+      var missing = missingTypes(digests.get(), request);
+      var definitions = definitions(view, missing);
+      long last = after;
+      if (definitions.size() == missing.size()) {
+        request.flows().forEach((flow, seq) -> events.addFlow(flow, seq, after));
+        last =
+            request.flows().isEmpty()
+                ? events.addAfter(
+                    after, FeedRunTable.following(view, after, request.limit(), slots))
+                : after;
+      }
+      // A reader that is sent back may have any event up to the head, which is then the anchor.
+      var furthest =
+          place.status() != Status.NEW && place.anchor().number() >= last
+              ? place.anchor()
+              : FeedRunTable.point(view, last, slots);
+      var cursor = new Cursor(state.epoch, last, furthest, reader.start(), request.filter());
+      boolean hasForgotten =
+          place.status() != Status.NEW
+              && place
+                  .cursor()
+                  .filter(old -> old.epoch() == state.epoch && old.start().equals(reader.start()))
+                  .isEmpty();
+      var page =
+          new Page(
+              cursor.text(state.key),
+              Math.max(0, state.head - last),
+              hasForgotten,
+              definitions,
+              events.entries(),
+              events.ends());
+      return new Read(page, held(request, cursor, state, Optional.of(reader), missing));
+    });
+  }
+
+  private static Supplier<List<Map.Entry<String, String>>> digests(Snapshot view) {
+    return view.listLater(DIGESTS, row -> Map.entry(row.text(1), row.text(2)));
+  }
+
+  private static List<Map.Entry<String, String>> missingTypes(
+      List<Map.Entry<String, String>> digests, Fetch request) {
+    return digests.stream()
+        .filter(type ->
+            request.filter().matches(type.getKey())
+                && !request.definitions().contains(type.getValue()))
+        .toList();
+  }
+
+  private static List<Page.Definition> definitions(
+      Snapshot view, List<Map.Entry<String, String>> types) {
+    List<Page.Definition> definitions = new ArrayList<>();
+    long bytes = 0;
+    for (int i = 0; i < types.size() && bytes < FeedLimits.PAGE_BYTES; i++) {
+      var json = view.one(DEFINITION, row -> row.text(1), types.get(i).getKey());
+      definitions.add(new Page.Definition(types.get(i).getKey(), types.get(i).getValue(), json));
+      bytes += ByteBudget.sizeOf(json);
+    }
+    return definitions;
+  }
+
+  /** A page, and where its reader stands once it has stored it. */
+  public record Read(Page page, Place next) {}
+
+  /**
+   * Where a reader stands.
+   *
+   * @param cursor the one that it sent, if that is of this database or a copy
+   * @param shared up to this number the reader has read the events that are here now
+   * @param start where it began, if the store has to learn that from its cursor
+   * @param anchor later transactions of the fetch require it, since a failover may lose it
+   *     meanwhile
+   * @param idle the page to send if nothing follows; empty if the reader needs a new cursor or a
+   *     definition
+   */
+  public record Place(
+      Optional<Reader> reader,
+      Optional<Cursor> cursor,
+      Status status,
+      long shared,
+      long start,
+      Point anchor,
+      Optional<Page> idle) {
+    /** Whether the reader has read events that the feed does not have. */
+    boolean isAhead() {
+      return status == Status.LOST || status == Status.FOREIGN;
+    }
+  }
+
+  /** What a cursor is to this feed. */
+  public enum Status {
+    /** The reader has none yet. */
+    NEW,
+    HELD,
+    /** This very database issued it, and no longer has its events. */
+    LOST,
+    /** It is from before a known restore, from a copy, or damaged. */
+    FOREIGN
+  }
+}

@@ -1,0 +1,110 @@
+package dev.inorder.producer.feed;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.flowtypes.BehindFlowJson;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.flowtypes.HttpInterventions;
+import dev.inorder.kit.http.Entrance;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.operations.Gauges;
+import dev.inorder.kit.service.ServiceName;
+import dev.inorder.producer.api.ProducerJson;
+import dev.inorder.producer.epoch.Recovery;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Lists, shows and deletes readers.
+ *
+ * @param deleted run after a reader is gone
+ */
+public record ReaderRoutes(
+    ReaderStore readers,
+    Fetching.Producer producer,
+    Entrance entrance,
+    Recovery recovery,
+    InstantSource clock,
+    Runnable deleted) {
+  private static final int FLOWS_IN_LIST = 10;
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get(Role.READ, "/readers", ignored -> list()),
+        Route.get(Role.READ, "/readers/{name}", this::show),
+        Route.delete(Role.OPERATE, "/readers/{name}", this::delete));
+  }
+
+  /** The reader that the path names. */
+  public static String name(Request request) {
+    return Optional.of(request.path("name"))
+        .filter(ServiceName::isValid)
+        .orElseThrow(() -> Request.invalid("name", "must be " + ServiceName.RULE));
+  }
+
+  private Response list() {
+    var body = ProducerJson.object();
+    producer.name().ifPresent(name -> body.put("name", name));
+    var items =
+        body.put("source", producer.source().value())
+            .put("relay", producer.hasRelay())
+            .putArray("items");
+    readers.list(Optional.empty(), FLOWS_IN_LIST).forEach(status -> items.add(json(status)));
+    var permitted = entrance.feedTypes();
+    var tokens = body.put("requires_token", permitted.isPresent()).putArray("feed_tokens");
+    permitted
+        .orElse(Map.of())
+        .forEach((name, types) -> {
+          var token = tokens.addObject().put("reader", name);
+          types.forEach(type -> token.withArrayProperty("types").add(type));
+        });
+    return Response.json(200, body);
+  }
+
+  private Response show(Request request) {
+    var name = name(request);
+    var found = readers.list(Optional.of(name), FeedLimits.REPORTED_FLOWS).stream().findFirst();
+    return Response.json(200, json(found.orElseThrow(() -> notFound(name))));
+  }
+
+  private Response delete(Request request) {
+    var name = name(request);
+    if (!readers.delete(name, HttpInterventions.signature(request), clock.instant())) {
+      throw notFound(name);
+    }
+    deleted.run();
+    return Response.json(200, ProducerJson.object().put("result", "deleted").put("name", name));
+  }
+
+  private static Refused notFound(String name) {
+    return new Refused(
+        ProblemCode.NOT_FOUND.problem("there is no reader " + name + "; GET /readers lists them"));
+  }
+
+  private ObjectNode json(ReaderStore.Status status) {
+    var reader = status.reader();
+    var seenAt = reader.progress().seenAt();
+    var body = ProducerJson.object().put("name", reader.name()).put("consumer", reader.consumer());
+    reader.filter().types().forEach(type -> body.withArrayProperty("types").add(type));
+    reader.url().ifPresent(url -> body.put("url", url));
+    body.put("lag", status.lag()).put("oldest_unread_seconds", secondsSince(status.oldestUnread()));
+    body.put("last_contact", Timestamp.of(seenAt))
+        .put("silent_seconds", secondsSince(Optional.of(seenAt)));
+    reader.isAhead(recovery.epoch()).ifPresent(isAhead -> body.put("ahead", isAhead));
+    var stalled = body.put("stalled_flows", reader.progress().stalledFlows()).putArray("stalled");
+    status.stalled().forEach(flow -> stalled.add(BehindFlowJson.shown(flow)));
+    return body;
+  }
+
+  private double secondsSince(Optional<Instant> time) {
+    return Math.max(0, Gauges.secondsSince(clock, time));
+  }
+}

@@ -1,0 +1,121 @@
+package dev.inorder.producer.feed;
+
+import dev.inorder.event.Signature;
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.flowtypes.retention.DeletionTable;
+import dev.inorder.producer.model.Point;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.Reader.Contact;
+import dev.inorder.producer.model.ReportReceipt;
+import dev.inorder.producer.store.FeedRunTable;
+import dev.inorder.producer.store.ReaderFlowTable;
+import dev.inorder.producer.store.ReaderTable;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.service.AuditTable;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The readers in the producer's database. */
+public record ReaderStore(Database database, FeedHead head) {
+
+  public List<Reader> all() {
+    return database.read(ReaderTable::all);
+  }
+
+  /** The readers with their lag, and with up to so many of their stalled flows. */
+  public List<Status> list(Optional<String> name, int flowLimit) {
+    if (all().isEmpty()) {
+      return List.of();
+    }
+    // Nothing else numbers the feed while every reader is away.
+    head.catchUp();
+    return database.read(view -> list(view, name, flowLimit));
+  }
+
+  private static List<Status> list(Snapshot view, Optional<String> name, int flowLimit) {
+    long head = FeedRunTable.head(view);
+    return ReaderTable.all(view).stream()
+        .filter(reader -> name.orElse(reader.name()).equals(reader.name()))
+        .map(reader -> status(view, reader, head, flowLimit))
+        .toList();
+  }
+
+  /** Returns the reader of that name, which may be an earlier one; empty if there are too many. */
+  public Optional<Reader> create(Reader reader, Point anchor) {
+    return database.write(tx -> {
+      FeedRunTable.require(tx, anchor);
+      var known = ReaderTable.find(tx, reader.name());
+      if (known.isPresent() || ReaderTable.all(tx).size() >= FeedLimits.READERS) {
+        return known;
+      }
+      ReaderTable.add(tx, reader);
+      DeletionTable.exclude(tx);
+      // The audit chain also keeps two new readers from taking the last place.
+      AuditTable.add(
+          tx,
+          reader.progress().seenAt(),
+          new AuditTable.Entry("add_reader", "reader " + reader.name(), "", ""));
+      return Optional.of(reader);
+    });
+  }
+
+  public Recorded record(Contact contact) {
+    return database.write(tx ->
+        ReaderTable.find(tx, contact.name())
+            .map(reader -> new SqlReports(tx, reader, contact).record())
+            .orElse(new Recorded(false, Optional.empty())));
+  }
+
+  /**
+   * Records a fetch while the producer is restored. The reader's progress stays as it was restored.
+   */
+  public void compared(
+      String name, Optional<String> url, Reader.Comparison comparison, Instant now) {
+    database.write(tx -> ReaderTable.compared(tx, name, url, comparison, now));
+  }
+
+  /** Returns whether there was such a reader. */
+  public boolean delete(String name, Signature by, Instant now) {
+    return database.write(tx -> {
+      if (!ReaderTable.delete(tx, name)) {
+        return false;
+      }
+      ReaderFlowTable.forget(tx, name);
+      AuditTable.add(
+          tx,
+          now,
+          new AuditTable.Entry("delete_reader", "reader " + name, by.actor(), by.reason()));
+      return true;
+    });
+  }
+
+  private static Status status(Snapshot view, Reader reader, long head, int flowLimit) {
+    long fetched = reader.progress().fetched();
+    boolean hasStalled = flowLimit > 0 && reader.progress().stalledFlows() > 0;
+    return new Status(
+        reader,
+        Math.max(0, head - fetched),
+        head > fetched ? FeedRunTable.oldestAfter(view, fetched) : Optional.empty(),
+        hasStalled ? ReaderFlowTable.stalled(view, reader.name(), flowLimit) : List.of());
+  }
+
+  /**
+   * A contact that is stored.
+   *
+   * @param hasChanged whether the progress of any flow may have changed
+   * @param receipt present if the report was a part
+   */
+  public record Recorded(boolean hasChanged, Optional<ReportReceipt> receipt) {}
+
+  /**
+   * A reader at a glance.
+   *
+   * @param lag the feed's events after its cursor, including those that its filter will pass over
+   * @param oldestUnread when the first of them was committed
+   */
+  public record Status(
+      Reader reader, long lag, Optional<Instant> oldestUnread, List<BehindFlow> stalled) {}
+}

@@ -1,0 +1,141 @@
+package dev.inorder.producer.recovery;
+
+import dev.inorder.event.Digest;
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
+import dev.inorder.event.Intervention;
+import dev.inorder.event.Intervention.Done;
+import dev.inorder.event.Intervention.NotApplicable;
+import dev.inorder.event.Intervention.NotFound;
+import dev.inorder.event.Intervention.Outcome;
+import dev.inorder.event.Signature;
+import dev.inorder.flowtypes.FlowTypeTable;
+import dev.inorder.producer.model.OperatorAction;
+import dev.inorder.producer.model.OperatorAction.Released;
+import dev.inorder.producer.model.OperatorAction.Retried;
+import dev.inorder.producer.model.OperatorAction.RetryFilter;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.relay.SqlOutbox;
+import dev.inorder.producer.store.AcknowledgedTable;
+import dev.inorder.producer.store.DivergedTable;
+import dev.inorder.producer.store.OutboxTable;
+import dev.inorder.producer.store.QuarantineTable;
+import dev.inorder.producer.store.RedeliveryTable;
+import dev.inorder.producer.store.SqlFlowReports;
+import dev.inorder.producer.store.VoidedTable;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Acknowledge, repair and bulk retry in the producer's database.
+ *
+ * @param released told of the affected events after the commit
+ */
+public record OutboxInterventionStore(
+    Database database, InstantSource clock, Consumer<List<Released>> released) {
+  /** Events in one bulk retry. */
+  public static final int RETRY_LIMIT = 500;
+
+  private record Written<T>(T result, List<Released> released) {}
+
+  /** Gives up delivering an event in whose place the consumer has applied another. */
+  public Outcome acknowledge(EventId event, Intervention request) {
+    return write(tx -> {
+      var found = OutboxTable.find(tx, event);
+      var outcome = found.map(entry -> decide(tx, entry)).orElseGet(NotFound::new);
+      if (!request.takesEffect(outcome)) {
+        return new Written<>(outcome, List.of());
+      }
+      var entry = found.orElseThrow();
+      QuarantineTable.lockUnaccepted(tx, event);
+      AcknowledgedTable.add(tx, entry);
+      QuarantineTable.remove(tx, List.of(event));
+      DivergedTable.remove(tx, entry.flowId());
+      return audited(
+          tx, outcome, new Released(entry, request.by(), OperatorAction.Action.ACKNOWLEDGE));
+    });
+  }
+
+  /** Restores the damaged body of an event. */
+  public Outcome repair(Event original, Intervention request) {
+    return write(tx -> {
+      var found =
+          OutboxTable.find(tx, original.eventId())
+              .or(() -> OutboxTable.findStep(tx, original.flowId(), original.seq()));
+      var outcome =
+          found.map(entry -> SqlBodyRepair.decide(tx, entry, original)).orElseGet(NotFound::new);
+      if (!request.takesEffect(outcome)) {
+        return new Written<>(outcome, List.of());
+      }
+      SqlBodyRepair.write(tx, found.orElseThrow(), original);
+      return audited(
+          tx,
+          outcome,
+          new Released(found.orElseThrow(), request.by(), OperatorAction.Action.REPAIR));
+    });
+  }
+
+  /** Redelivers the first {@value #RETRY_LIMIT} quarantined events that match, by event id. */
+  public List<Retried> retry(RetryFilter filter, Intervention request) {
+    return write(tx -> {
+      var found = QuarantineTable.matching(tx, filter, RETRY_LIMIT);
+      if (request.isDryRun()) {
+        return new Written<>(found, List.of());
+      }
+      var entries = OutboxTable.findAll(tx, found.stream().map(Retried::eventId).toList());
+      return new Written<>(
+          found,
+          entries.values().stream()
+              .map(entry -> SqlOutbox.redeliver(tx, entry, request.by(), clock.instant()))
+              .toList());
+    });
+  }
+
+  /** Who voided which of the events at the consumer. */
+  public Map<Digest, Signature> voided(List<OutboxEntry> entries) {
+    return VoidedTable.find(database, entries);
+  }
+
+  private static Outcome decide(Snapshot view, OutboxEntry entry) {
+    var flow = SqlFlowReports.find(view, new FlowTypeTable(), entry.flowId()).orElseThrow();
+    boolean isOpen = !entry.accepted() && !flow.isAcknowledged(entry.seq());
+    if (!isOpen || (QuarantineTable.find(view, entry.eventId()).isEmpty() && !entry.isDamaged())) {
+      return new NotApplicable(
+          "not_quarantined",
+          entry.eventId()
+              + (flow.isAcknowledged(entry.seq())
+                  ? " is already acknowledged"
+                  : " is not quarantined, so there is no conflict to acknowledge"));
+    }
+    if (flow.exceptions().consumerSeq() < entry.seq()) {
+      return new NotApplicable(
+          "rival_not_applied",
+          ("the consumer has not reported seq %d of flow %s as applied; evict the conflicting event instead."
+                  + " If that event is applied at another seq, first post a placeholder event with a new event_id to /inbox")
+              .formatted(entry.seq(), entry.flowId()));
+    }
+    return new Done(
+        "acknowledged",
+        entry,
+        "The consumer's event is kept, and this one stays unaccepted. Later events are delivered.");
+  }
+
+  private Written<Outcome> audited(Transaction tx, Outcome outcome, Released act) {
+    RedeliveryTable.add(tx, act, clock.instant());
+    return new Written<>(outcome, List.of(act));
+  }
+
+  private <T> T write(Function<Transaction, Written<T>> work) {
+    var written = database.write(work);
+    if (!written.released.isEmpty()) {
+      released.accept(written.released);
+    }
+    return written.result;
+  }
+}

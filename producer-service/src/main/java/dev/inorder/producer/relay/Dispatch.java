@@ -1,0 +1,68 @@
+package dev.inorder.producer.relay;
+
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Limits;
+import dev.inorder.producer.model.Delivery;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Hands the outbox out to relays and takes their receipts. The events of a claim are leased: no
+ * other claim gets them, or what is behind them in their flows, until they are reported, or the
+ * lease is over.
+ *
+ * <p>Events that are reported as sent are in flight on Kafka. Their flows stay leased until the
+ * consumer has accepted all of them, has not taken one of them, or {@link
+ * DispatchPolicy#IN_FLIGHT_TIMEOUT} is over. The receipts come without a claim, and may be faster
+ * than the report that the events were sent.
+ */
+public interface Dispatch extends AutoCloseable {
+  /** Events of one flow in one claim. */
+  int SHARE = Limits.CLAIM_EVENTS_PER_FLOW;
+
+  /**
+   * While so many events are in flight no more are handed out: they would only fill the topic, and
+   * be sent again if nothing is heard of them.
+   */
+  int IN_FLIGHT_LIMIT = 10_000;
+
+  /** A relay that lives asks more often than this. */
+  Duration SILENCE = Duration.ofSeconds(30);
+
+  /** Tells waiting relays that something was committed. */
+  void committed();
+
+  /** The consumer began or ceased to accept typed events. */
+  void capabilityChanged();
+
+  /**
+   * Claims at most {@code most} events, within {@link Limits#CLAIM_BYTES}. Where there is nothing
+   * to claim it waits up to {@code patience} until there may be, and then answers empty: whoever
+   * asked may be gone by then, and must not hold a lease that nobody uses.
+   */
+  Claim claim(int most, Duration patience) throws InterruptedException;
+
+  /** Keeps what a report says and ends its claim's lease. */
+  Reported report(Report report);
+
+  /** Gives flows their next turn at once, since events of them are to be sent again. */
+  void sendAgain(Set<FlowId> flows);
+
+  /** What is known of the delivery of a flow. */
+  Delivery delivery(FlowId flow);
+
+  /** Why the consumer failed when a relay last came to it, if it did. */
+  Optional<String> failure();
+
+  /** Since when no relay has asked for events, where that is long ago. */
+  Optional<Instant> silentSince();
+
+  /** How many flows are held back by an event that was refused for good. */
+  int quarantinedFlows();
+
+  /** Lets waiting relays go with nothing. */
+  @Override
+  void close();
+}

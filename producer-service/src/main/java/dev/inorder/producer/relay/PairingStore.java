@@ -1,0 +1,66 @@
+package dev.inorder.producer.relay;
+
+import dev.inorder.event.Word;
+import dev.inorder.producer.relay.Pairing.Candidate;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/** The table {@code consumer_pairing}. All replicas must go by the same clock. */
+public record PairingStore(Database database, InstantSource clock) {
+  private static final String LIST =
+      "SELECT consumer, address, status, silence_ms, seen_at FROM consumer_pairing";
+  private static final String CLEAR = "DELETE FROM consumer_pairing";
+  private static final String ADD =
+      """
+      INSERT INTO consumer_pairing (consumer, address, status, silence_ms, seen_at)
+      VALUES (?, ?, ?, ?, ?)\
+      """;
+
+  /** The state now. It may not have reached a standby yet. */
+  public Pairing current() {
+    return database.poll(PairingStore::read, ignored -> false);
+  }
+
+  /** Applies an offer, and returns the state after it. */
+  public Pairing offer(Pairing.Offer offer) {
+    var now = clock.instant();
+    var before = current();
+    return before.after(offer, now).equals(before)
+        ? before
+        : database.writeReadCommitted(tx -> offer(tx, offer, now));
+  }
+
+  private static Pairing offer(Transaction tx, Pairing.Offer offer, Instant now) {
+    tx.lock("consumer_pairing");
+    var after = read(tx).after(offer, now);
+    tx.defer(CLEAR);
+    for (var each : after.candidates()) {
+      tx.defer(
+          ADD,
+          each.id(),
+          each.address(),
+          each.status().word(),
+          each.silence().toMillis(),
+          each.seen().toEpochMilli());
+    }
+    return after;
+  }
+
+  private static Pairing read(Snapshot view) {
+    return new Pairing(view.list(LIST, PairingStore::candidate));
+  }
+
+  private static Candidate candidate(Row row) {
+    return new Candidate(
+        row.text(1),
+        row.text(2),
+        Word.parse(Pairing.Status.class, row.text(3)).orElseThrow(),
+        Duration.ofMillis(row.integer(4)),
+        row.time(5).orElseThrow());
+  }
+}

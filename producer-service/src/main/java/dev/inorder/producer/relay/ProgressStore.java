@@ -1,0 +1,176 @@
+package dev.inorder.producer.relay;
+
+import dev.inorder.event.FlowId;
+import dev.inorder.flowtypes.retention.DeletionTable;
+import dev.inorder.producer.model.Changes;
+import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.store.AheadTable;
+import dev.inorder.producer.store.ConsumerPositionTable;
+import dev.inorder.producer.store.DivergedTable;
+import dev.inorder.producer.store.FlowBaseTable;
+import dev.inorder.producer.store.FlowTable;
+import dev.inorder.producer.store.SqlTypedEventHold;
+import dev.inorder.producer.store.StallTable;
+import dev.inorder.producer.store.UnhandledTable;
+import dev.inorder.producer.store.VoidedTable;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What the consumer has told, in producer.db. */
+public record ProgressStore(Database database) {
+  /**
+   * Takes back all that the consumer ever told. Voids stay, in doubt: a restored consumer may apply
+   * an event before its void is redelivered.
+   */
+  private static final List<String> FORGET =
+      List.of(
+          "DELETE FROM ahead",
+          "UPDATE voided SET known = 0",
+          "DELETE FROM stall",
+          "DELETE FROM unhandled",
+          "DELETE FROM diverged");
+
+  private static final Sql FORGET_APPLIED =
+      new Sql(
+          "UPDATE flow SET applied = 0, applied_at = NULL WHERE applied > 0",
+          "DELETE FROM flow_applied");
+
+  public Position position() {
+    return database.read(ProgressStore::position);
+  }
+
+  /** Whether there are typed flows, and the consumer has not announced that it accepts them. */
+  public boolean awaitsCapability() {
+    return database.read(SqlTypedEventHold::affectsAnyFlow);
+  }
+
+  /** Whether there may be some to send, and one of the two is known to be too old. */
+  public boolean defersDeletions() {
+    return database.read(SqlTypedEventHold::defersDeletions);
+  }
+
+  /** Whether the relay and its consumer have announced that they know erasures and bases. */
+  public boolean acceptsDeletions() {
+    return database.read(SqlTypedEventHold::acceptsDeletions);
+  }
+
+  /**
+   * Keeps changes that were asked for from {@link #position()}; any others are left out, since
+   * somebody else was faster or slower.
+   *
+   * <p>Where the consumer waits for a step that it had accepted, it has lost it: that step, and
+   * some behind it, are no longer accepted and are to be sent again. One that began anew, since it
+   * was emptied or restored, first tells everything; then the same becomes of all that it has not
+   * applied, some flows at a time.
+   */
+  public Kept keep(String after, Changes changes, Instant now) {
+    return database.write(tx -> {
+      var position = position(tx);
+      return position.text().equals(after)
+          ? keep(tx, changes, now)
+          : new Kept(position, Changes.none(position.text()), Set.of(), 0, Set.of(), false, false);
+    });
+  }
+
+  private static Position position(Snapshot view) {
+    return new Position(
+        ConsumerPositionTable.position(view), ConsumerPositionTable.refillAfter(view).isPresent());
+  }
+
+  private static Kept keep(Transaction tx, Changes changes, Instant now) {
+    // First, so that another relay with the same changes waits here, and not for half of the flows.
+    ConsumerPositionTable.move(tx, changes.next());
+    if (changes.fromStart()) {
+      // A deletion under way would store in its bases what is taken back here.
+      DeletionTable.exclude(tx);
+      tx.change(FORGET_APPLIED.in(tx));
+      FlowBaseTable.forgetApplied(tx);
+      FORGET.forEach(tx::change);
+      ConsumerPositionTable.beginAnew(tx);
+    }
+    boolean areRetold = ConsumerPositionTable.isRetelling(tx);
+    if (areRetold && !changes.hasMore()) {
+      ConsumerPositionTable.endRetelling(tx);
+    }
+    apply(tx, changes.lastApplied(), now);
+    var diverged = DivergedTable.compare(tx, changes.applied(), now);
+    var refill = new SqlRefill(tx);
+    changes
+        .stalls()
+        .forEach((flow, stall) -> {
+          apply(tx, Map.of(flow, stall.seq() - 1), now);
+          StallTable.keep(tx, flow, resendIfLost(refill, flow, stall));
+        });
+    changes.unhandled().ifPresent(flows -> UnhandledTable.replace(tx, flows));
+    changes.interventions().forEach(each -> follow(tx, each, refill));
+    ConsumerPositionTable.refillAfter(tx).ifPresent(refill::continueAfter);
+    return new Kept(
+        position(tx),
+        changes,
+        refill.flows(),
+        refill.events(),
+        diverged,
+        areRetold,
+        SqlTypedEventHold.update(tx, changes));
+  }
+
+  private static void follow(Transaction tx, Changes.Intervened intervened, SqlRefill refill) {
+    switch (intervened.action()) {
+      case VOID -> VoidedTable.add(tx, intervened);
+      case EVICT -> refill.replace(intervened);
+    }
+    if (!intervened.isStalled()) {
+      StallTable.end(tx, Map.of(intervened.flow(), Long.MAX_VALUE));
+    }
+  }
+
+  /** Notes up to which step flows are applied; what they stood still at before is over. */
+  private static void apply(Transaction tx, Map<FlowId, Long> last, Instant now) {
+    FlowTable.apply(tx, last, now).forEach((flow, seq) -> AheadTable.keep(tx, flow, seq));
+    StallTable.end(tx, last);
+  }
+
+  /**
+   * A gap reported just before its event arrived looks like a loss. The event is then sent twice,
+   * and the inbox recognises the duplicate.
+   */
+  private static Stall resendIfLost(SqlRefill refill, FlowId flow, Stall stall) {
+    return stall instanceof Stall.Gap(long seq, var since, var isLost)
+        ? new Stall.Gap(seq, since, refill.fillGap(flow, seq))
+        : stall;
+  }
+
+  /**
+   * Up to where the consumer's changes are kept.
+   *
+   * @param text the consumer's own word for it; empty before the first
+   * @param isRefilling whether {@link #keep} has more to do, also where nothing changed
+   */
+  public record Position(String text, boolean isRefilling) {}
+
+  /**
+   * What came of it.
+   *
+   * @param position where it stands now
+   * @param changes those that are kept now; none where they were left out
+   * @param lost the flows of which something is to be sent again
+   * @param lostEvents how many events that are
+   * @param diverged flows of which the consumer is found to have applied other steps
+   * @param areRetold whether the consumer began anew, and has told nothing new yet
+   * @param isCapabilityChanged whether it began or ceased to accept typed events
+   */
+  public record Kept(
+      Position position,
+      Changes changes,
+      Set<FlowId> lost,
+      int lostEvents,
+      Set<FlowId> diverged,
+      boolean areRetold,
+      boolean isCapabilityChanged) {}
+}

@@ -1,0 +1,207 @@
+package dev.inorder.producer.relay.postgres;
+
+import dev.inorder.event.FlowId;
+import dev.inorder.kit.service.Elapsed;
+import dev.inorder.kit.service.IdleBackoff;
+import dev.inorder.kit.service.Signal;
+import dev.inorder.producer.model.Delivery;
+import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.relay.Claim;
+import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.relay.DispatchPolicy;
+import dev.inorder.producer.relay.Fairness;
+import dev.inorder.producer.relay.Report;
+import dev.inorder.producer.relay.Reported;
+import dev.inorder.producer.relay.Retries;
+import dev.inorder.producer.relay.SqlOutbox;
+import dev.inorder.producer.relay.postgres.Schedule.Seen;
+import dev.inorder.producer.relay.postgres.TurnTable.Turn;
+import dev.inorder.producer.store.QuarantineTable;
+import dev.inorder.producer.store.SqlTypedEventHold;
+import dev.inorder.storage.Database;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+
+/**
+ * Dispatch on PostgreSQL. Any replica may serve any claim or report: each is one transaction on the
+ * {@link Schedule}.
+ */
+public final class SharedDispatch implements Dispatch {
+  private static final String QUARANTINED_FLOWS =
+      "SELECT count(DISTINCT flow_id) FROM quarantine WHERE holds = 1";
+
+  private final Database database;
+  private final InstantSource clock;
+  private final Duration lease;
+  private final Signal happened = new Signal();
+
+  /** How often a waiting claim checks for what other processes have committed. */
+  private final IdleBackoff polling =
+      new IdleBackoff(Duration.ofMillis(20), Duration.ofMillis(500));
+
+  /** Used only under the schedule's lock. */
+  private final Fairness fairness = new Fairness();
+
+  private volatile boolean closed;
+
+  /**
+   * Starts to dispatch.
+   *
+   * @param clock the server's, so that all replicas agree when a lease expires
+   * @param lease how long a claim holds that is not reported
+   */
+  public SharedDispatch(Database database, InstantSource clock, Duration lease) {
+    this.database = database;
+    this.clock = clock;
+    this.lease = lease;
+    change(schedule -> {
+      schedule.noteAsked();
+      return schedule.close();
+    });
+  }
+
+  private record Claimed(
+      LeaseId id, List<OutboxEntry> entries, Optional<Claim.LateMark> late, Seen seen) {}
+
+  @Override
+  public void committed() {
+    happened.raise();
+  }
+
+  @Override
+  public void capabilityChanged() {
+    happened.raise();
+  }
+
+  @Override
+  public Claim claim(int most, Duration patience) throws InterruptedException {
+    long last = happened.last();
+    var claimed = change(schedule -> claim(schedule, most));
+    if (claimed.entries.isEmpty()) {
+      awaitNews(last, claimed.seen, patience);
+    } else {
+      polling.reset();
+    }
+    return new Claim(claimed.id.text(), lease, claimed.entries, !closed, claimed.late);
+  }
+
+  private Claimed claim(Schedule schedule, int limit) {
+    var id = LeaseId.until(schedule.now.plus(lease));
+    var claim = new SharedClaim(schedule, id, limit);
+    settlement(schedule).expireLeases();
+    if (schedule.prepareClaim()) {
+      fairness.fill(claim);
+    }
+    var entries = claim.finish();
+    schedule.noteAsked();
+    return new Claimed(id, entries, claim.markLateEvent(), schedule.close());
+  }
+
+  @Override
+  public Reported report(Report report) {
+    var reported =
+        change(schedule -> {
+          var kept = SqlOutbox.keep(schedule.tx, report.receipts(), schedule.now);
+          settlement(schedule).expireLeases();
+          settlement(schedule).report(report, kept);
+          schedule.noteReport(report);
+          schedule.close();
+          var claim = report.claim().flatMap(LeaseId::parse);
+          return new Reported(claim.filter(id -> id.isOver(schedule.now)).isPresent(), kept);
+        });
+    happened.raise();
+    return reported;
+  }
+
+  @Override
+  public void sendAgain(Set<FlowId> flows) {
+    change(schedule -> {
+      settlement(schedule).recall(flows);
+      return schedule.close();
+    });
+    happened.raise();
+  }
+
+  @Override
+  public Delivery delivery(FlowId flow) {
+    var now = clock.instant();
+    return database.read(view -> {
+      var state = DispatchState.find(view);
+      var turn = TurnTable.find(view, flow).orElseGet(() -> new Turn(flow, now, Retries.NONE));
+      int attempts =
+          turn.retries().attempts() + (LeaseTable.hasFlow(view, state.leases(), flow) ? 1 : 0);
+      // A quarantined flow has no turn.
+      long refusals =
+          QuarantineTable.findFirst(view, flow).map(FlowReport.Quarantined::refusals).orElse(0L);
+      return new Delivery(
+          Math.toIntExact(Math.max(attempts, refusals)),
+          turn.inFlight() > 0 && turn.readyAt().isAfter(now),
+          silentSince(state, now),
+          state.failure(),
+          SqlTypedEventHold.isOn(view)
+              && SqlTypedEventHold.typedFlows(view, List.of(flow)).contains(flow));
+    });
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return database.read(DispatchState::find).failure();
+  }
+
+  @Override
+  public Optional<Instant> silentSince() {
+    return silentSince(database.read(DispatchState::find), clock.instant());
+  }
+
+  @Override
+  public int quarantinedFlows() {
+    return database.read(
+        view -> view.one(QUARANTINED_FLOWS, row -> Math.toIntExact(row.integer(1))));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    happened.raise();
+  }
+
+  private static Optional<Instant> silentSince(DispatchState state, Instant now) {
+    return Optional.of(state.askedAt()).filter(asked -> Elapsed.exceeds(SILENCE, asked, now));
+  }
+
+  private static Settlement settlement(Schedule schedule) {
+    return new Settlement(schedule, new DispatchPolicy(schedule.now, ThreadLocalRandom.current()));
+  }
+
+  private <T> T change(Function<Schedule, T> work) {
+    var now = clock.instant();
+    return database.writeReadCommitted(tx -> work.apply(new Schedule(tx, now, lease)));
+  }
+
+  /** Waits until something happens here or in another process, or a lease or a backoff ends. */
+  private void awaitNews(long last, Seen seen, Duration patience) throws InterruptedException {
+    long end = System.nanoTime() + patience.toNanos();
+    var left = patience;
+    while (!closed && left.isPositive() && happened.last() == last) {
+      var now = clock.instant();
+      var untilDue = seen.next().map(next -> Duration.between(now, next)).orElse(left);
+      if (!untilDue.isPositive()) {
+        return;
+      }
+      happened.awaitAfter(last, Collections.min(List.of(left, untilDue, polling.interval())));
+      if (happened.last() == last && seen.hasNews(database)) {
+        polling.reset();
+        return;
+      }
+      left = Duration.ofNanos(end - System.nanoTime());
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package dev.inorder.producer.relay.sqlite;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.inorder.event.FlowId;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.relay.Batch;
+import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.relay.Fairness;
+import dev.inorder.producer.relay.Outbox;
+import dev.inorder.producer.relay.Retries.Queue;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Fills claims. It goes through the outbox once, in the order of the commits. A flow whose turn
+ * cannot come when it is met (leased, waiting, or with more than its share) is passed over and
+ * looked at by itself later, so that nothing is read twice to be skipped twice.
+ */
+final class OutboxScan {
+  /** Flows up to this length, like the built-in one, cannot hold others up. */
+  private static final int SHORT_FLOW_EVENTS = 3;
+
+  private final Outbox outbox;
+  private final Turns turns;
+  private final Fairness fairness = new Fairness();
+  private long position;
+
+  /** Once false, the hold on typed events costs a claim nothing. */
+  private boolean mayHold = true;
+
+  OutboxScan(Outbox outbox, Turns turns) {
+    this.outbox = outbox;
+    this.turns = turns;
+  }
+
+  /** Has the next claim read whether typed events are held. */
+  void recheckHold() {
+    mayHold = true;
+  }
+
+  /** Leases as many events as there is capacity for. */
+  List<OutboxEntry> fill(String claim, Instant until, int limit) {
+    if (mayHold && !outbox.holdsTypedEvents()) {
+      // Held flows were skipped and not remembered.
+      position = 0;
+      mayHold = false;
+    }
+    var batch = new LocalBatch(claim, until, limit);
+    fairness.fill(batch);
+    return batch.entries();
+  }
+
+  private final class LocalBatch extends Batch {
+    LocalBatch(String claim, Instant until, int limit) {
+      super(turns.leases, claim, until, limit);
+    }
+
+    List<OutboxEntry> entries() {
+      return entries;
+    }
+
+    /** Passes the flows of which nothing is left: a late report may have settled many. */
+    @Override
+    protected void takeReady(Queue queue, int upTo) {
+      for (var flow = turns.nextReady(queue);
+          flow.isPresent() && capacity(upTo) > 0 && (queue != Queue.ALONE || isEmpty());
+          flow = turns.nextReady(queue)) {
+        take(flow.get(), upTo);
+      }
+    }
+
+    private void take(FlowId flow, int upTo) {
+      int share = Math.min(Dispatch.SHARE, capacity(upTo));
+      var unsent = outbox.toSend(flow, share);
+      if (unsent.isEmpty() || held(unsent).contains(flow)) {
+        turns.forget(flow);
+        return;
+      }
+      // Read before the flow leaves its queue, so that a failed read does not lose it.
+      add(withBody(unsent.getFirst()));
+      turns.free(flow);
+      int taken = 1;
+      while (taken < unsent.size() && capacity(upTo) > 0) {
+        add(withBody(unsent.get(taken++)));
+      }
+      if (taken == share || taken < unsent.size()) {
+        turns.passOver(flow);
+      }
+    }
+
+    @Override
+    protected void takeForward() {
+      for (int reads = 0; !isFull() && (reads < Fairness.READS || isEmpty()); reads++) {
+        // Mostly nothing has to be passed over, and no more is needed than there is room for.
+        int size = reads == 0 ? capacity(limit) : Fairness.READ_AHEAD;
+        var ahead = outbox.toSend(position, size);
+        var passed = offerAll(ahead);
+        if (ahead.size() < size || isFull()) {
+          return;
+        }
+        // A long flow's backlog is skipped inside the database, and only once.
+        position = outbox.skip(position, passed);
+      }
+    }
+
+    /** Returns the flows that were passed over. */
+    private Set<FlowId> offerAll(List<OutboxEntry> ahead) {
+      var held = held(ahead);
+      Set<FlowId> passed = new HashSet<>();
+      for (var entry : ahead) {
+        if (isFull()) {
+          break;
+        }
+        if (held.contains(entry.flowId()) || !offer(entry)) {
+          passed.add(entry.flowId());
+        }
+        position = entry.position();
+      }
+      return passed;
+    }
+
+    /** Takes an event or passes over its flow; returns whether the batch has the event. */
+    private boolean offer(OutboxEntry entry) {
+      var flow = entry.flowId();
+      int share = share(flow);
+      if (share > 0 && turns.leases.holds(flow, entry.seq())) {
+        return true;
+      }
+      boolean mayTake =
+          share == 0 ? turns.isFree(flow) : share < Dispatch.SHARE && !turns.hasMore(flow);
+      if (!mayTake) {
+        turns.passOver(flow);
+        return false;
+      }
+      add(withBody(entry));
+      if (isFull() && entry.seq() > SHORT_FLOW_EVENTS) {
+        // It might fill every claim going forward, so it takes turns with the others from now on.
+        turns.passOver(flow);
+      }
+      return true;
+    }
+
+    private boolean isFull() {
+      return capacity(limit) <= 0;
+    }
+  }
+
+  /** Judged as of the start of the claim, so that no flow is released between two of its events. */
+  private Set<FlowId> held(List<OutboxEntry> entries) {
+    return mayHold
+        ? outbox.typedFlows(entries.stream().map(OutboxEntry::flowId).collect(toSet()))
+        : Set.of();
+  }
+
+  private OutboxEntry withBody(OutboxEntry entry) {
+    return entry.hasBody() ? entry : outbox.find(entry.eventId()).orElseThrow();
+  }
+}
