@@ -1,5 +1,6 @@
 package dev.inorder.consumer;
 
+import dev.inorder.consumer.ConsumerTelemetry.ConsumerGauges;
 import dev.inorder.consumer.inbox.SignedRoutes;
 import dev.inorder.consumer.model.InboxTotals;
 import dev.inorder.consumer.registry.SourceRegistry;
@@ -11,9 +12,9 @@ import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.Runner;
 import dev.inorder.consumer.subscription.queue.Runners;
-import dev.inorder.consumer.subscription.webhook.WebhookTargets;
 import dev.inorder.consumer.subscription.webhook.Webhooks;
-import dev.inorder.consumer.upstream.HttpOwnFeed;
+import dev.inorder.consumer.subscription.webhook.Webhooks.WebhookTargets;
+import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.Event;
 import dev.inorder.flowtypes.FlowFiles;

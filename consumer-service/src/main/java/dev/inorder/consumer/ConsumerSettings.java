@@ -1,18 +1,18 @@
 package dev.inorder.consumer;
 
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.upstream.UpstreamFile;
-import dev.inorder.consumer.upstream.Upstreams;
+import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
-import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
-import dev.inorder.flowtypes.retention.RetentionSetting;
+import dev.inorder.flowtypes.FlowFiles.FlowFile;
+import dev.inorder.flowtypes.retention.Deleting.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.EntranceSettings;
+import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;
@@ -53,7 +53,7 @@ public record ConsumerSettings(
   /**
    * Reads the variables.
    *
-   * @throws dev.inorder.kit.service.SettingsInvalid if a variable has no meaning
+   * @throws dev.inorder.kit.service.Settings.SettingsInvalid if a variable has no meaning
    */
   public static ConsumerSettings from(Settings settings) {
     return from(
@@ -94,5 +94,13 @@ public record ConsumerSettings(
 
   private static int limit(Settings settings, String name, int otherwise) {
     return settings.integer(name, otherwise, 1, LARGEST_LIMIT);
+  }
+
+  /** When accepted events are applied. */
+  public enum ApplyMode {
+    /** As they are accepted, and at start. */
+    AUTO,
+    /** On request alone. */
+    MANUAL
   }
 }

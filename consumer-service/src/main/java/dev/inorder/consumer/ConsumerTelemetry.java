@@ -1,8 +1,10 @@
 package dev.inorder.consumer;
 
-import dev.inorder.consumer.apply.ApplyEvent;
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.apply.Applier.ApplyEvent;
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
+import dev.inorder.consumer.model.InboxTotals;
+import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
@@ -10,22 +12,28 @@ import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.model.ReceiveOutcome.InboxFull;
 import dev.inorder.consumer.model.ReceiveOutcome.InvalidEvent;
 import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
-import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.ApplyWord;
+import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
-import dev.inorder.kit.operations.LogMembers;
-import dev.inorder.kit.operations.Tally;
+import dev.inorder.kit.operations.KitTelemetry.LogMembers;
+import dev.inorder.kit.operations.KitTelemetry.Tally;
 import dev.inorder.kit.tracing.Tracing;
 import dev.inorder.kit.tracing.Tracing.Kind;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.spi.LoggingEventBuilder;
 
@@ -151,5 +159,43 @@ final class ConsumerTelemetry {
   private static LoggingEventBuilder about(
       LoggingEventBuilder line, FlowId flow, EventId event, Optional<TraceParent> trace) {
     return LogMembers.of(line, flow.value(), event.value(), trace.map(TraceParent::traceId));
+  }
+
+  /** How the consumer stands now, as metrics. */
+  record ConsumerGauges(MeterRegistry registry, InstantSource clock) {
+
+    void show(Supplier<InboxTotals> source, IntSupplier unusableSources) {
+      new Gauges<>(registry, unusableSources::getAsInt)
+          .show(
+              "inorder.sources.unusable",
+              "Additional sources whose database fails; the other gauges leave them out",
+              count -> count);
+      var gauges =
+          new Gauges<>(registry, source)
+              .show("inorder.events.accepted", "Total events accepted", InboxTotals::accepted)
+              .show("inorder.events.applied", "Total events applied", InboxTotals::applied)
+              .show(
+                  "inorder.inbox.backlog", "Accepted events not yet applied", InboxTotals::toApply)
+              .show(
+                  "inorder.inbox.kept.seconds",
+                  "Age of the oldest event not yet archived",
+                  totals -> Gauges.secondsSince(clock, totals.oldest()))
+              .show(
+                  "inorder.inbox.oldest.seconds",
+                  "Age of the oldest event not yet applied",
+                  totals -> Gauges.secondsSince(clock, totals.oldestToApply()))
+              .show("inorder.flows.gap", "Flows waiting for a missing event", InboxTotals::gapFlows)
+              .show(
+                  "inorder.gap.oldest.seconds",
+                  "Age of the oldest gap",
+                  totals -> Gauges.secondsSince(clock, totals.oldestGap()));
+      for (var reason : BlockReason.withDamage()) {
+        gauges.show(
+            "inorder.flows.blocked",
+            "Flows whose next event cannot be applied",
+            Tags.of("reason", reason.word()),
+            totals -> totals.blocked().getOrDefault(reason, 0L));
+      }
+    }
   }
 }

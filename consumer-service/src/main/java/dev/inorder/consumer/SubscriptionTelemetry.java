@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.Attempt;
 import dev.inorder.consumer.subscription.queue.Backlog;
-import dev.inorder.consumer.subscription.queue.SubscriptionEvent;
+import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.consumer.subscription.queue.Runners.SubscriptionEvent;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
-import dev.inorder.kit.operations.LogMembers;
+import dev.inorder.kit.operations.KitTelemetry.LogMembers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.InstantSource;

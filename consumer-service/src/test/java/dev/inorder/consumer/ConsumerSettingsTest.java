@@ -3,13 +3,14 @@ package dev.inorder.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
-import dev.inorder.consumer.upstream.Upstreams;
+import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.service.Storage;
 import java.nio.file.Path;
 import java.time.Duration;

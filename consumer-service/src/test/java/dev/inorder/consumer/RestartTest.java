@@ -6,6 +6,7 @@ import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.event.Progress;
 import java.nio.file.Path;
 import java.time.Duration;

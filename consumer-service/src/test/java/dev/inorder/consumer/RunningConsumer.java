@@ -4,9 +4,10 @@ import static java.net.http.HttpRequest.BodyPublishers.noBody;
 import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
-import dev.inorder.consumer.upstream.Upstreams;
+import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
 import dev.inorder.event.Event;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.operations.KitTelemetry;

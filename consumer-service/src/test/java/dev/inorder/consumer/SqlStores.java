@@ -2,7 +2,7 @@ package dev.inorder.consumer;
 
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.inspect.OverviewStore;
 import dev.inorder.consumer.inspect.ProjectionStore;

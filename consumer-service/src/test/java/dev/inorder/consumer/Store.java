@@ -5,7 +5,7 @@ import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.inbox.Inbox;
 import dev.inorder.consumer.inspect.OverviewStore;
 import dev.inorder.consumer.inspect.ProjectionStore;
-import dev.inorder.consumer.progress.Changes;
+import dev.inorder.consumer.progress.ChangeFeed.Changes;
 import dev.inorder.consumer.store.OperatorActionStore;
 
 /**

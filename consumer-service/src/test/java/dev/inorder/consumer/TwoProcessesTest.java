@@ -4,14 +4,14 @@ import static dev.inorder.consumer.Samples.step;
 import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.consumer.OtherProcesses.SqlActivity;
 import dev.inorder.consumer.apply.Applier;
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
+import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.Provenance;
-import dev.inorder.consumer.model.Stall;
-import dev.inorder.consumer.store.SqlActivity;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;

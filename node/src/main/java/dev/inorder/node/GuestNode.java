@@ -4,14 +4,14 @@ import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inorder.flowtypes.FlowFile;
+import dev.inorder.flowtypes.FlowFiles.FlowFile;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.LogSettings;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.service.Storage;

@@ -8,7 +8,7 @@ import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.NodeVariables;
 import dev.inorder.producer.ProducerService;
 import java.time.InstantSource;

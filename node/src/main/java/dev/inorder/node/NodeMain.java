@@ -3,7 +3,7 @@ package dev.inorder.node;
 import dev.inorder.kit.operations.ServiceProcess;
 import dev.inorder.kit.operations.StandardOutput;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.nodefile.NodeFile;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package dev.inorder.producer;
 
-import dev.inorder.kit.service.IdleBackoff;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.kit.service.Rest;
+import dev.inorder.kit.service.Loop.IdleBackoff;
+import dev.inorder.kit.service.Loop.Rest;
 import dev.inorder.producer.epoch.Recovery;
-import dev.inorder.producer.store.SqlActivity;
 import dev.inorder.producer.watch.Watches;
+import dev.inorder.storage.Database;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -79,6 +79,20 @@ final class OtherProcesses implements AutoCloseable {
         // A count during activity may cross with requests, so another one follows.
         counted = isQuiet ? seen : "";
       });
+    }
+  }
+
+  /** Notices cheaply that any process has written to the producer's database on PostgreSQL. */
+  public record SqlActivity(Database database) {
+    private static final String FINGERPRINT =
+        """
+        SELECT concat_ws(' ', (SELECT max(position) FROM outbox_log), (SELECT max(version) FROM dispatch_state),
+          (SELECT (epoch, xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1))\
+        """;
+
+    /** Changes with the epoch and the backlog. A commit out of order shows once it is claimed. */
+    public String fingerprint() {
+      return database.peek(FINGERPRINT, row -> row.text(1)).orElseThrow();
     }
   }
 }

@@ -8,7 +8,7 @@ import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.epoch.Recovery;
-import dev.inorder.producer.feed.Numbering;
+import dev.inorder.producer.feed.FeedHead.Numbering;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.retention.ErasureRoutes;
 import dev.inorder.producer.retention.ErasureStore;

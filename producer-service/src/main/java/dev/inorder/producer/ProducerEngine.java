@@ -1,17 +1,17 @@
 package dev.inorder.producer;
 
 import dev.inorder.kit.database.DatabaseEvent;
+import dev.inorder.producer.OtherProcesses.SqlActivity;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.SqlFlows;
-import dev.inorder.producer.feed.Numbering;
+import dev.inorder.producer.feed.FeedHead.Numbering;
 import dev.inorder.producer.feed.postgres.SharedNumbering;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Outbox;
-import dev.inorder.producer.relay.postgres.ServerClock;
 import dev.inorder.producer.relay.postgres.SharedDispatch;
 import dev.inorder.producer.relay.sqlite.LocalDispatch;
 import dev.inorder.producer.store.ProducerSchema;
-import dev.inorder.producer.store.SqlActivity;
+import dev.inorder.producer.store.SqlClock.ServerClock;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.service.Storage;

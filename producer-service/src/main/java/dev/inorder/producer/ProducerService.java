@@ -15,6 +15,8 @@ import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.ApiRoutes;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
+import dev.inorder.producer.ProducerTelemetry.ProducerGauges;
+import dev.inorder.producer.ProducerTelemetry.TracedFlows;
 import dev.inorder.producer.append.AdvanceRoutes;
 import dev.inorder.producer.append.Advancing;
 import dev.inorder.producer.append.Backlog;

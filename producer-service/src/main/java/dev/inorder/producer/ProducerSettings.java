@@ -1,10 +1,10 @@
 package dev.inorder.producer;
 
-import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
-import dev.inorder.flowtypes.retention.RetentionSetting;
+import dev.inorder.flowtypes.FlowFiles.FlowFile;
+import dev.inorder.flowtypes.retention.Deleting.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.EntranceSettings;
+import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Pools;
@@ -46,7 +46,7 @@ public record ProducerSettings(
   /**
    * Reads the variables.
    *
-   * @throws dev.inorder.kit.service.SettingsInvalid if a variable has no meaning
+   * @throws dev.inorder.kit.service.Settings.SettingsInvalid if a variable has no meaning
    */
   public static ProducerSettings from(Settings settings) {
     return from(settings, Pools.fromSetting(settings, "PRODUCER_DB_CONNECTIONS"));

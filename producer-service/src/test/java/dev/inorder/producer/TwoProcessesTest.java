@@ -19,7 +19,7 @@ import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.epoch.EpochStore;
 import dev.inorder.producer.epoch.Recovery;
 import dev.inorder.producer.model.AdvanceOutcome;
-import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.producer.store.FlowTable;
 import dev.inorder.producer.store.OutboxTable;

@@ -2,11 +2,11 @@ package dev.inorder.relay;
 
 import dev.inorder.event.SealingSecret;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.EntranceSettings;
+import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.peer.Contact;
+import dev.inorder.peer.ServiceClient.Contact;
 import dev.inorder.relay.transport.kafka.KafkaProperties;
 import dev.inorder.relay.transport.kafka.Topic;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record RelaySettings(
   /**
    * Reads the variables.
    *
-   * @throws dev.inorder.kit.service.SettingsInvalid if a variable has no meaning
+   * @throws dev.inorder.kit.service.Settings.SettingsInvalid if a variable has no meaning
    */
   public static RelaySettings from(Settings settings) {
     var proxies = Proxies.from(settings);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.console.Console;
 import dev.inorder.kit.http.server.HttpServer;
-import dev.inorder.peer.Contact;
+import dev.inorder.peer.ServiceClient.Contact;
 import dev.inorder.relay.transport.http.ScriptedServer;
 import dev.inorder.relay.transport.http.ScriptedServer.Answer;
 import dev.inorder.relay.transport.http.ScriptedServer.Asked;

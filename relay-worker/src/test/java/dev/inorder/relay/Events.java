@@ -6,7 +6,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.event.Payload;
 import dev.inorder.relay.delivery.ClaimedEvent;
-import dev.inorder.relay.delivery.Origin;
+import dev.inorder.relay.delivery.ClaimedEvent.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

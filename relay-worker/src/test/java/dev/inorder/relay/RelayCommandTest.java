@@ -3,6 +3,7 @@ package dev.inorder.relay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.relay.OneRound.RoundResult;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.transport.http.PlayedOutbox;
 import dev.inorder.relay.transport.http.ScriptedServer;

@@ -3,22 +3,22 @@ package dev.inorder.consumer.api;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.inorder.consumer.model.ApplyRun;
 import dev.inorder.consumer.model.ChangePage;
-import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.ChangePage.Unhandled;
 import dev.inorder.consumer.model.FlowProgress;
+import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.OperatorAction;
-import dev.inorder.consumer.model.Stall;
-import dev.inorder.consumer.model.StepOutcome;
-import dev.inorder.consumer.model.Unhandled;
+import dev.inorder.consumer.model.Projection.ApplyRun;
+import dev.inorder.consumer.model.Projection.Effect;
+import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
-import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.types.MergedData;
 
 /** The consumer's answers as JSON (protocol.md, Consumer). */

@@ -1,7 +1,8 @@
 package dev.inorder.consumer.apply;
 
+import dev.inorder.consumer.apply.Applier.ApplyEvent;
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.Projection.ApplyRun;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.Loop;

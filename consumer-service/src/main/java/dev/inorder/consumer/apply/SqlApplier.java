@@ -1,22 +1,24 @@
 package dev.inorder.consumer.apply;
 
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.apply.ApplyEvent.Round;
-import dev.inorder.consumer.apply.ApplyEvent.Stalled;
-import dev.inorder.consumer.model.ApplyRun;
-import dev.inorder.consumer.model.ApplyRun.Stop;
+import dev.inorder.consumer.apply.Applier.ApplyEvent.Round;
+import dev.inorder.consumer.apply.Applier.ApplyEvent.Stalled;
+import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Stall;
-import dev.inorder.consumer.model.StepOutcome;
-import dev.inorder.consumer.model.StepOutcome.Applied;
-import dev.inorder.consumer.model.StepOutcome.Blocked;
+import dev.inorder.consumer.model.Projection.ApplyRun;
+import dev.inorder.consumer.model.Projection.ApplyRun.Stop;
+import dev.inorder.consumer.model.Projection.Effect;
+import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
+import dev.inorder.consumer.model.Projection.StepOutcome.Blocked;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.InboxTable;
+import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
 import dev.inorder.consumer.store.ProjectionDataTable;
 import dev.inorder.consumer.store.ProjectionTable;
-import dev.inorder.consumer.store.SqlLazyEntry;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Base;
@@ -25,6 +27,8 @@ import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
+import dev.inorder.flowtypes.retention.DeletionTable;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -263,6 +267,56 @@ public final class SqlApplier implements Applier {
     if (stop instanceof Blocked(var eventId, var seq, var reason)
         && !left.getFirst().header().reason().equals(Optional.of(reason))) {
       InboxTable.markBlocked(tx, left.getFirst().header(), reason);
+    }
+  }
+
+  /** Applies bases and erasures, for {@link SqlApplier}. */
+  static final class SqlReservedSteps {
+    private static final String UNWANTED = "SELECT seq FROM flow_start WHERE flow_id = ?";
+
+    private SqlReservedSteps() {}
+
+    /**
+     * An erasure is noted for the deletion loop, which has it applied when the payloads are gone.
+     */
+    static StepOutcome erasure(Transaction tx, Projection flow, Event event, Instant now) {
+      if (ErasureTable.find(tx, flow.flowId())
+          .filter(known -> known.seq() == event.seq() && known.isDone())
+          .isPresent()) {
+        return flow.erase(event);
+      }
+      ErasureTable.begin(tx, event, now);
+      return new StepOutcome.Erasing();
+    }
+
+    static StepOutcome base(Snapshot view, Projection flow, Event event, Optional<FlowType> rules) {
+      long unwanted =
+          flow.lastSeq() == 0
+              ? 0
+              : view.find(UNWANTED, row -> row.integer(1), flow.flowId().value()).orElse(0L);
+      return flow.jump(event, Base.of(event).orElseThrow(), unwanted, rules);
+    }
+
+    /**
+     * Gives up the merged data of flows that have skipped deleted events, and returns how many
+     * began so.
+     */
+    static int skipped(
+        Transaction tx, List<Projection> starts, List<Effect> effects, FlowTypeTable.Lookup types) {
+      var bases = effects.stream().filter(effect -> effect.kind().isBase()).toList();
+      bases.stream()
+          .filter(base -> types.of(base.kind()).filter(FlowType::merges).isPresent())
+          .forEach(base -> ProjectionDataTable.abandon(tx, base.flowId()));
+      var flows = bases.stream().map(Effect::flowId).collect(toSet());
+      int started =
+          (int)
+              starts.stream()
+                  .filter(flow -> flow.lastSeq() == 0 && flows.contains(flow.flowId()))
+                  .count();
+      if (started > 0) {
+        DeletionTable.startedAtBase(tx, started);
+      }
+      return started;
     }
   }
 }

@@ -1,11 +1,11 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxEntry.Filter;
 import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.Provenance.UnknownSource;
 import dev.inorder.consumer.model.ReceiveOutcome;
-import dev.inorder.consumer.model.UnknownSource;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -38,4 +38,14 @@ public interface Inbox {
 
   /** Flows with something to apply, in the order of their ids, behind one or from the first. */
   List<FlowId> flowsToApply(Optional<FlowId> after, int limit);
+
+  /**
+   * How many events may wait in the inbox to be applied.
+   *
+   * @param inbox of all flows together
+   * @param flow of one flow
+   */
+  record InboxLimits(int inbox, int flow) {
+    public static final InboxLimits DEFAULT = new InboxLimits(1_000_000, 10_000);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.model.ReceiveOutcome;
@@ -16,6 +17,8 @@ import dev.inorder.event.InboxState;
 import dev.inorder.event.StoredBody;
 import dev.inorder.types.FlowType;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The rule of receiving (protocol.md, Consumer), first match first. It looks at the envelope alone.
@@ -74,5 +77,31 @@ public final class Receiving {
               applied.isPresent() ? InboxState.APPLIED : InboxState.PENDING));
     }
     return Optional.empty();
+  }
+
+  /**
+   * What room one more event finds in the inbox. The two that are dear to look up are looked up
+   * only where they count.
+   *
+   * @param waiting events that are not yet applied
+   * @param waitingOfFlow those of the event's flow; a count that may stop at the limit
+   * @param projection how far the event's flow is applied
+   */
+  public record Capacity(
+      InboxLimits limits,
+      long waiting,
+      LongSupplier waitingOfFlow,
+      Supplier<Projection> projection) {
+
+    /** The next step of a flow always has room: it is what the others wait for. */
+    boolean isFor(Event event) {
+      return !isFull() || event.kind().isBase() || event.seq() == projection.get().nextSeq();
+    }
+
+    private boolean isFull() {
+      boolean mayFlowBeFull = waiting >= limits.flow();
+      return waiting >= limits.inbox()
+          || (mayFlowBeFull && waitingOfFlow.getAsLong() >= limits.flow());
+    }
   }
 }

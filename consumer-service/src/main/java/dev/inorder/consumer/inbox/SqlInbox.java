@@ -1,7 +1,9 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Receiving.Capacity;
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxEntry.Filter;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.Provenance;
@@ -16,12 +18,14 @@ import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.store.SqlInboxPages;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.Signature;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.ToLongBiFunction;
@@ -183,5 +189,86 @@ public record SqlInbox(
         waiting,
         () -> batch.waiting(tx, flow, limits.flow()),
         () -> ProjectionTable.get(tx, flow));
+  }
+
+  /**
+   * How many events of a shared inbox are not yet applied. Counting reads dead rows too, so a
+   * recent count plus what this process has accepted since will do, unless the limits are small.
+   */
+  static final class SqlWaitingEvents {
+    private static final int MANY = 10_000;
+    private static final long TRUSTED = TimeUnit.SECONDS.toNanos(1);
+
+    /** A slow count is trusted this many times as long as it took. */
+    private static final int REST = 20;
+
+    private final boolean isAlwaysCounted;
+    private final AtomicLong added = new AtomicLong();
+    private volatile Count last = new Count(0, System.nanoTime());
+
+    private record Count(long events, long trustedUntil) {}
+
+    SqlWaitingEvents(InboxLimits limits) {
+      this.isAlwaysCounted = limits.inbox() <= 2 * MANY || limits.flow() < MANY;
+    }
+
+    /** Reserves nothing: replicas together may exceed the limits by a second's events. */
+    long count(Snapshot view, int incoming) {
+      long now = System.nanoTime();
+      long before = added.getAndAdd(incoming);
+      if (isAlwaysCounted || before >= MANY || now - last.trustedUntil >= 0) {
+        added.set(incoming);
+        long events = SqlUnappliedEvents.waiting(view);
+        last = new Count(events, now + Math.max(TRUSTED, REST * (System.nanoTime() - now)));
+        return events;
+      }
+      return last.events + before;
+    }
+  }
+
+  /**
+   * Makes way for a base. An event behind a gap can never be applied once the producer has deleted
+   * the missing ones.
+   */
+  static final class SqlUnreachableEvents {
+    private static final int PAGE = 500;
+    private static final Signature BY =
+        new Signature("consumer", "the producer has deleted this event and missing ones before it");
+
+    private SqlUnreachableEvents() {}
+
+    /** Evicts what waits behind a gap, up to the seq of each base among some events. */
+    static void evict(Transaction tx, List<Event> events, Instant now) {
+      var bases = events.stream().filter(event -> Base.of(event).isPresent()).toList();
+      if (!bases.isEmpty()) {
+        var waiting =
+            SqlUnappliedEvents.waitingOfFlows(
+                tx, bases.stream().map(Event::flowId).distinct().toList(), 1);
+        bases.stream()
+            .filter(base -> waiting.getOrDefault(base.flowId(), 0L) > 0)
+            .forEach(base -> evict(tx, base, now));
+      }
+    }
+
+    private static void evict(Transaction tx, Event base, Instant now) {
+      long reached = ProjectionTable.get(tx, base.flowId()).lastSeq();
+      long seen = reached;
+      for (boolean hasMore = true; hasMore; ) {
+        var page =
+            SqlUnappliedEvents.toApply(tx, base.flowId(), seen, PAGE).stream()
+                .filter(each -> each.header().seq() <= base.seq())
+                .toList();
+        for (var each : page) {
+          var header = each.header();
+          if (header.seq() == reached + 1 || header.base().isPresent()) {
+            reached = header.seq();
+          } else {
+            EvictedTable.evict(tx, each.load(tx), BY, now);
+          }
+          seen = header.seq();
+        }
+        hasMore = page.size() == PAGE;
+      }
+    }
   }
 }

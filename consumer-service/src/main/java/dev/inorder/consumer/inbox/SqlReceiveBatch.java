@@ -1,20 +1,20 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
+import dev.inorder.consumer.model.InboxEntry.Step;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Step;
 import dev.inorder.consumer.store.InboxTable;
+import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
 import dev.inorder.consumer.store.ProjectionTable;
-import dev.inorder.consumer.store.SqlLazyEntry;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.storage.Dialect;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.TextArray;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,8 +6,8 @@ import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
-import dev.inorder.storage.Sql;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,12 +1,12 @@
 package dev.inorder.consumer.inspect;
 
-import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.consumer.model.FlowProgress.Next;
+import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Stall;
-import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.model.Projection.Effect;
+import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.InboxTable;

@@ -1,8 +1,10 @@
 package dev.inorder.consumer.model;
 
+import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.event.Base;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
-import dev.inorder.flowtypes.retention.Erasure;
+import dev.inorder.flowtypes.retention.DeletionStore.Erasure;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -62,4 +64,13 @@ public record FlowProgress(
      */
     record Blocked(StepOutcome.Blocked step, Optional<String> violation) implements Next {}
   }
+
+  /**
+   * A flow that cannot go on.
+   *
+   * @param position its place in the order in which flows came to stand still
+   * @param step what the flow's next step comes to
+   * @param since when it was first found to come to that
+   */
+  public record Stall(long position, FlowId flowId, StepOutcome.Stalled step, Instant since) {}
 }

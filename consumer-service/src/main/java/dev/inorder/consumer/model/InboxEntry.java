@@ -1,6 +1,7 @@
 package dev.inorder.consumer.model;
 
 import dev.inorder.event.Digest;
+import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
@@ -67,4 +68,21 @@ public record InboxEntry(
 
   /** Which entries a list shows; nothing where all are. */
   public record Filter(Optional<FlowId> flow, Optional<InboxState> state) {}
+
+  /**
+   * What travels beside an event and is no part of its body or digest. The first delivery's counts.
+   *
+   * @param trace where its advance stands in a trace
+   * @param committedAt when the producer committed it, which is stored in milliseconds
+   */
+  public record EventContext(Optional<TraceParent> trace, Optional<Instant> committedAt) {
+    public static final EventContext UNKNOWN = new EventContext(Optional.empty(), Optional.empty());
+  }
+
+  /** A place in a flow. */
+  public record Step(FlowId flow, long seq) {
+    public static Step of(Event event) {
+      return new Step(event.flowId(), event.seq());
+    }
+  }
 }

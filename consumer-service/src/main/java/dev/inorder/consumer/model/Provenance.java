@@ -19,4 +19,13 @@ public record Provenance(
   /** Of events whose sender says nothing of it. */
   public static final Provenance UNKNOWN =
       new Provenance(Optional.empty(), Optional.empty(), Map.of());
+
+  /** Events are not from where those of the inbox are from; the message says what is wrong. */
+  public static final class UnknownSource extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public UnknownSource(String message) {
+      super(message);
+    }
+  }
 }

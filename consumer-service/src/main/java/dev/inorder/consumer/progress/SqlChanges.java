@@ -3,7 +3,8 @@ package dev.inorder.consumer.progress;
 import static java.util.Comparator.comparingLong;
 
 import dev.inorder.consumer.model.ChangePage;
-import dev.inorder.consumer.model.Step;
+import dev.inorder.consumer.model.InboxEntry.Step;
+import dev.inorder.consumer.progress.ChangeFeed.Changes;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.ProjectionTable;
@@ -11,6 +12,7 @@ import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import java.util.List;
 import java.util.Optional;
@@ -134,5 +136,39 @@ public final class SqlChanges implements Changes {
 
   private String text(Position position) {
     return incarnation.get() + "." + position.effect + "." + position.mark + "." + position.stall;
+  }
+
+  /**
+   * Translates a progress position that the first release gave on PostgreSQL, where it went by
+   * transaction IDs. Otherwise the first request after an upgrade would restart the feed.
+   */
+  static final class SqlReleasedCursor {
+    private static final Pattern TEXT =
+        Pattern.compile("([^.]+)\\.(\\d{1,19})-(\\d{1,18})\\.([^.]+)\\.\\d{1,20}-\\d{1,18}");
+
+    /** The last effect before the first unread one. Those written since have no transaction ID. */
+    private static final String LAST_READ =
+        """
+        SELECT coalesce(max(position), 0) FROM effect WHERE position <= coalesce(
+          (SELECT min(position + 0) - 1 FROM effect
+            WHERE transaction IS NOT NULL AND (transaction, position) > (CAST(?1 AS xid8), ?2)),
+          (SELECT position FROM effect WHERE transaction IS NOT NULL ORDER BY position DESC LIMIT 1)
+        )\
+        """;
+
+    private SqlReleasedCursor() {}
+
+    /** The position of the effect after which to go on, if this database gave the text. */
+    static Optional<Long> lastEffect(Snapshot view, String incarnation, String text) {
+      var parts = TEXT.matcher(text);
+      if (view.dialect() != Dialect.POSTGRES || !parts.matches()) {
+        return Optional.empty();
+      }
+      long position = Long.parseLong(parts.group(3));
+      return parts.group(1).equals(incarnation)
+              && parts.group(4).equals(EffectTable.markOf(view, position))
+          ? view.find(LAST_READ, row -> row.integer(1), parts.group(2), position)
+          : Optional.empty();
+    }
   }
 }

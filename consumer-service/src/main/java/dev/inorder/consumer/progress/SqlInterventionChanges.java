@@ -2,6 +2,7 @@ package dev.inorder.consumer.progress;
 
 import dev.inorder.consumer.model.ChangePage;
 import dev.inorder.consumer.model.OperatorAction;
+import dev.inorder.consumer.progress.ChangeFeed.Changes;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.storage.Database;

@@ -2,8 +2,8 @@ package dev.inorder.consumer.progress;
 
 import static java.util.Comparator.comparing;
 
-import dev.inorder.consumer.model.Unhandled;
-import dev.inorder.consumer.model.Unhandled.Cause;
+import dev.inorder.consumer.model.ChangePage.Unhandled;
+import dev.inorder.consumer.model.ChangePage.Unhandled.Cause;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;

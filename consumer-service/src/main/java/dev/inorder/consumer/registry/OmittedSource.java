@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.consumer.source.SourceRoutes;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Route.Role;
 import java.util.List;
 import java.util.Set;
 

@@ -2,11 +2,11 @@ package dev.inorder.consumer.source;
 
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Route.Role;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;

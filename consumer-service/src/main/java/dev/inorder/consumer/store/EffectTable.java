@@ -1,14 +1,14 @@
 package dev.inorder.consumer.store;
 
-import dev.inorder.consumer.model.Effect;
-import dev.inorder.consumer.model.StepOutcome.Applied;
+import dev.inorder.consumer.model.Projection.Effect;
+import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
 import dev.inorder.event.Damage;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.Step;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.OperatorAction.What;
-import dev.inorder.consumer.model.Step;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;

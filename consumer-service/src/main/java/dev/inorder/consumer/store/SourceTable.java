@@ -1,12 +1,12 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.consumer.model.Provenance;
-import dev.inorder.consumer.model.UnknownSource;
+import dev.inorder.consumer.model.Provenance.UnknownSource;
 import dev.inorder.event.EventId;
 import dev.inorder.event.Mark;
 import dev.inorder.event.SourceId;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.util.Optional;
 

@@ -3,11 +3,12 @@ package dev.inorder.consumer.store;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Dialect;
+import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.Sql;
-import dev.inorder.storage.TextArray;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

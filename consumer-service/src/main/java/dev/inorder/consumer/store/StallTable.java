@@ -1,19 +1,19 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.Stall;
-import dev.inorder.consumer.model.StepOutcome.Blocked;
-import dev.inorder.consumer.model.StepOutcome.Gap;
-import dev.inorder.consumer.model.StepOutcome.Stalled;
+import dev.inorder.consumer.model.Projection.StepOutcome.Blocked;
+import dev.inorder.consumer.model.Projection.StepOutcome.Gap;
+import dev.inorder.consumer.model.Projection.StepOutcome.Stalled;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Damage;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.StoredTime;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.inorder.consumer.subscription;
 
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
-import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.ConfigValue;
 import java.util.List;
 import java.util.Set;

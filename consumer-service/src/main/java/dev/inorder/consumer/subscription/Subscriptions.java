@@ -3,8 +3,8 @@ package dev.inorder.consumer.subscription;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Handover;
-import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore.Result;
@@ -13,7 +13,7 @@ import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
-import dev.inorder.consumer.subscription.queue.Sources;
+import dev.inorder.consumer.subscription.queue.Runners.Sources;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
 import java.util.ArrayList;

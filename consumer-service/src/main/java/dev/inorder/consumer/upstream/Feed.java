@@ -1,6 +1,6 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.Parked;
 import dev.inorder.event.Event;

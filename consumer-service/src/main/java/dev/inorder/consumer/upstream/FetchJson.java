@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.Parked;
 import dev.inorder.event.DeliveredEvent;
@@ -18,7 +18,7 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.peer.PeerFailed;
 import java.time.Instant;
 import java.util.Map;

@@ -8,12 +8,12 @@ import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Paging;
-import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Problem.ProblemCode;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.http.Route.Role;
 import java.util.List;
 import java.util.Set;
 

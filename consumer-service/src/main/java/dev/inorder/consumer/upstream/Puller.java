@@ -3,6 +3,7 @@ package dev.inorder.consumer.upstream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.consumer.model.Parked;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.text.Printable;
@@ -297,5 +298,24 @@ public final class Puller implements AutoCloseable {
         .limit(MESSAGE_CHARACTERS)
         .mapToObj(Character::toString)
         .collect(joining());
+  }
+
+  /** What happens to the reading of an upstream. */
+  public sealed interface UpstreamEvent {
+    /** The first fetch has succeeded, or the first after a failure. */
+    record Reading() implements UpstreamEvent {}
+
+    /** Fetching has begun to fail, or fails for another reason. */
+    record Failing(String message) implements UpstreamEvent {}
+
+    /** The filter was widened or the producer restored, so events are read again. */
+    record Rewound() implements UpstreamEvent {}
+
+    /** The filter names a type that the producer does not have. */
+    record TypeUnknown(String type) implements UpstreamEvent {}
+
+    record FlowParked(Parked flow) implements UpstreamEvent {}
+
+    record DefinitionRefused(String type, String detail) implements UpstreamEvent {}
   }
 }

@@ -2,8 +2,10 @@ package dev.inorder.consumer.upstream;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.consumer.apply.SqlApplier;
+import dev.inorder.consumer.apply.SqlArrivals;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.Parked;
 import dev.inorder.consumer.model.Parked.Reason;
 import dev.inorder.consumer.model.Projection;
@@ -13,14 +15,16 @@ import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.upstream.Chains.Link;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.consumer.upstream.SqlIntake.Chains.Link;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Signature;
-import dev.inorder.storage.Sql;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +33,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -37,7 +43,7 @@ import java.util.stream.IntStream;
  * Stores one page. Each event either enters the inbox, is there already, or belongs to a flow that
  * is parked at or before it, so the cursor can always move on.
  */
-final class SqlIntake {
+public final class SqlIntake {
   private static final int FOLDED_AT_ONCE = 500;
 
   private static final String ACKNOWLEDGED =
@@ -257,5 +263,78 @@ final class SqlIntake {
         flow,
         Parked.at(flow, seq, event, reason, now),
         (one, other) -> other.seq() < one.seq() ? other : one);
+  }
+
+  /**
+   * Remembers where recent flows end in the inbox, so that a flow with many unapplied events is not
+   * read again for each new one.
+   */
+  static final class Chains {
+    private static final int LIMIT = 2_000;
+
+    private final SequencedMap<FlowId, Link> links = new LinkedHashMap<>();
+    private long version = -1;
+
+    /** The history of a flow's events up to a seq. */
+    record Link(long seq, History history) {
+      Link then(Event event) {
+        return new Link(event.seq(), history.then(event));
+      }
+    }
+
+    /** Forgets everything if somebody else has changed the inbox. */
+    void continueAt(long stored) {
+      if (stored != version) {
+        links.clear();
+      }
+    }
+
+    Optional<Link> find(FlowId flow) {
+      return Optional.ofNullable(links.get(flow));
+    }
+
+    void remember(long stored, Map<FlowId, Link> ends) {
+      version = stored;
+      ends.forEach(links::putLast);
+      while (links.size() > LIMIT) {
+        links.pollFirstEntry();
+      }
+    }
+  }
+
+  /**
+   * Applies and queues a page's events in the transaction that accepts them (decision 0046). The
+   * apply loop and the subscriptions' runners do whatever it leaves.
+   *
+   * @param subscriptions reads those to queue for; none on SQLite
+   * @param failures told why a page had to be stored without it
+   */
+  public record SqlShortcut(
+      SqlApplier applier,
+      QueueStore queue,
+      Supplier<List<Subscription>> subscriptions,
+      Consumer<Throwable> failures) {
+    /**
+     * A larger page gains little from one commit less, and a conflict would repeat all its work.
+     */
+    private static final int QUEUED_EVENTS = 100;
+
+    /**
+     * For one page, after it was fetched. So a kind that was added before an event was appended is
+     * always known.
+     */
+    SqlShortcut forPage() {
+      var current = subscriptions.get();
+      return new SqlShortcut(applier, queue, () -> current, failures);
+    }
+
+    /** The result is for after the commit. */
+    Supplier<UpstreamStore.Applied> write(Transaction tx, SqlArrivals arrivals, Instant now) {
+      var round = arrivals.write(now);
+      var effects = arrivals.effects();
+      boolean isQueued = !effects.isEmpty() && effects.size() <= QUEUED_EVENTS;
+      var caughtUp = queue.follow(tx, isQueued ? subscriptions.get() : List.of(), effects);
+      return () -> new UpstreamStore.Applied(round, caughtUp.get());
+    }
   }
 }

@@ -6,7 +6,7 @@ import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inorder.consumer.ApplyMode;
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;
 import dev.inorder.event.Payload;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.event.Event;
 import java.nio.file.Path;
 import java.util.List;

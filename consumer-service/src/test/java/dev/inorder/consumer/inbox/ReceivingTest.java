@@ -6,8 +6,10 @@ import static dev.inorder.consumer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Receiving.Capacity;
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;

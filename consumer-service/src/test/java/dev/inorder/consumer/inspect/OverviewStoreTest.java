@@ -2,7 +2,7 @@ package dev.inorder.consumer.inspect;
 
 import dev.inorder.consumer.SqlStores;
 import dev.inorder.consumer.Store;
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.fixtures.Engine;
 import java.nio.file.Path;
 import java.time.InstantSource;

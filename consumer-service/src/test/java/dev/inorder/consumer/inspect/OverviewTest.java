@@ -3,7 +3,7 @@ package dev.inorder.consumer.inspect;
 import static dev.inorder.consumer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.ApplyMode;
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.consumer.HandClock;
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;

@@ -6,7 +6,7 @@ import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.ApplyMode;
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.consumer.HandClock;
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.consumer.ApplyMode;
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.consumer.HandClock;
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.SqlStores;
 import dev.inorder.consumer.Store;
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.model.ChangePage;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.event.FlowId;

@@ -2,7 +2,7 @@ package dev.inorder.consumer.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.ApplyMode;
+import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.consumer.HandClock;
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Report.Count;
-import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.ConsumerRows;
 import dev.inorder.check.rows.ConsumerRows.EffectRow;
 import dev.inorder.check.rows.ConsumerRows.InboxRow;
 import dev.inorder.check.rows.ConsumerRows.ProjectionRow;
 import dev.inorder.check.rows.Ledger;
+import dev.inorder.check.rows.Ledger.BaseRow;
 import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.check.rows.ProducerRows;
 import dev.inorder.check.rows.ProducerRows.FlowRow;

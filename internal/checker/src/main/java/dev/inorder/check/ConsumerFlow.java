@@ -2,11 +2,11 @@ package dev.inorder.check;
 
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Report.Count;
-import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.ConsumerRows;
 import dev.inorder.check.rows.ConsumerRows.EffectRow;
 import dev.inorder.check.rows.ConsumerRows.InboxRow;
 import dev.inorder.check.rows.ConsumerRows.ProjectionRow;
+import dev.inorder.check.rows.Ledger.BaseRow;
 import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;

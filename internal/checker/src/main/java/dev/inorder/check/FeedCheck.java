@@ -1,7 +1,7 @@
 package dev.inorder.check;
 
-import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.Ledger;
+import dev.inorder.check.rows.Ledger.BaseRow;
 import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.postgres.FrozenSchema;

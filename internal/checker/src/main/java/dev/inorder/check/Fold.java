@@ -1,6 +1,6 @@
 package dev.inorder.check;
 
-import dev.inorder.check.rows.BaseRow;
+import dev.inorder.check.rows.Ledger.BaseRow;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.History;

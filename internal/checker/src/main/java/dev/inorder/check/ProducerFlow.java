@@ -2,7 +2,7 @@ package dev.inorder.check;
 
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.Report.Count;
-import dev.inorder.check.rows.BaseRow;
+import dev.inorder.check.rows.Ledger.BaseRow;
 import dev.inorder.check.rows.ProducerRows.FlowRow;
 import dev.inorder.check.rows.ProducerRows.OutboxRow;
 import dev.inorder.event.Base;

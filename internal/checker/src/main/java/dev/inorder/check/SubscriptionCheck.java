@@ -3,8 +3,8 @@ package dev.inorder.check;
 import static dev.inorder.check.Sources.text;
 
 import dev.inorder.check.Fault.Kind;
-import dev.inorder.check.rows.BaseRow;
 import dev.inorder.check.rows.Ledger;
+import dev.inorder.check.rows.Ledger.BaseRow;
 import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.Row;

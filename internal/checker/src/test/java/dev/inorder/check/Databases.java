@@ -1,8 +1,9 @@
 package dev.inorder.check;
 
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.store.ConsumerSchema;
@@ -14,7 +15,7 @@ import dev.inorder.event.Payload;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.producer.append.SqlFlows;
 import dev.inorder.producer.model.Advance;
-import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Database;

@@ -4,9 +4,10 @@ import static dev.inorder.check.Databases.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.check.Answered.Committed;
-import dev.inorder.check.Answered.Refused;
 import dev.inorder.check.Fault.Kind;
+import dev.inorder.check.LedgerCheck.Answered;
+import dev.inorder.check.LedgerCheck.Answered.Committed;
+import dev.inorder.check.LedgerCheck.Answered.Refused;
 import dev.inorder.check.Report.Count;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.store.ConsumerSchema;

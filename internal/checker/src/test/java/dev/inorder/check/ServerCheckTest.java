@@ -3,6 +3,7 @@ package dev.inorder.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.check.Report.Count;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.store.ConsumerSchema;

@@ -1,8 +1,13 @@
 package dev.inorder.console;
 
 import dev.inorder.event.Json;
+import dev.inorder.event.StrictJson;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Route;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,4 +26,40 @@ interface Backend extends AutoCloseable {
 
   @Override
   void close();
+
+  /**
+   * A service in this process. Its endpoints are called directly, so its listening address and its
+   * certificate do not matter.
+   *
+   * @param routes as the service serves them, with its check of tokens
+   */
+  record LocalBackend(List<Route> routes) implements Backend {
+    @Override
+    public Response forward(String method, String path, Request request)
+        throws InterruptedException {
+      return routes.stream()
+          .filter(route -> route.method().equals(method) && route.path().equals(path))
+          .findFirst()
+          .orElseThrow(() -> new Refused(ProblemCode.NOT_FOUND.problem("no route " + path)))
+          .endpoint()
+          .answer(request);
+    }
+
+    @Override
+    public Optional<Json> read(String path, Map<String, String> query, Request page)
+        throws InterruptedException {
+      try {
+        var response = forward("GET", path, page.withQuery(query));
+        return response.status() == 200
+                && StrictJson.read(response.body()) instanceof StrictJson.Reading.Read(var json)
+            ? Optional.of(json)
+            : Optional.empty();
+      } catch (Refused e) {
+        return Optional.empty();
+      }
+    }
+
+    @Override
+    public void close() {}
+  }
 }

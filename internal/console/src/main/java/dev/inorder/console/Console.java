@@ -1,11 +1,12 @@
 package dev.inorder.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.inorder.console.Backend.LocalBackend;
 import dev.inorder.kit.http.PageFiles;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.peer.Contact;
+import dev.inorder.kit.http.Route.Role;
+import dev.inorder.peer.ServiceClient.Contact;
 import java.util.List;
 
 /** The page under {@code /console/}, and all that it asks for. */

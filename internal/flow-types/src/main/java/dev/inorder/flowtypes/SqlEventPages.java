@@ -2,7 +2,7 @@ package dev.inorder.flowtypes;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.event.StoredBody;
-import dev.inorder.storage.PageKey;
+import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import java.util.Comparator;
@@ -54,5 +54,22 @@ public record SqlEventPages<T extends StoredBody>(
     return load(view, keys, Optional.of(flow), limit).stream()
         .sorted(Comparator.comparingLong(StoredBody::seq))
         .toList();
+  }
+
+  /**
+   * An event's position, id and size. A page is chosen from these before any body is read, because
+   * the PostgreSQL driver buffers a whole result.
+   */
+  public record PageKey(long position, String eventId, long bytes) {
+    public static PageKey read(Row row) {
+      return new PageKey(row.integer(1), row.text(2), row.integer(3));
+    }
+
+    /** The event ids of the first keys by position, within a limit and a {@link ByteBudget}. */
+    public static List<String> firstIds(List<PageKey> keys, int limit) {
+      var first = keys.stream().sorted(Comparator.comparingLong(PageKey::position)).limit(limit);
+      return new ByteBudget()
+          .take(first.toList(), PageKey::bytes).stream().map(PageKey::eventId).toList();
+    }
   }
 }

@@ -3,9 +3,9 @@ package dev.inorder.flowtypes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.flowtypes.retention.RetentionSetting;
+import dev.inorder.flowtypes.retention.Deleting.RetentionSetting;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.types.internal.Durations;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.event.Data;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Kind;
+import dev.inorder.flowtypes.FlowFiles.FlowFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.inorder.nodefile;
 
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.tls.Authorities;
 import java.util.Map;
 import java.util.Optional;

@@ -3,12 +3,18 @@ package dev.inorder.peer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.event.Json;
+import dev.inorder.event.SealingSecret;
 import dev.inorder.event.StrictJson;
-import dev.inorder.kit.http.NoDelaySockets;
+import dev.inorder.kit.proxy.ForwardProxy;
+import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.text.Secrets;
 import dev.inorder.kit.tls.Authorities;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +26,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.SocketFactory;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
 import okhttp3.HttpUrl;
+import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import okhttp3.ResponseBody;
+import okio.Buffer;
 import okio.BufferedSink;
+import okio.ForwardingSource;
+import okio.Okio;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -274,6 +286,106 @@ public final class ServiceClient implements AutoCloseable {
     @Override
     public void writeTo(BufferedSink sink) throws IOException {
       sink.write(bytes);
+    }
+  }
+
+  /** Ends a response whose body drips: it has a grace period, and gains time with each byte. */
+  record MinimumRate(Duration grace) implements Interceptor {
+    private static final int BYTES_PER_SECOND = 500;
+
+    @Override
+    public Response intercept(Chain chain) throws IOException {
+      var response = chain.proceed(chain.request());
+      var body = response.body();
+      var source =
+          new ForwardingSource(body.source()) {
+            private long deadline = System.nanoTime() + grace.toNanos();
+
+            @Override
+            public long read(Buffer sink, long limit) throws IOException {
+              long read = super.read(sink, limit);
+              deadline += Duration.ofSeconds(read).toNanos() / BYTES_PER_SECOND;
+              if (read > 0 && System.nanoTime() - deadline > 0) {
+                throw new SocketTimeoutException(
+                    "fewer than " + BYTES_PER_SECOND + " bytes arrive per second");
+              }
+              return read;
+            }
+          };
+      return response
+          .newBuilder()
+          .body(ResponseBody.create(Okio.buffer(source), body.contentType(), body.contentLength()))
+          .build();
+    }
+  }
+
+  /**
+   * Where a side is, and what its client shows it.
+   *
+   * @param token the one that counts at each moment, if it wants any
+   * @param authorities who vouches for the side, where it has an https URL; otherwise those whom
+   *     the JVM knows
+   * @param secret what deliveries are sealed with, if it wants them to be
+   * @param proxy through which requests go, if any
+   */
+  public record Contact(
+      URI url,
+      Optional<Supplier<String>> token,
+      Optional<Authorities> authorities,
+      Optional<Supplier<SealingSecret>> secret,
+      Optional<ForwardProxy> proxy) {
+
+    /** A service that is reached directly. */
+    public Contact(
+        URI url,
+        Optional<Supplier<String>> token,
+        Optional<Authorities> authorities,
+        Optional<Supplier<SealingSecret>> secret) {
+      this(url, token, authorities, secret, Optional.empty());
+    }
+
+    /** The same service, by the proxy that is set for its URL. */
+    public Contact through(Proxies proxies) {
+      return new Contact(url, token, authorities, secret, proxies.select(url));
+    }
+
+    /** The same side, to which no token is shown. */
+    public Contact withoutToken() {
+      return new Contact(url, Optional.empty(), authorities, secret, proxy);
+    }
+  }
+
+  /**
+   * Sockets that send at once. Otherwise a body of more than one segment waits for the delayed
+   * acknowledgement of its first, 40 ms each time.
+   */
+  public static final class NoDelaySockets extends SocketFactory {
+
+    @Override
+    public Socket createSocket() throws IOException {
+      var socket = new Socket();
+      socket.setTcpNoDelay(true);
+      return socket;
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) throws IOException {
+      throw new UnsupportedOperationException("OkHttp connects its sockets itself");
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+      throw new UnsupportedOperationException("OkHttp connects its sockets itself");
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) {
+      throw new UnsupportedOperationException("OkHttp connects its sockets itself");
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+      throw new UnsupportedOperationException("OkHttp connects its sockets itself");
     }
   }
 }

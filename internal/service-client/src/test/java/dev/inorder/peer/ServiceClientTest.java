@@ -3,6 +3,7 @@ package dev.inorder.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.peer.ServiceClient.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

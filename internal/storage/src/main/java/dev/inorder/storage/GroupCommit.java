@@ -2,6 +2,7 @@ package dev.inorder.storage;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.storage.Transaction.RowsLocked;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One consistent state of the database, for as long as the work that was given it runs.
@@ -59,5 +60,22 @@ public interface Snapshot {
       map.put(entry.getKey(), entry.getValue());
     }
     return map;
+  }
+
+  /**
+   * A PostgreSQL snapshot: no transaction from {@code next} on has ended, nor have the open ones.
+   */
+  record Visibility(long next, List<Long> open) {
+    /** Reads the text of {@code pg_current_snapshot()}. */
+    public static Visibility parse(String snapshot) {
+      var parts = snapshot.split(":", -1);
+      var open = Stream.of(parts[2].split(",", -1)).filter(id -> !id.isEmpty());
+      return new Visibility(Long.parseLong(parts[1]), open.map(Long::valueOf).toList());
+    }
+
+    /** How many transactions with IDs below a bound have not ended. */
+    public long openBelow(long bound) {
+      return open.stream().filter(id -> id < bound).count() + Math.max(0, bound - next);
+    }
   }
 }

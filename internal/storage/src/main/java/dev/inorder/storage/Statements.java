@@ -1,6 +1,7 @@
 package dev.inorder.storage;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.storage.Dialect.TextArray;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -255,6 +258,18 @@ public final class Statements implements Transaction {
       case Optional<?> ignored -> statement.setNull(index, Types.NULL);
       case Collection<?> values -> statement.setString(index, JSON.valueToTree(values).toString());
       default -> throw new IllegalArgumentException("cannot bind " + argument.getClass());
+    }
+  }
+
+  /** A statement with its arguments, and what receives its rows or its update count. */
+  public record Call(String sql, List<Object> arguments, Consumer<Row> rows, IntConsumer count) {
+    /** A statement whose result is ignored. */
+    public static Call of(String sql, Object... arguments) {
+      return query(sql, ignored -> {}, arguments);
+    }
+
+    public static Call query(String sql, Consumer<Row> rows, Object... arguments) {
+      return new Call(sql, List.of(arguments), rows, ignored -> {});
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.storage.Transaction.RowsLocked;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,13 +8,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.kit.proxy.ForwardProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Authenticator;
 import java.net.ConnectException;
 import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
+import java.net.PasswordAuthentication;
 import java.net.URI;
+import java.net.URL;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends JSON requests to one service. It uses the JDK's plain client, because with {@code
@@ -168,6 +172,42 @@ public final class Client {
       return mapper.readTree(text);
     } catch (JsonProcessingException e) {
       return mapper.getNodeFactory().textNode(text);
+    }
+  }
+
+  /** Opens a connection of the JDK's plain client through a proxy. */
+  static final class ProxiedConnection {
+    private ProxiedConnection() {}
+
+    static HttpURLConnection open(URL url, ForwardProxy proxy) throws IOException {
+      var connection = (HttpURLConnection) url.openConnection(proxy.address());
+      if (url.getProtocol().equals("https")) {
+        proxy.login().map(TunnelLogin::new).ifPresent(connection::setAuthenticator);
+      } else {
+        proxy
+            .authorization()
+            .ifPresent(value -> connection.setRequestProperty("Proxy-Authorization", value));
+      }
+      return connection;
+    }
+
+    /** Responds once, because the JDK would repeat a wrong password until the account is locked. */
+    private static final class TunnelLogin extends Authenticator {
+      private final ForwardProxy.Login login;
+      private boolean isUsed;
+
+      TunnelLogin(ForwardProxy.Login login) {
+        this.login = login;
+      }
+
+      @Override
+      protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+        if (isUsed || getRequestorType() != RequestorType.PROXY) {
+          return null;
+        }
+        isUsed = true;
+        return new PasswordAuthentication(login.user(), login.password().toCharArray());
+      }
     }
   }
 }

@@ -26,7 +26,7 @@ public final class NodeOption {
   /**
    * The node's file, if there is one.
    *
-   * @throws dev.inorder.kit.service.SettingsInvalid if it is faulty
+   * @throws dev.inorder.kit.service.Settings.SettingsInvalid if it is faulty
    */
   public Optional<NodeFile> file() {
     if (file == null) {

@@ -12,8 +12,8 @@ import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
-import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,6 +24,7 @@ import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -234,5 +235,35 @@ public final class Server {
                     Hint.of(line).formatted(service.word(), url(), cause.getMessage())));
     failure.initCause(cause);
     return failure;
+  }
+
+  /** Pages through a list. Pages are also limited in bytes, so a short one need not be the last. */
+  static final class Pages implements Iterator<JsonNode> {
+    private static final int LARGEST_PAGE = 500;
+
+    private final Server server;
+    private final Query query;
+    private long remaining;
+    private Optional<String> cursor = Optional.empty();
+
+    Pages(Server server, Query query, long limit) {
+      this.server = server;
+      this.query = query;
+      this.remaining = limit;
+    }
+
+    @Override
+    public boolean hasNext() {
+      return remaining > 0;
+    }
+
+    @Override
+    public JsonNode next() {
+      var page =
+          server.get(query.with("limit", Math.min(LARGEST_PAGE, remaining)).with("cursor", cursor));
+      cursor = Optional.ofNullable(page.path("next_cursor").textValue());
+      remaining = cursor.isPresent() ? remaining - page.path("items").size() : 0;
+      return page;
+    }
   }
 }

@@ -3,11 +3,13 @@ package dev.inorder.launcher.client;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.Output;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -69,5 +71,36 @@ public final class SourceOption {
                 "--source must be a producer's ID or an upstream's name, but the consumer has no upstream "
                     + key
                     + (names.isEmpty() ? "" : "; it has " + names)));
+  }
+
+  /**
+   * One of a consumer's sources.
+   *
+   * @param name that of its upstream
+   * @param id that of its producer, from the first contact on
+   */
+  public record Source(Optional<String> name, Optional<String> id) {
+    static Source of(JsonNode item) {
+      return new Source(
+          Optional.ofNullable(item.path("name").textValue()),
+          Optional.ofNullable(item.path("source").textValue()));
+    }
+
+    /** What handlers and {@code ?source=} call it. A first source that nobody has used has none. */
+    public Optional<String> key() {
+      return name.or(() -> id);
+    }
+
+    public boolean isCalled(String text) {
+      return name.equals(Optional.of(text)) || id.equals(Optional.of(text));
+    }
+
+    static List<String> keys(List<Source> sources) {
+      return sources.stream().flatMap(each -> each.key().stream()).toList();
+    }
+
+    static boolean anyNamed(List<Source> sources) {
+      return sources.stream().anyMatch(each -> each.name.isPresent());
+    }
   }
 }

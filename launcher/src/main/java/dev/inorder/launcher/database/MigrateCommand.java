@@ -6,7 +6,7 @@ import dev.inorder.kit.service.Setting;
 import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.service.Storage;

@@ -8,7 +8,7 @@ import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresUrl;

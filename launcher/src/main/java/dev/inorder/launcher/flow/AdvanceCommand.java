@@ -1,31 +1,40 @@
 package dev.inorder.launcher.flow;
 
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowShape;
+import dev.inorder.event.Limits;
+import dev.inorder.event.StrictJson;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
-import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
+import dev.inorder.launcher.terminal.Text;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code ./inorder advance}. */
 public @Command(
@@ -272,5 +281,56 @@ public @Command(
     return wanted.equals(reached) || reached.equals("applied")
         ? "; it is " + reached
         : "; it is %s, but was not %s within %d s".formatted(reached, wanted, timeout);
+  }
+
+  /** The value of {@code --data}: inline JSON, a file or standard input. */
+  static final class DataOption {
+    private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
+
+    /** Leaves space in the request for the event id, the kind and the other members. */
+    private static final int MAX_BYTES = Limits.TYPED_BODY_BYTES - 4 * 1024;
+
+    private DataOption() {}
+
+    /** The JSON object as the user wrote it. The producer canonicalises and validates it. */
+    static String read(String option) {
+      var bytes = bytes(option);
+      if (bytes.length > MAX_BYTES) {
+        throw invalid(
+            "is larger than %d KiB; the limit for an event is %d KiB in canonical form"
+                .formatted(MAX_BYTES / 1024, Limits.TYPED_EVENT_BYTES / 1024));
+      }
+      if (Arrays.equals(Arrays.copyOf(bytes, BOM.length), BOM)) {
+        bytes = Arrays.copyOfRange(bytes, BOM.length, bytes.length);
+      }
+      if (StrictJson.read(bytes) instanceof StrictJson.Reading.NotJson(var fault)) {
+        throw invalid(
+            fault.detail()
+                + (option.matches("[\\w./~].*") ? "; to read a file, use --data @FILE" : ""));
+      }
+      var json = new String(bytes, UTF_8).strip();
+      if (!json.startsWith("{")) {
+        throw invalid("must be a JSON object, such as {\"total\":12.50}");
+      }
+      return json;
+    }
+
+    private static byte[] bytes(String option) {
+      boolean isStdin = option.equals("-") || option.equals("@-");
+      if (!isStdin && !option.startsWith("@")) {
+        return option.getBytes(UTF_8);
+      }
+      try (var in = isStdin ? System.in : Files.newInputStream(Text.path(option.substring(1)))) {
+        return in.readNBytes(MAX_BYTES + 1);
+      } catch (NoSuchFileException e) {
+        throw invalid(option + ": no such file");
+      } catch (IOException | TypeConversionException e) {
+        throw invalid(option + " cannot be read: " + e.getMessage());
+      }
+    }
+
+    private static CommandFailed invalid(String cause) {
+      return wrongUse("--data " + cause);
+    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.inorder.launcher.flow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.launcher.terminal.Column;
 import dev.inorder.launcher.terminal.Table;
+import dev.inorder.launcher.terminal.Table.Column;
 
 /** Events of the outbox or the inbox, a line for each. */
 final class EventTable {

@@ -1,9 +1,9 @@
 package dev.inorder.launcher.flow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.launcher.terminal.Column;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Table;
+import dev.inorder.launcher.terminal.Table.Column;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
 import java.time.Instant;

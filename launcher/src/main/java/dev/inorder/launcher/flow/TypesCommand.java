@@ -4,6 +4,8 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.inorder.flowtypes.FlowFiles;
+import dev.inorder.flowtypes.FlowFiles.FlowFile;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
@@ -11,13 +13,21 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.stack.Up;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
-import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.Hint;
+import dev.inorder.launcher.terminal.Table;
+import dev.inorder.launcher.terminal.Table.Column;
+import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.types.FlowType;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -212,6 +222,76 @@ public @Command(
   private void requireArguments(int count, String message) {
     if (arguments.size() != count) {
       throw wrongUse(message);
+    }
+  }
+
+  /** The flow types in some files and folders, and an error for every file that is faulty. */
+  record TypeFiles(Map<Path, FlowType> types, List<String> errors) {
+    static TypeFiles read(List<Path> paths) {
+      List<String> errors = new ArrayList<>();
+      Map<Path, FlowFile> files = new LinkedHashMap<>();
+      for (var path : paths) {
+        var found = FlowFiles.read(path);
+        found.forEach(file -> files.putIfAbsent(file.path().normalize(), file));
+        if (found.isEmpty() && Files.isDirectory(path)) {
+          errors.add(path + ": has no .yaml, .yml or .json file with a flow type");
+        }
+      }
+      if (files.isEmpty() && errors.isEmpty()) {
+        errors.add(paths.getFirst() + ": is a schema; name a flow type's file that refers to it");
+      }
+      Map<Path, FlowType> types = new LinkedHashMap<>();
+      for (var file : FlowFiles.withUniqueNames(List.copyOf(files.values()))) {
+        file.type().ifPresent(type -> types.put(file.path().normalize(), type));
+        file.fault().ifPresent(errors::add);
+      }
+      return new TypeFiles(types, errors.stream().distinct().toList());
+    }
+  }
+
+  /** The flow types of both services, one row each. */
+  static final class TypeTable {
+    private static final Column STATES =
+        Column.text("states")
+            .of(type -> type.has("states") ? "" + type.path("states").size() : "stream");
+    private static final String NONE = "No flow type is registered; see ./inorder types --help.";
+
+    private TypeTable() {}
+
+    /** The types of one producer or one source. */
+    static List<String> lines(JsonNode response, Terminal terminal) {
+      return new Table(Column.id("type"), STATES, Column.text("projection"))
+          .add(byName(response).values())
+          .linesOr(Hint.of(NONE), terminal);
+    }
+
+    /** Takes both responses to {@code GET /flow-types}; the consumer may have given none. */
+    static List<String> lines(JsonNode producer, Optional<JsonNode> consumer, Terminal terminal) {
+      var atProducer = byName(producer);
+      var atConsumer = consumer.map(TypeTable::byName);
+      var all = new TreeMap<>(atConsumer.orElse(Map.of()));
+      all.putAll(atProducer);
+      return new Table(
+              Column.id("type"),
+              STATES,
+              Column.text("projection"),
+              Column.word("producer").of(type -> status(type, atProducer)),
+              Column.word("consumer")
+                  .of(type -> atConsumer.map(types -> status(type, types)).orElse("unknown")))
+          .add(all.values())
+          .linesOr(Hint.of(NONE), terminal);
+    }
+
+    private static String status(JsonNode definition, Map<String, JsonNode> registered) {
+      return Optional.ofNullable(registered.get(definition.path("type").asText()))
+          .map(found -> found.equals(definition) ? "yes" : "differs")
+          .orElse("missing");
+    }
+
+    private static Map<String, JsonNode> byName(JsonNode response) {
+      Map<String, JsonNode> types = new TreeMap<>();
+      response.path("items").forEach(item -> types.put(item.path("type").asText(), item));
+      return types;
     }
   }
 }

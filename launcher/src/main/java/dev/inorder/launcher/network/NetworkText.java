@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.text.Printable;
-import dev.inorder.launcher.terminal.Column;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Table;
+import dev.inorder.launcher.terminal.Table.Column;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
 import java.time.Duration;

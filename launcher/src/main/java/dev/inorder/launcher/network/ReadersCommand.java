@@ -8,7 +8,7 @@ import dev.inorder.launcher.client.ActorOption;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Feed;
 import dev.inorder.launcher.client.Query;
-import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.inorder.launcher.flow.ExplainCommand;
 import dev.inorder.launcher.flow.FlowCommand;
 import dev.inorder.launcher.flow.ReceivedFlow;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.ExitCode;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import java.util.ArrayList;
 import java.util.List;

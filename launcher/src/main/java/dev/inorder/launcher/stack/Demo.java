@@ -1,7 +1,12 @@
 package dev.inorder.launcher.stack;
 
+import static dev.inorder.launcher.terminal.CommandFailed.refused;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.FlowShape;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -10,10 +15,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.StringJoiner;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
 
 /** Shows a first-time user what Inorder is for, on the real programs and a scratch folder. */
 public final class Demo implements AutoCloseable {
@@ -185,5 +194,141 @@ public final class Demo implements AutoCloseable {
   private void title(String text) {
     out.println();
     out.println(text);
+  }
+
+  /** {@code ./inorder demo}. */
+  @Command(
+      header = "Demonstrate ordering and recovery in under a minute.",
+      description = {
+        "Run the real services in a temporary folder and show three cases: normal delivery,"
+            + " out-of-order delivery, and a consumer that is killed in the middle of a flow.",
+        "Exit code 0 only if every event was applied exactly once and in order."
+      },
+      footer = {"", "Example: ./inorder demo"})
+  public static final class DemoCommand implements Callable<Integer> {
+    @Override
+    public Integer call() throws IOException {
+      var demo = Demo.prepare(Service.home(), System.out);
+      try (demo) {
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(demo::close));
+        return (demo.run() ? ExitCode.DONE : ExitCode.REFUSED).code();
+      } catch (IllegalStateException | UncheckedIOException e) {
+        throw refused(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  /**
+   * One flow in all three ledgers, as the two services show it.
+   *
+   * @param consumed what the consumer shows; nothing while it is down
+   */
+  record Ledgers(String flow, long committed, long accepted, Optional<Consumed> consumed) {
+    private static final String FORMAT = "    %-5s %-10s %-9s %-8s %-10s %-5s %-15s %s";
+    private static final String HEAD =
+        FORMAT.formatted(
+            "flow", "committed", "accepted", "applied", "state", "held", "progress", "effects");
+
+    /**
+     * A flow at the consumer.
+     *
+     * @param effects the kinds of its effects, in the order in which they were done
+     */
+    record Consumed(long applied, String state, long held, String progress, String effects) {}
+
+    static Ledgers read(String flow, Client producer, Optional<Client> consumer) {
+      var ledgers = producer.get("/flows/" + flow).body().path("ledgers");
+      return new Ledgers(
+          flow,
+          ledgers.path("committed").asLong(),
+          ledgers.path("accepted").asLong(),
+          consumer.map(client -> consumed(flow, client)));
+    }
+
+    /** The ledgers as a small table. */
+    String table() {
+      var row =
+          consumed
+              .map(there ->
+                  FORMAT.formatted(
+                      flow,
+                      committed,
+                      accepted,
+                      there.applied,
+                      there.state,
+                      there.held,
+                      there.progress,
+                      there.effects))
+              .orElseGet(
+                  () -> FORMAT.formatted(flow, committed, accepted, "(down)", "", "", "", ""));
+      return HEAD + System.lineSeparator() + row.stripTrailing();
+    }
+
+    long applied() {
+      return consumed.map(Consumed::applied).orElse(0L);
+    }
+
+    /** Whether all three steps are in all three ledgers, and took effect in their order. */
+    boolean isWhole() {
+      var whole = new Consumed(3, "released", 0, "idle", "reserved confirmed released");
+      return committed == 3 && accepted == 3 && consumed.equals(Optional.of(whole));
+    }
+
+    private static Consumed consumed(String flow, Client client) {
+      var projection = client.get("/projection/" + flow).body();
+      var kinds = new StringJoiner(" ");
+      client
+          .get("/effects?flow_id=" + flow)
+          .body()
+          .path("items")
+          .forEach(effect -> kinds.add(effect.path("kind").asText()));
+      return new Consumed(
+          projection.path("last_seq").asLong(),
+          projection.path("state").asText("-"),
+          projection.path("held").asLong(),
+          progress(projection),
+          kinds.toString());
+    }
+
+    private static String progress(JsonNode projection) {
+      var word = projection.path("progress").asText("-");
+      var waitingFor = projection.path("waiting_for");
+      return waitingFor.isMissingNode() ? word : word + ", awaits " + waitingFor.asLong();
+    }
+  }
+
+  /** One step of the built-in flow, as a client asks for it. */
+  public record Step(String flow, int seq, String kind, int amount) {
+    /** The three steps of a flow, in their order. */
+    public static List<Step> of(String flow, int amount) {
+      var kinds = FlowShape.RESERVATION.kinds();
+      return IntStream.range(0, kinds.size())
+          .mapToObj(i -> new Step(flow, i + 1, kinds.get(i).value(), amount))
+          .toList();
+    }
+
+    public String eventId() {
+      return flow + seq;
+    }
+
+    public String advancePath() {
+      return "/flows/" + flow + "/advance";
+    }
+
+    /** The body of the advance that commits this step. */
+    public String advance() {
+      return """
+      {"event_id":"%s","expected_seq":%d,"kind":"%s","schema":1,"payload":{"amount":%d}}\
+      """
+          .formatted(eventId(), seq - 1, kind, amount);
+    }
+
+    /** The event that this step is, as it may be posted to an inbox. */
+    public String event() {
+      return """
+      {"event_id":"%s","flow_id":"%s","seq":%d,"kind":"%s","schema":1,"payload":{"amount":%d}}\
+      """
+          .formatted(eventId(), flow, seq, kind, amount);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.inorder.launcher.stack;
 
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.stack.Stack.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -2,6 +2,9 @@ package dev.inorder.launcher.stack;
 
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
 /** The three programs together, on ports that are free, with their data in one folder. */
@@ -130,5 +135,35 @@ public final class Stack implements AutoCloseable {
     var url = process(service).url();
     urls.put(service, url);
     return url;
+  }
+
+  /**
+   * Ports for services that are restarted on the same port. The operating system may give a port of
+   * its ephemeral range to any other socket while the service is down, so these lie below that
+   * range.
+   */
+  static final class Ports {
+    private static final int FIRST = 12_000;
+    private static final int COUNT = 7_000;
+
+    /** Counting keeps the stacks of one process apart; the random start, those of several. */
+    private static final AtomicInteger NEXT =
+        new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
+
+    private Ports() {}
+
+    /** Returns the next port that nothing is bound to. */
+    static int next() {
+      for (int attempt = 0; attempt < COUNT; attempt++) {
+        int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
+        try (var ignored = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+          return port;
+        } catch (IOException e) {
+          // It is taken.
+        }
+      }
+      throw new IllegalStateException(
+          "no port from %d to %d is available".formatted(FIRST, FIRST + COUNT - 1));
+    }
   }
 }

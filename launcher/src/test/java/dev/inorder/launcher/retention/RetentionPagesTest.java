@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.launcher.retention.RetentionCommand.RetentionPages;
 import dev.inorder.launcher.terminal.ExactJson;
 import java.io.IOException;
 import java.util.Map;

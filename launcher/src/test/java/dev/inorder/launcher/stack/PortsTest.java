@@ -2,6 +2,7 @@ package dev.inorder.launcher.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.launcher.stack.Stack.Ports;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 

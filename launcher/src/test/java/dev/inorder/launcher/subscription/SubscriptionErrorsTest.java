@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.launcher.InorderCommand;
+import dev.inorder.launcher.subscription.ListenCommand.WebhookReceiver;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -9,6 +9,7 @@ import dev.inorder.client.AdvanceResult.Refused;
 import dev.inorder.client.AdvanceResult.Stale;
 import dev.inorder.client.AdvanceResult.Stored;
 import dev.inorder.client.AdvanceResult.Unknown;
+import dev.inorder.client.ProducerClient.Attempts;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Set;

@@ -7,6 +7,7 @@ import dev.inorder.client.EraseResult.Erasing;
 import dev.inorder.client.EraseResult.Hold;
 import dev.inorder.client.EraseResult.Refused;
 import dev.inorder.client.EraseResult.Unknown;
+import dev.inorder.client.ProducerClient.Attempts;
 import java.net.ConnectException;
 import java.util.Set;
 

@@ -1,8 +1,11 @@
 package dev.inorder.client;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /** One thread of a worker: runs batches, and decides what follows a failed one. */
@@ -177,6 +180,110 @@ final class WorkerLoop implements Runnable {
       return Outcome.OUTAGE;
     } finally {
       log.failed(event, error);
+    }
+  }
+
+  /**
+   * Sizes one thread's batches by the time that its handler takes. A batch locks its flows and
+   * cannot commit in part, so a long one keeps work from other threads and is lost to a timeout or
+   * shutdown.
+   */
+  static final class AdaptiveBatchSize {
+    private static final long TARGET = Duration.ofMillis(100).toNanos();
+
+    private final int limit;
+    private int size = 1;
+
+    AdaptiveBatchSize(int limit) {
+      this.limit = limit;
+    }
+
+    int size() {
+      return size;
+    }
+
+    /** Grows to at most twice a batch that was really handled. */
+    void committed(int events, Duration handling) {
+      long fitting = TARGET * events / Math.max(1, handling.toNanos());
+      int proven = Math.min(limit, Math.max(size, 2 * events));
+      size = (int) Math.max(1, Math.min(proven, fitting));
+    }
+
+    /** After a pause or a rollback, the past says little about the next events. */
+    void restart() {
+      size = 1;
+    }
+  }
+
+  /** Whether a worker is stopping, and how long its batches have left. Times are in nanoseconds. */
+  static final class Shutdown {
+    private final CountDownLatch begun = new CountDownLatch(1);
+    private final Duration timeout;
+    private volatile long deadline;
+
+    Shutdown(Duration timeout) {
+      this.timeout = timeout;
+    }
+
+    /** Only the first call starts the timeout. */
+    synchronized void begin() {
+      if (!hasBegun()) {
+        deadline = System.nanoTime() + timeout.toNanos();
+        begun.countDown();
+      }
+    }
+
+    boolean hasBegun() {
+      return begun.getCount() == 0;
+    }
+
+    long timeLeft() {
+      return hasBegun() ? deadline - System.nanoTime() : Long.MAX_VALUE;
+    }
+
+    boolean beginsWithin(long time) {
+      try {
+        return begun.await(time, NANOSECONDS);
+      } catch (InterruptedException e) {
+        // A stray interrupt that was meant for a handler does not stop the worker.
+        return hasBegun();
+      }
+    }
+  }
+
+  /** Ends one thread's wait. A signal that finds no thread waiting is kept for the next. */
+  static final class Wakeup {
+    private long signals;
+    private boolean isClosed;
+
+    synchronized void signal() {
+      signals++;
+      notify();
+    }
+
+    /** Ends the wait of a thread that is waiting now, and counts as no signal. */
+    synchronized void nudge() {
+      notify();
+    }
+
+    /** Ends all waits, now and later. */
+    synchronized void close() {
+      isClosed = true;
+      notifyAll();
+    }
+
+    /** Returns the number of signals. Without one, it may also return before the time is over. */
+    synchronized long await(long nanoseconds) {
+      try {
+        if (signals == 0 && !isClosed) {
+          NANOSECONDS.timedWait(this, nanoseconds);
+        }
+      } catch (InterruptedException e) {
+        // A stray interrupt that was meant for a handler only ends this wait.
+      }
+      long count = signals;
+      signals = 0;
+      return count;
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.inorder.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.client.WorkerLoop.AdaptiveBatchSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.inorder.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.client.ReceivedEvent.ReceivedContext;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.Outbox;
+import dev.inorder.spring.Metrics.MicrometerMetrics;
 import dev.inorder.spring.internal.Handlers;
 import dev.inorder.spring.internal.NodeHealth;
 import dev.inorder.spring.internal.OutboxDouble;

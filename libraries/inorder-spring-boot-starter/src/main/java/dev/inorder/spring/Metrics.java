@@ -1,6 +1,12 @@
 package dev.inorder.spring;
 
+import dev.inorder.client.ReceivedEvent;
 import dev.inorder.client.Worker;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.beans.factory.BeanFactory;
 
 /** What the starter measures. The defaults are for applications without Micrometer. */
 interface Metrics {
@@ -10,5 +16,44 @@ interface Metrics {
 
   default Worker.Listener listener(String subscription) {
     return new Worker.Listener() {};
+  }
+
+  /** The meters that docs/java.md lists. */
+  record MicrometerMetrics(MeterRegistry registry) implements Metrics {
+    static Metrics find(BeanFactory beans) {
+      var registry = beans.getBeanProvider(MeterRegistry.class).getIfUnique();
+      return registry == null ? NONE : new MicrometerMetrics(registry);
+    }
+
+    @Override
+    public void appended(String result) {
+      registry.counter("inorder.appends", "result", result).increment();
+    }
+
+    @Override
+    public Worker.Listener listener(String subscription) {
+      var tags = Tags.of("subscription", subscription);
+      var handled = registry.counter("inorder.handler.events", tags.and("result", "handled"));
+      var failed = registry.counter("inorder.handler.events", tags.and("result", "failed"));
+      var retries = registry.counter("inorder.handler.retries", tags);
+      var batches = registry.timer("inorder.handler.batches", tags);
+      return new Worker.Listener() {
+        @Override
+        public void handled(List<ReceivedEvent> events, Duration duration) {
+          handled.increment(events.size());
+          batches.record(duration);
+        }
+
+        @Override
+        public void failed(ReceivedEvent event, Throwable error) {
+          failed.increment();
+        }
+
+        @Override
+        public void retrying(Throwable error) {
+          retries.increment();
+        }
+      };
+    }
   }
 }

@@ -10,6 +10,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.orm.jpa.DefaultJpaDialect;
@@ -19,11 +21,15 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.ResourceTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.util.ClassUtils;
@@ -254,6 +260,67 @@ final class SpringTransactions implements Transactions {
           && holder.getEntityManager().isOpen()) {
         holder.getEntityManager().clear();
       }
+    }
+  }
+
+  /**
+   * Follows transactions from their start, and has the last word before they commit. It throws no
+   * {@code TransactionException}, because Spring skips the rollback after one, and then commits by
+   * restoring autocommit.
+   *
+   * @param dataSource Inorder's, if the guarded manager's transactions run on it
+   */
+  record CommitGuard(@Nullable DataSource dataSource) implements TransactionExecutionListener {
+    /** Fails a transaction that an append could not join. */
+    record Veto(RuntimeException refusal) implements TransactionSynchronization {
+      @Override
+      public void beforeCommit(boolean readOnly) {
+        throw new InvalidDataAccessApiUsageException(
+            "InorderOutbox.append failed, so this transaction cannot commit", refusal);
+      }
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+      if (failure == null
+          && dataSource != null
+          && isOutermost(transaction)
+          && TransactionSynchronizationManager.getResource(dataSource)
+              instanceof ConnectionHolder holder) {
+        JoinedTransaction.begin(holder);
+      }
+    }
+
+    /** Sees what the {@code beforeCommit} callbacks did, which Spring itself does not act on. */
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+      if (!isOutermost(transaction)) {
+        return;
+      }
+      for (var each : TransactionSynchronizationManager.getSynchronizations()) {
+        if (each instanceof Veto veto) {
+          veto.beforeCommit(transaction.isReadOnly());
+        } else if (each instanceof JoinedTransaction joined
+            && joined.hasFailedAppend()
+            && transaction instanceof DefaultTransactionStatus status
+            && status.isGlobalRollbackOnly()) {
+          rollBack(joined);
+        }
+      }
+    }
+
+    /** Spring then commits nothing, and throws its usual {@code UnexpectedRollbackException}. */
+    private static void rollBack(JoinedTransaction transaction) {
+      try {
+        transaction.connection().rollback();
+      } catch (SQLException e) {
+        throw new UncategorizedSQLException("Rollback after a failed append", null, e);
+      }
+    }
+
+    private static boolean isOutermost(TransactionExecution transaction) {
+      return transaction.isNewTransaction()
+          && TransactionSynchronizationManager.isSynchronizationActive();
     }
   }
 }

@@ -9,7 +9,9 @@ import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextAnnotationUtils;
+import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /** Applies {@link AutoConfigureInorder} to the test's context. */
 final class KitCustomizerFactory implements ContextCustomizerFactory {
@@ -38,5 +40,22 @@ final class KitCustomizerFactory implements ContextCustomizerFactory {
     var annotation =
         TestContextAnnotationUtils.findMergedAnnotation(test, AutoConfigureInorder.class);
     return annotation == null ? null : new Settings(List.of(annotation.upstreamFlows()));
+  }
+
+  /** Starts each test with an empty outbox. */
+  static final class ResetListener extends AbstractTestExecutionListener {
+    /** Before the test's transaction begins, which has the order 4000. */
+    @Override
+    public int getOrder() {
+      return 3_900;
+    }
+
+    @Override
+    public void beforeTestMethod(TestContext test) {
+      if (TestContextAnnotationUtils.hasAnnotation(
+          test.getTestClass(), AutoConfigureInorder.class)) {
+        test.getApplicationContext().getBean(InorderTester.class).reset();
+      }
+    }
   }
 }

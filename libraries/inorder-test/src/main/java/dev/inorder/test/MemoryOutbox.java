@@ -14,6 +14,7 @@ import dev.inorder.event.Kind;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Standing;
 import dev.inorder.spring.internal.OutboxDouble;
+import dev.inorder.test.EventLog.StoredEvent;
 import dev.inorder.types.FlowType;
 import java.sql.Connection;
 import java.sql.SQLException;

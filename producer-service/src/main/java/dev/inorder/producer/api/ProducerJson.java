@@ -7,15 +7,15 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
-import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.producer.model.Changes.Stall;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.FlowReport.Ledgers;
 import dev.inorder.producer.model.FlowReport.Quarantined;
-import dev.inorder.producer.model.Ledgers;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.ReaderProgress;
-import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.model.Reader.ReaderProgress;
 
 /** The producer's answers as JSON (protocol.md, Producer). */
 public final class ProducerJson {

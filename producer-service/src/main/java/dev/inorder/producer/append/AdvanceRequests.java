@@ -13,7 +13,7 @@ import dev.inorder.event.Limits;
 import dev.inorder.event.StrictJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.producer.append.HttpAdvanceFields.Said;
 import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.BuiltInFlow;
@@ -55,7 +55,7 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
    * Reads an advance of one flow.
    *
    * @param beside what the request says beside the body, which may then leave it out
-   * @throws dev.inorder.kit.http.Refused if the body is not an advance
+   * @throws dev.inorder.kit.http.Problem.Refused if the body is not an advance
    */
   Advance read(FlowId flow, HttpAdvanceFields beside, byte[] body) {
     var fields = Fields.of(JsonRequests.parse(HttpEventBodies.check(body, "kind")), FIELDS);

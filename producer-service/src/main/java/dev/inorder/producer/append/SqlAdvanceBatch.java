@@ -13,7 +13,7 @@ import dev.inorder.producer.store.FlowTable;
 import dev.inorder.producer.store.SqlClock;
 import dev.inorder.producer.store.SqlOutboxArchive;
 import dev.inorder.producer.store.SqlRecordedEvent;
-import dev.inorder.storage.TextArray;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.time.InstantSource;

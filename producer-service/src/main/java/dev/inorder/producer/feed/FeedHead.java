@@ -1,8 +1,8 @@
 package dev.inorder.producer.feed;
 
-import dev.inorder.kit.service.IdleBackoff;
-import dev.inorder.kit.service.Linger;
 import dev.inorder.kit.service.Loop;
+import dev.inorder.kit.service.Loop.IdleBackoff;
+import dev.inorder.kit.service.Loop.Linger;
 import dev.inorder.kit.service.Signal;
 import java.time.Duration;
 import java.util.Optional;
@@ -142,5 +142,20 @@ public final class FeedHead implements AutoCloseable {
       grown.raise();
     }
     return polling.interval().minus(Linger.after(growth));
+  }
+
+  /** Gives committed events their numbers in the feed, where positions cannot serve as those. */
+  public interface Numbering {
+    /** Numbers everything that is committed, and returns the last number. */
+    long catchUp();
+
+    /** The same without first looking, which is cheaper if there are new events. */
+    long numberNew();
+
+    /** Tells the other replicas that events were committed. */
+    void announce();
+
+    /** Runs the listener when another replica or an application announces events. */
+    void listen(Runnable listener);
   }
 }

@@ -4,15 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.model.TypeFilter;
+import dev.inorder.producer.feed.Fetch.FetchOutcome;
+import dev.inorder.producer.feed.Fetch.Page;
+import dev.inorder.producer.model.Reader.TypeFilter;
 import java.util.List;
 
 /** The route by which readers fetch. */

@@ -2,8 +2,9 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.producer.feed.Fetch.Page;
 import dev.inorder.producer.model.Cursor;
-import dev.inorder.producer.model.Point;
+import dev.inorder.producer.model.Cursor.Point;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.ReaderTable;

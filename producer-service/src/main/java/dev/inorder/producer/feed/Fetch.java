@@ -2,9 +2,15 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.event.SourceId;
+import dev.inorder.event.TraceParent;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.model.ReaderReport;
-import dev.inorder.producer.model.TypeFilter;
+import dev.inorder.producer.model.ReaderReport.ReportReceipt;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -59,4 +65,61 @@ record Fetch(
       Optional<String> url,
       Optional<String> producer,
       Optional<SourceId> source) {}
+
+  /** The response to a fetch, in the order of the checks. */
+  sealed interface FetchOutcome {
+    /** The reader expects a producer of another name. */
+    record AnotherProducer(String expected, String actual) implements FetchOutcome {}
+
+    /** The reader has read from another database. */
+    record AnotherSource(SourceId expected) implements FetchOutcome {}
+
+    /** The name belongs to another consumer's database. */
+    record AnotherConsumer(Reader known) implements FetchOutcome {}
+
+    record TooManyReaders() implements FetchOutcome {}
+
+    record Restored() implements FetchOutcome {}
+
+    /**
+     * A page.
+     *
+     * @param isRewound whether it begins before the cursor that was given
+     * @param receipt present if the report was a part
+     */
+    record Served(Page page, boolean isRewound, Optional<ReportReceipt> receipt)
+        implements FetchOutcome {}
+  }
+
+  /**
+   * A part of the feed, or of some flows.
+   *
+   * @param cursor where the reader goes on
+   * @param lag how many numbers of the feed follow that cursor
+   * @param hasForgotten whether the reader's voids and acknowledgements may be missing here
+   * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
+   */
+  record Page(
+      String cursor,
+      long lag,
+      boolean hasForgotten,
+      List<Definition> definitions,
+      List<Entry> entries,
+      Map<FlowId, Long> ends) {
+    record Definition(String type, String digest, String json) {}
+
+    /**
+     * An event with what travels beside it.
+     *
+     * @param body empty if the row is damaged
+     * @param history the flow's history digest after this event
+     */
+    record Entry(
+        FlowId flow,
+        long seq,
+        Optional<String> body,
+        Optional<String> history,
+        Optional<Instant> committedAt,
+        Optional<TraceParent> trace) {}
+  }
 }

@@ -2,8 +2,9 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.event.SourceId;
 import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.feed.Fetch.FetchOutcome;
 import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.ReportReceipt;
+import dev.inorder.producer.model.ReaderReport.ReportReceipt;
 import dev.inorder.producer.watch.Watches;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package dev.inorder.producer.feed;
 
-import dev.inorder.producer.model.TypeFilter;
+import dev.inorder.producer.model.Reader.TypeFilter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -3,13 +3,13 @@ package dev.inorder.producer.inspect;
 import dev.inorder.event.Base;
 import dev.inorder.event.Deletion;
 import dev.inorder.event.Holder;
-import dev.inorder.flowtypes.retention.Hold;
-import dev.inorder.producer.model.Delivery;
+import dev.inorder.flowtypes.retention.Cut.Hold;
+import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.Changes.Unhandled;
 import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.Situation;
-import dev.inorder.producer.model.Stall;
-import dev.inorder.producer.model.Unhandled;
+import dev.inorder.producer.model.Situation.Delivery;
 import java.util.List;
 import java.util.Optional;
 

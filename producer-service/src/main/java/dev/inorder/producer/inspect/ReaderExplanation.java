@@ -6,7 +6,7 @@ import dev.inorder.event.Holder;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.ReaderProgress;
+import dev.inorder.producer.model.Reader.ReaderProgress;
 import java.util.Optional;
 
 /** Explains a flow that waits for a reader. */

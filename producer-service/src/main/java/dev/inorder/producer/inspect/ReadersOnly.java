@@ -2,9 +2,9 @@ package dev.inorder.producer.inspect;
 
 import static java.util.Comparator.comparingLong;
 
+import dev.inorder.event.Fault;
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.append.TypedOnly;
 import dev.inorder.producer.feed.ReaderStore;
 import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
@@ -102,5 +102,29 @@ public record ReadersOnly(
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
+  }
+
+  /** Refuses the built-in flow, whose events nothing would deliver without a relay. */
+  public record TypedOnly(Flows.Writer flows) implements Flows.Writer {
+    private static final AdvanceOutcome REFUSAL =
+        new AdvanceOutcome.Invalid(
+            List.of(
+                new Fault(
+                    "/kind",
+                    "must begin with a flow type, like order.placed: this producer has no relay, and readers get only typed events")));
+
+    @Override
+    public List<AdvanceOutcome> advance(List<Advance> requests, int room) {
+      var typed = requests.stream().filter(TypedOnly::isTyped).toList();
+      var outcomes =
+          (typed.isEmpty() ? List.<AdvanceOutcome>of() : flows.advance(typed, room)).iterator();
+      return requests.stream()
+          .map(request -> isTyped(request) ? outcomes.next() : REFUSAL)
+          .toList();
+    }
+
+    private static boolean isTyped(Advance request) {
+      return request.event().kind().type().isPresent();
+    }
   }
 }

@@ -8,9 +8,9 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
 import dev.inorder.producer.model.BuiltInFlow;
+import dev.inorder.producer.model.Changes.Stall;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.Situation;
-import dev.inorder.producer.model.Stall;
 import java.util.Optional;
 
 /**

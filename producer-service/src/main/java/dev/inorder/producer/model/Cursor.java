@@ -3,6 +3,7 @@ package dev.inorder.producer.model;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.event.Digest;
+import dev.inorder.producer.model.Reader.TypeFilter;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -59,5 +60,15 @@ public record Cursor(
             .map(String::valueOf)
             .collect(joining("."));
     return unsigned + "." + hash(key + Digest.of(key + unsigned));
+  }
+
+  /**
+   * A number of the feed.
+   *
+   * @param check identifies the commit that has this number, so that a reused number is noticed
+   */
+  public record Point(long number, String check) {
+    /** The check of a number whose event is no longer stored. */
+    public static final String UNCHECKED = "0";
   }
 }

@@ -2,12 +2,15 @@ package dev.inorder.producer.model;
 
 import static java.util.Comparator.comparingLong;
 
+import dev.inorder.event.Base;
 import dev.inorder.event.EventId;
 import dev.inorder.event.GapCause;
 import dev.inorder.event.Ledger;
 import dev.inorder.event.Progress;
 import dev.inorder.flowtypes.BehindFlow;
-import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.flowtypes.retention.Cut.Hold;
+import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.Reader.ReaderProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -214,5 +217,59 @@ public record FlowReport(
       return GapCause.QUARANTINED;
     }
     return gap.isLost() ? GapCause.LOST : GapCause.IN_FLIGHT;
+  }
+
+  /** How far a flow has come in each ledger; each is at most as far as the one before. */
+  public record Ledgers(long committed, long accepted, long applied) {
+
+    /** One step that came one ledger further, and how the ledgers stand then. */
+    public record Change(Ledger ledger, long seq, Ledgers after) {}
+
+    /**
+     * The first of the changes that lead from here to {@code target}, always in the same order, so
+     * that whoever was told of some of them can be told of the others.
+     */
+    public Optional<Change> nextTo(Ledgers target) {
+      if (applied < Math.min(target.applied, accepted)) {
+        return Optional.of(change(Ledger.APPLIED, applied + 1));
+      }
+      if (accepted < Math.min(target.accepted, committed)) {
+        return Optional.of(change(Ledger.ACCEPTED, accepted + 1));
+      }
+      return committed < target.committed
+          ? Optional.of(change(Ledger.COMMITTED, committed + 1))
+          : Optional.empty();
+    }
+
+    private Change change(Ledger ledger, long seq) {
+      var after =
+          switch (ledger) {
+            case COMMITTED -> new Ledgers(seq, accepted, applied);
+            case ACCEPTED -> new Ledgers(committed, seq, applied);
+            case APPLIED -> new Ledgers(committed, accepted, seq);
+          };
+      return new Change(ledger, seq, after);
+    }
+  }
+
+  /**
+   * What is gone of a flow.
+   *
+   * @param erasure the seq of its erasure
+   * @param holds who has yet to erase it
+   */
+  public record Deleted(Optional<Base> base, Optional<Long> erasure, List<Hold> holds) {
+    public static final Deleted NOTHING =
+        new Deleted(Optional.empty(), Optional.empty(), List.of());
+
+    /** For a producer that has no relay. */
+    public Deleted withoutRelay() {
+      return new Deleted(
+          base,
+          erasure,
+          holds.stream()
+              .filter(hold -> hold.by() != Hold.By.RELAY && hold.by() != Hold.By.UPGRADE)
+              .toList());
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.inorder.producer.model;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Signature;
 import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
@@ -68,5 +69,25 @@ public record OutboxEntry(
         times,
         voidedBy,
         acknowledgedPositions.contains(position));
+  }
+
+  /** What became of one claimed event, as a relay reports it. */
+  public sealed interface Receipt {
+    EventId eventId();
+
+    /** The consumer has it: it answered accepted, or duplicate with this digest. */
+    record Delivered(EventId eventId, Digest digest) implements Receipt {}
+
+    /** The consumer refused it in a way that no repetition changes. */
+    record Quarantine(EventId eventId, ReceiveWord reason) implements Receipt {}
+
+    /** It could not be delivered now, and its flow should wait. */
+    record Deferred(EventId eventId) implements Receipt {}
+
+    /** It was not tried, or nothing can be said of it: it is to be claimed again at once. */
+    record Returned(EventId eventId) implements Receipt {}
+
+    /** It is in flight on Kafka. The consumer's answer follows by itself. */
+    record Sent(EventId eventId) implements Receipt {}
   }
 }

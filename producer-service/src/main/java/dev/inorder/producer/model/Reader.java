@@ -1,7 +1,14 @@
 package dev.inorder.producer.model;
 
+import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.producer.model.Cursor.Point;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * A consumer that reads the feed.
@@ -59,4 +66,52 @@ public record Reader(
       Point anchor,
       ReaderReport report,
       Instant at) {}
+
+  /**
+   * The flow types that a reader gets.
+   *
+   * @param types empty for all
+   */
+  public record TypeFilter(SortedSet<String> types) {
+    public static TypeFilter of(Collection<String> types) {
+      return new TypeFilter(new TreeSet<>(types));
+    }
+
+    public static TypeFilter parse(String text) {
+      return of(text.isEmpty() ? List.of() : List.of(text.split(",", -1)));
+    }
+
+    public boolean matches(String type) {
+      return types.isEmpty() || types.contains(type);
+    }
+
+    /** Whether this matches every type that the other does. */
+    public boolean covers(TypeFilter other) {
+      return types.isEmpty() || (!other.types.isEmpty() && types.containsAll(other.types));
+    }
+
+    @Override
+    public String toString() {
+      return String.join(",", types);
+    }
+  }
+
+  /**
+   * How far one reader has come with one flow. It may lag, and never overstates.
+   *
+   * @param stalled why the reader does not go on by itself
+   * @param voided the seqs that an operator skipped there
+   * @param acknowledged the seqs at which an operator let another event stand there
+   */
+  public record ReaderProgress(
+      String name,
+      long accepted,
+      long applied,
+      Optional<BehindFlow> stalled,
+      List<Long> voided,
+      List<Long> acknowledged) {
+    public static final String VOID = "void";
+    public static final String ACKNOWLEDGE = "acknowledge";
+    public static final Set<String> ACTS = Set.of(VOID, ACKNOWLEDGE);
+  }
 }

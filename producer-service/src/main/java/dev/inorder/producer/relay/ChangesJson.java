@@ -14,8 +14,8 @@ import dev.inorder.event.Word;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.producer.model.Changes;
 import dev.inorder.producer.model.Changes.Applied;
-import dev.inorder.producer.model.Stall;
-import dev.inorder.producer.model.Unhandled;
+import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.Changes.Unhandled;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class ChangesJson {
   private ChangesJson() {}
 
   /**
-   * @throws dev.inorder.kit.http.Refused if the body is not this, or is another source's
+   * @throws dev.inorder.kit.http.Problem.Refused if the body is not this, or is another source's
    */
   static Changes read(byte[] body, SourceId source, List<String> relayCapabilities) {
     return new ChangesJson().changes(JsonRequests.parse(body), source, relayCapabilities);

@@ -1,10 +1,16 @@
 package dev.inorder.producer.relay;
 
+import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Limits;
-import dev.inorder.producer.model.Delivery;
+import dev.inorder.event.Mark;
+import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Situation.Delivery;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -65,4 +71,60 @@ public interface Dispatch extends AutoCloseable {
   /** Lets waiting relays go with nothing. */
   @Override
   void close();
+
+  /**
+   * Events that one relay may deliver now, and no other: each flow's in its order.
+   *
+   * @param lease how long the claim on their flows holds unless it is ended by a report before
+   * @param goesOn whether asking again at once makes sense; not where the producer is stopping
+   * @param late the latest high-water mark of an event that was committed out of position order
+   */
+  record Claim(
+      String id,
+      Duration lease,
+      List<OutboxEntry> entries,
+      boolean goesOn,
+      Optional<LateMark> late) {
+    /** A position above all that were taken when the event was first seen. */
+    public record LateMark(long position, EventId event) {}
+
+    public Claim(String id, Duration lease, List<OutboxEntry> entries, boolean goesOn) {
+      this(id, lease, entries, goesOn, Optional.empty());
+    }
+
+    /** The high-water mark that is sent with the entries; nothing if there are none. */
+    public Optional<Mark> mark(long epoch) {
+      return entries.stream()
+          .max(Comparator.comparingLong(OutboxEntry::position))
+          .map(last ->
+              late.filter(mark -> mark.position > last.position())
+                  .map(mark -> new Mark(epoch, mark.position, mark.event))
+                  .orElseGet(() -> new Mark(epoch, last.position(), last.eventId())));
+    }
+  }
+
+  /**
+   * What a relay reports.
+   *
+   * @param claim the claim that the events were handed out by; nothing where they were sent without
+   *     one
+   * @param failure why the consumer failed, where it did
+   */
+  record Report(Optional<String> claim, List<Receipt> receipts, Optional<String> failure) {
+
+    /** The consumer's failure after this report. Writing events to Kafka says nothing about it. */
+    public Optional<String> failureAfter(Optional<String> before) {
+      boolean isSilent =
+          receipts.stream()
+              .allMatch(each -> each instanceof Receipt.Sent || each instanceof Receipt.Deferred);
+      return failure.isEmpty() && isSilent ? before : failure;
+    }
+  }
+
+  /**
+   * What came of a report. What it says is kept in any case.
+   *
+   * @param isStale whether its lease was over before, so that the events may be with another relay
+   */
+  record Reported(boolean isStale, Outbox.Kept kept) {}
 }

@@ -9,7 +9,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

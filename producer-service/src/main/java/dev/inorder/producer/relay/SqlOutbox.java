@@ -9,7 +9,7 @@ import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OperatorAction.Action;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.store.AcknowledgedTable;
 import dev.inorder.producer.store.OutboxTable;
 import dev.inorder.producer.store.QuarantineTable;

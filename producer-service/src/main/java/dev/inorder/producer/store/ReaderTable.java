@@ -1,7 +1,7 @@
 package dev.inorder.producer.store;
 
 import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.TypeFilter;
+import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;

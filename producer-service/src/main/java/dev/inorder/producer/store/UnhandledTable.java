@@ -3,7 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.flowtypes.retention.ErasureTable;
-import dev.inorder.producer.model.Unhandled;
+import dev.inorder.producer.model.Changes.Unhandled;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;

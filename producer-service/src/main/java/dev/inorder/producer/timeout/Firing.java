@@ -3,12 +3,14 @@ package dev.inorder.producer.timeout;
 import dev.inorder.kit.service.Elapsed;
 import dev.inorder.producer.append.Backlog;
 import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.model.AdvanceOutcome.Committed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -112,5 +114,42 @@ public final class Firing {
     fired.accept(List.copyOf(batch.fired()));
     // Resting as long as a batch took leaves at least half of the time to appends.
     return batch.flows() == limit ? Duration.ofNanos(System.nanoTime() - began) : POLL;
+  }
+
+  /** The running timeouts, as one store keeps them. Each method is one whole transaction. */
+  public interface Timeouts {
+    /** When the earliest is due, which may be in the past. */
+    Optional<Instant> earliest();
+
+    /** Whether a type may have a timeout. */
+    boolean areDefined();
+
+    /**
+     * Fires the earliest that are due, except those of flows that another transaction has locked. A
+     * restored producer fires none.
+     *
+     * @param isHeld asked inside the transaction, which may be the one that reconnects
+     */
+    Batch fire(BooleanSupplier isHeld, int limit);
+
+    /** When the newest event was committed. */
+    Optional<Instant> lastCommit();
+
+    /**
+     * Restarts the timeouts of flows whose last event is in the future, in one part of the flows.
+     *
+     * @param after the empty text, or the result of the previous call
+     * @return empty after the last part
+     */
+    Optional<String> restartFuture(String after);
+
+    /**
+     * What a transaction did.
+     *
+     * @param flows how many were due, including those whose timeout was removed from their type
+     */
+    record Batch(int flows, List<Committed> fired) {
+      static final Batch NONE = new Batch(0, List.of());
+    }
   }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
-import dev.inorder.producer.model.Deleted;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.ReaderProgress;
+import dev.inorder.producer.model.FlowReport.Deleted;
+import dev.inorder.producer.model.Reader.ReaderProgress;
 import dev.inorder.types.FlowType;
 import java.util.List;
 import java.util.Optional;

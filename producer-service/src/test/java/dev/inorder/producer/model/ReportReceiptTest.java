@@ -3,6 +3,9 @@ package dev.inorder.producer.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.producer.model.Cursor.Point;
+import dev.inorder.producer.model.Reader.TypeFilter;
+import dev.inorder.producer.model.ReaderReport.ReportReceipt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

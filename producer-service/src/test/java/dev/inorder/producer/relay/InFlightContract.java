@@ -4,6 +4,7 @@ import static dev.inorder.producer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.producer.relay.Dispatch.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

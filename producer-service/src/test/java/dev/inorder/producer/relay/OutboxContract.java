@@ -12,7 +12,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.producer.model.FlowReport.Quarantined;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.relay.Outbox.Filter;
 import dev.inorder.producer.relay.Outbox.Which;
 import java.time.Instant;

@@ -24,7 +24,7 @@ import dev.inorder.producer.model.AdvanceOutcome.Conflict;
 import dev.inorder.producer.model.AdvanceOutcome.Existing;
 import dev.inorder.producer.model.Changes;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.store.SqlOutboxArchive;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archive;

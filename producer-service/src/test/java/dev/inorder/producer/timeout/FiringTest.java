@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.producer.HandClock;
 import dev.inorder.producer.append.Backlog;
+import dev.inorder.producer.timeout.Firing.Timeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

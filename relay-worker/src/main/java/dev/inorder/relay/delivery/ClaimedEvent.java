@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Mark;
+import dev.inorder.event.RelayWord;
+import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import java.time.Instant;
 import java.util.List;
@@ -49,4 +52,16 @@ public record ClaimedEvent(
   public ClaimedEvent committed(Optional<Instant> at) {
     return new ClaimedEvent(eventId, flowId, digest, body, trace, at, origin);
   }
+
+  /**
+   * Where events are from: the producer says it, and the consumer is told.
+   *
+   * @param mark the latest place in the outbox among the events of a claim
+   */
+  public record Origin(Optional<SourceId> source, Optional<Mark> mark) {
+    public static final Origin UNKNOWN = new Origin(Optional.empty(), Optional.empty());
+  }
+
+  /** What became of one claimed event. */
+  public record Receipt(ClaimedEvent event, RelayWord result) {}
 }

@@ -1,8 +1,10 @@
 package dev.inorder.relay.delivery;
 
 import dev.inorder.peer.PeerFailed;
+import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The consumer's inbox, or a transport to it, as far as a relay has to do with it. Delivering again
@@ -31,4 +33,13 @@ public interface Inbox {
    * @throws PeerFailed if nothing is known of it, or it is refused without a word of why
    */
   Receipt deliver(ClaimedEvent event, Duration longest);
+
+  /**
+   * What came of delivering events.
+   *
+   * @param receipts one for each event
+   * @param failure why the consumer fails, where it does; some events may have got through before
+   * @param left what is left of the time that the delivery had; none or less where it is used up
+   */
+  record Delivery(List<Receipt> receipts, Optional<PeerFailed> failure, Duration left) {}
 }

@@ -1,6 +1,8 @@
 package dev.inorder.relay.delivery;
 
 import dev.inorder.event.Word;
+import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
+import dev.inorder.relay.delivery.Outbox.ReportResult;
 import java.time.Duration;
 import java.util.List;
 

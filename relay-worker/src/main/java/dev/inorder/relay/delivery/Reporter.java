@@ -1,6 +1,7 @@
 package dev.inorder.relay.delivery;
 
 import dev.inorder.peer.PeerFailed;
+import dev.inorder.relay.delivery.Outbox.Report;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package dev.inorder.relay.delivery;
 import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
 import dev.inorder.event.RelayWord;
+import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

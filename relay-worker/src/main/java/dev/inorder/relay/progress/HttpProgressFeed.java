@@ -2,12 +2,13 @@ package dev.inorder.relay.progress;
 
 import dev.inorder.event.Fields;
 import dev.inorder.event.SourceId;
-import dev.inorder.peer.Contact;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
-import dev.inorder.relay.transport.http.Fence;
+import dev.inorder.peer.ServiceClient.Contact;
+import dev.inorder.relay.progress.ProgressFeed.Changes;
 import dev.inorder.relay.transport.http.HttpOutbox;
+import dev.inorder.relay.transport.http.HttpOutbox.Fence;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

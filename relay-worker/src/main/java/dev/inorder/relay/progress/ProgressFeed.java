@@ -39,4 +39,12 @@ public interface ProgressFeed {
    * @throws PeerFailed if it is not known to be kept; doing it again does no harm
    */
   Position keep(Position since, Changes changes);
+
+  /**
+   * What the consumer says has changed since a position: what was applied, and what cannot go on.
+   *
+   * @param next the position behind it; the same where nothing changed
+   * @param text the consumer's answer as it came, which the relay does not look into
+   */
+  record Changes(String next, String text) {}
 }

@@ -7,6 +7,7 @@ import dev.inorder.event.Json;
 import dev.inorder.event.RelayWord;
 import dev.inorder.event.StrictJson;
 import dev.inorder.relay.Events;
+import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

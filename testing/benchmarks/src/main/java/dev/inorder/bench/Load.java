@@ -3,7 +3,7 @@ package dev.inorder.bench;
 import dev.inorder.bench.harness.Clients;
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.FlowIds;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.io.PrintStream;
 import java.net.URI;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;

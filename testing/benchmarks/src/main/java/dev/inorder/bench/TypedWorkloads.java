@@ -8,7 +8,7 @@ import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.util.List;
 
 /** Workloads of a user-defined flow type whose events are validated against a JSON Schema. */

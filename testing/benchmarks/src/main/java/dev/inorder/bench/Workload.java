@@ -10,7 +10,7 @@ import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Signals;
 import dev.inorder.bench.harness.Stand;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

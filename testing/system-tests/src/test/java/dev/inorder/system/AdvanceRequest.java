@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.inorder.check.Answered;
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.event.Event;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.producer.model.Advance.Placement;

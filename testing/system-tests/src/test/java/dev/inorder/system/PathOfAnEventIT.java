@@ -3,7 +3,7 @@ package dev.inorder.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

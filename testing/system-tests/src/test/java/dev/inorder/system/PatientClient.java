@@ -2,7 +2,7 @@ package dev.inorder.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.check.Answered;
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;

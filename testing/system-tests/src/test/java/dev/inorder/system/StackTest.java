@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Stack;
-import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.experiment.Services;
 import dev.inorder.system.experiment.Trial;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.RunningService;
-import dev.inorder.launcher.stack.Step;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.inorder.event.Fault;
 import dev.inorder.event.Word;
 import dev.inorder.kit.text.Secrets;
 import java.time.Duration;
@@ -142,5 +143,30 @@ public record Definition(
     });
     roles.forEach(role -> json.withArrayProperty("roles").add(role));
     return json;
+  }
+
+  /** A definition that was refused. Nothing has changed. */
+  public static final class InvalidSubscription extends RuntimeException {
+    private final transient List<Fault> faults;
+
+    public InvalidSubscription(String name, List<Fault> faults) {
+      super(
+          "subscription %s: %s %s"
+              .formatted(
+                  name,
+                  faults.getFirst().pointer().isEmpty()
+                      ? "the definition"
+                      : faults.getFirst().pointer(),
+                  faults.getFirst().detail()));
+      this.faults = faults;
+    }
+
+    public InvalidSubscription(String name, String pointer, String detail) {
+      this(name, List.of(new Fault(pointer, detail)));
+    }
+
+    public List<Fault> faults() {
+      return faults;
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.definition;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.event.Signature;
 import java.util.Comparator;
 import java.util.List;

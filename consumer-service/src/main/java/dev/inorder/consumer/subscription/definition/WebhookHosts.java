@@ -28,8 +28,8 @@ public record WebhookHosts(List<String> patterns, Proxies proxies) {
   /**
    * Reads the variables.
    *
-   * @throws dev.inorder.kit.service.SettingsInvalid also if an allowed host or a declared webhook
-   *     needs a proxy that cannot be used
+   * @throws dev.inorder.kit.service.Settings.SettingsInvalid also if an allowed host or a declared
+   *     webhook needs a proxy that cannot be used
    */
   public static WebhookHosts fromSetting(Settings settings, List<Definition> declared) {
     var hosts =

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.definition;
 
+import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Transaction;

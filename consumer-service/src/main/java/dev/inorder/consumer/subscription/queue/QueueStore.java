@@ -1,13 +1,15 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.InboxEntry.Step;
 import dev.inorder.consumer.model.OperatorAction.What;
-import dev.inorder.consumer.model.Step;
+import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
+import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.consumer.subscription.queue.SubscriptionEventTable.SqlFutureFailures;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
 import dev.inorder.event.SourceId;

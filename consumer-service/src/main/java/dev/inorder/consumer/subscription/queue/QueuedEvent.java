@@ -1,8 +1,9 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -30,5 +31,17 @@ public record QueuedEvent(
   /** Its size, or 0 if it is small. */
   public int largeBytes() {
     return event.map(Event::bytes).filter(bytes -> bytes > SMALL_BYTES).orElse(0);
+  }
+
+  /** The outcome of sending one event. */
+  public sealed interface Attempt {
+    QueuedEvent event();
+
+    /** The receiver responded with 2xx. */
+    record Handled(QueuedEvent event) implements Attempt {}
+
+    /** The event stays the next of its flow. */
+    record Failed(QueuedEvent event, String error, Instant at, Instant retryAt)
+        implements Attempt {}
   }
 }

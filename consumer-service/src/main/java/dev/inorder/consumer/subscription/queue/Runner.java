@@ -5,6 +5,10 @@ import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
+import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.consumer.subscription.queue.Runners.Sources;
+import dev.inorder.consumer.subscription.queue.Runners.SubscriptionEvent;
+import dev.inorder.consumer.subscription.queue.Runners.WebhookLeases;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
@@ -287,5 +291,42 @@ public final class Runner implements AutoCloseable {
         && context.store.delete(subscription)) {
       context.changed.run();
     }
+  }
+
+  /** Sends the webhooks of one {@link Runner}, which calls these methods from its loop. */
+  public interface Sender extends AutoCloseable {
+    /** Starts requests for the flows' next events, and returns when to call again at the latest. */
+    Duration send(List<QueueStore> queues);
+
+    /** The attempts that have ended. Their flows stay busy until they are {@link #recorded}. */
+    List<Attempt> finished(QueueStore queue);
+
+    void recorded(QueueStore queue, List<Attempt> attempts);
+
+    /**
+     * Forgets events that were read and not yet sent, because the subscription may have changed. If
+     * its endpoint has, it also forgets all that it has learned about the old one.
+     */
+    void reset();
+
+    /** Why the receiver has asked to be sent nothing more, if it has since the last call. */
+    Optional<String> takeGone();
+
+    /** Whether this consumer's settings forbid the subscription's URL. */
+    boolean isRefused();
+
+    Optional<Condition> outage();
+
+    /** Replaces what it has learned about the endpoint. */
+    void setOutage(Optional<Condition> outage);
+
+    boolean hasBeenDownFor(Duration duration);
+
+    /** Starts the grace period for the requests in flight. */
+    void beginStop();
+
+    /** Waits for the grace period, then cancels the requests in flight. */
+    @Override
+    void close();
   }
 }

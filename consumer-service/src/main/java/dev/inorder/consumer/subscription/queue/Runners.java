@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription.queue;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Keeps one {@link Runner} for each stored subscription, and removes the rows of deleted ones. */
 public final class Runners implements AutoCloseable {
@@ -108,5 +110,60 @@ public final class Runners implements AutoCloseable {
       }
     }
     return wait;
+  }
+
+  /** The queues of all sources. */
+  public interface Sources {
+    /** Those that this process has opened. */
+    List<QueueStore> queues();
+
+    /** Also opens those that another consumer has added. */
+    List<QueueStore> discoverQueues();
+
+    /**
+     * Does the work on one source. A failure of the first source, which holds the subscriptions, is
+     * thrown. Any other source is reported as {@linkplain #unusable unusable} and gives no result.
+     */
+    <T> Optional<T> attempt(QueueStore queue, Function<QueueStore, T> work);
+
+    /** The additional sources that have failed lately, each with the cause. */
+    Map<String, String> unusable();
+
+    /** The results of {@link #attempt} for these queues. */
+    default <T> List<T> each(List<QueueStore> queues, Function<QueueStore, T> work) {
+      return queues.stream().flatMap(queue -> attempt(queue, work).stream()).toList();
+    }
+  }
+
+  /** Decides which of the consumers on a database sends a subscription's webhooks. */
+  public interface WebhookLeases {
+    /** How long another consumer waits before it takes over a dead one's webhooks. */
+    Duration LEASE = Duration.ofSeconds(5);
+
+    /** For a consumer that has its database to itself. */
+    WebhookLeases UNCONTESTED = ignored -> true;
+
+    /** Takes or renews the right to send for {@link #LEASE}, unless another consumer has it. */
+    boolean take(Subscription subscription);
+
+    default void release(Subscription subscription) {}
+  }
+
+  /** What happens in the background, for logs and metrics. */
+  public sealed interface SubscriptionEvent {
+    /** These subscriptions exist now. */
+    record Loaded(List<Subscription> subscriptions) implements SubscriptionEvent {}
+
+    /** A webhook request has ended. */
+    record Sent(String name, Attempt attempt) implements SubscriptionEvent {}
+
+    /** The consumer has paused a subscription by itself. */
+    record Paused(String name, String reason) implements SubscriptionEvent {}
+
+    /** An endpoint is down for this reason, or is up again. */
+    record OutageChanged(String name, Optional<String> reason) implements SubscriptionEvent {}
+
+    /** A step of background work failed and is retried. */
+    record LoopFailed(Throwable cause) implements SubscriptionEvent {}
   }
 }

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.subscription.queue.QueueStore.Wanted;
 import dev.inorder.event.Event;

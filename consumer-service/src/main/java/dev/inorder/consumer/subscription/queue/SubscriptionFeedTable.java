@@ -2,15 +2,15 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.Sql;
-import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.util.List;
 import java.util.Optional;

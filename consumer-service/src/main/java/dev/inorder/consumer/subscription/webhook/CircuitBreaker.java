@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.webhook;
 
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
+import dev.inorder.consumer.subscription.webhook.Response.Backoff;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import dev.inorder.kit.service.Elapsed;
 import java.time.Duration;

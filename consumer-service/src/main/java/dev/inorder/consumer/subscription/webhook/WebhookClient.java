@@ -1,16 +1,33 @@
 package dev.inorder.consumer.subscription.webhook;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
+import dev.inorder.consumer.subscription.queue.QueuedEvent;
 import dev.inorder.consumer.subscription.webhook.Exchange.Endpoint;
+import dev.inorder.event.Digest;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
+import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.peer.ProxyRoute;
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.SocketFactory;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
 import okhttp3.MediaType;
@@ -110,5 +127,118 @@ final class WebhookClient implements AutoCloseable {
   @Override
   public void close() {
     pooled.connectionPool().evictAll();
+  }
+
+  /**
+   * The content of a webhook request.
+   *
+   * @param id the same for every attempt, also after the consumer was rebuilt
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Messages are sent, never compared.
+  record Message(String id, byte[] body) {
+    private static final int ID_DIGITS = 40;
+
+    static Message of(Optional<SourceId> source, QueuedEvent queued) {
+      var event = queued.event().orElseThrow();
+      // A name may be given to another producer later, so the ID is made from the producer's.
+      var origin = quoted(source.map(SourceId::value).or(queued::sourceName));
+      var hash = Digest.of(origin + event.body()).value();
+      var context = queued.context();
+      var body =
+          "{\"source\":"
+              + quoted(queued.sourceName().or(() -> source.map(SourceId::value)))
+              + ",\"event\":"
+              + event.body()
+              + ",\"state\":"
+              + TextNode.valueOf(queued.state())
+              + ",\"previous_seq\":"
+              + queued.previousSeq()
+              + member("committed_at", context.committedAt().map(Timestamp::of))
+              + member(TraceParent.NAME, context.trace().map(TraceParent::value))
+              + ",\"attempt\":"
+              + (queued.attempts() + 1)
+              + "}";
+      return new Message("msg_" + hash.substring(hash.length() - ID_DIGITS), body.getBytes(UTF_8));
+    }
+
+    private static String quoted(Optional<String> text) {
+      return text.map(
+              value -> '"' + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + '"')
+          .orElse("null");
+    }
+
+    private static String member(String name, Optional<String> value) {
+      return value.isPresent() ? ",\"" + name + "\":" + quoted(value) : "";
+    }
+  }
+
+  /**
+   * A socket that reads a limited number of bytes after each write, so that no response can exhaust
+   * the memory. OkHttp has no limit for some parts, such as the first line of a chunk.
+   */
+  static final class BoundedSocket extends Socket {
+    private static final int RESPONSE_BYTES = 512 << 10;
+
+    private volatile int bytesRead;
+
+    private BoundedSocket() throws SocketException {
+      // Otherwise a body of several segments waits 40 ms for a delayed acknowledgement.
+      setTcpNoDelay(true);
+    }
+
+    @Override
+    public InputStream getInputStream() throws IOException {
+      return new FilterInputStream(super.getInputStream()) {
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+          int before = bytesRead;
+          if (before > RESPONSE_BYTES) {
+            throw new IOException("more than " + RESPONSE_BYTES + " bytes were received");
+          }
+          int count = in.read(bytes, offset, length);
+          bytesRead = before + count;
+          return count;
+        }
+      };
+    }
+
+    @Override
+    public OutputStream getOutputStream() throws IOException {
+      return new FilterOutputStream(super.getOutputStream()) {
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+          bytesRead = 0;
+          out.write(bytes, offset, length);
+        }
+      };
+    }
+
+    /** OkHttp connects its sockets itself. */
+    static final class Factory extends SocketFactory {
+      @Override
+      public Socket createSocket() throws IOException {
+        return new BoundedSocket();
+      }
+
+      @Override
+      public Socket createSocket(String host, int port) {
+        throw new UnsupportedOperationException();
+      }
+
+      @Override
+      public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+        throw new UnsupportedOperationException();
+      }
+
+      @Override
+      public Socket createSocket(InetAddress host, int port) {
+        throw new UnsupportedOperationException();
+      }
+
+      @Override
+      public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+        throw new UnsupportedOperationException();
+      }
+    }
   }
 }

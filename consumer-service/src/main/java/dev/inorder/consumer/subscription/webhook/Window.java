@@ -1,11 +1,13 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.consumer.subscription.queue.Attempt;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.queue.QueueStore.Wanted;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
+import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.SourceId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -150,5 +152,12 @@ final class Window {
 
   private Set<FlowId> busy(QueueStore queue) {
     return busy.computeIfAbsent(queue, ignored -> new HashSet<>());
+  }
+
+  /** An event that was read for sending, and where it came from. */
+  record Outgoing(QueueStore queue, Optional<SourceId> source, QueuedEvent event, Via via) {
+    Outgoing onNewConnection() {
+      return new Outgoing(queue, source, event, Via.NEW_CONNECTION);
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription.webhook;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.consumer.subscription.webhook.Response.Backoff;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
 import java.time.Duration;
 import java.time.Instant;

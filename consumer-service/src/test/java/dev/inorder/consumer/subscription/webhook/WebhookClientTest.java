@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.consumer.subscription.Receiver;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.webhook.WebhookClient.Message;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.fixtures.MockProxy;
 import dev.inorder.kit.proxy.Proxies;

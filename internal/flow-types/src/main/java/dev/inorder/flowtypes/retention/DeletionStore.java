@@ -6,8 +6,12 @@ import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.StoredBody;
 import dev.inorder.flowtypes.FlowTypeTable;
+import dev.inorder.flowtypes.retention.Cut.Hold;
+import dev.inorder.flowtypes.retention.Cut.Prefix;
+import dev.inorder.flowtypes.retention.Cut.StoredStep;
+import dev.inorder.flowtypes.retention.DeletionStore.Place;
 import dev.inorder.kit.database.ByteBudget;
-import dev.inorder.kit.operations.LogMembers;
+import dev.inorder.kit.operations.KitTelemetry.LogMembers;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
@@ -25,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -304,4 +309,76 @@ public final class DeletionStore {
   /** What was deleted so far, and what is being erased since when. */
   public record Totals(
       long deletedEvents, long startedAtBase, long erasingFlows, Optional<Instant> erasingSince) {}
+
+  /**
+   * A flow's erasure, as one database knows it.
+   *
+   * @param seq that of the erasure event
+   * @param isDone whether this database no longer has the earlier events
+   */
+  public record Erasure(long seq, boolean isDone) {}
+
+  /**
+   * How far a walk over the stored events has come.
+   *
+   * @param scan which of the service's ordered lists it is in
+   * @param after the last key that was seen there
+   */
+  public record Place(int scan, long after) {
+    public static final Place START = new Place(0, 0);
+
+    private static final Pattern TEXT = Pattern.compile("(\\d)\\.(\\d{1,18})");
+
+    static Optional<Place> parse(String text) {
+      var parts = TEXT.matcher(text);
+      return parts.matches()
+          ? Optional.of(new Place(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2))))
+          : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+      return scan + "." + after;
+    }
+  }
+
+  /**
+   * The tables of the producer or of a consumer's source, with what holds their events right now.
+   */
+  public interface SqlLedger {
+    /** The table or view with the live events. */
+    String table();
+
+    /** How many ordered lists the stored events are in. */
+    int scans();
+
+    /** Runs a transaction that no new reader or subscription can slip past. */
+    <T> T write(Function<Transaction, T> work);
+
+    /** The next events of one list. In each flow they are in seq order. */
+    List<StoredStep> after(Snapshot view, Place place, int limit);
+
+    /** The first stored events of a flow. */
+    List<StoredStep> first(Snapshot view, FlowId flow, int limit);
+
+    /** The newest events, which retention leaves because new positions are counted from them. */
+    List<StoredStep> newest(Snapshot view);
+
+    Map<FlowId, Prefix> prefixes(Snapshot view, List<FlowId> flows);
+
+    /** Deletes events with all that refers to them, and stores the new bases. */
+    void delete(Transaction tx, List<Cut> cuts);
+
+    /** Removes everything else that was derived from an erased flow's payloads. */
+    void clear(Transaction tx, FlowId flow);
+
+    /**
+     * Writes what an erasure needs before its events are deleted. This is called outside
+     * transactions.
+     */
+    default void beginErasures() {}
+
+    /** Ends an erasure whose payloads are gone, in a transaction of its own. */
+    void finish(FlowId flow);
+  }
 }

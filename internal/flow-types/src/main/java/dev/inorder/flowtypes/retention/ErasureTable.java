@@ -2,6 +2,7 @@ package dev.inorder.flowtypes.retention;
 
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
+import dev.inorder.flowtypes.retention.DeletionStore.Erasure;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;

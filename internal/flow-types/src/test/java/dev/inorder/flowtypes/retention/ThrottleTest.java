@@ -2,6 +2,7 @@ package dev.inorder.flowtypes.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.flowtypes.retention.DeletionLoop.Throttle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

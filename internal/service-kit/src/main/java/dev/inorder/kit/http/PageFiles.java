@@ -2,6 +2,9 @@ package dev.inorder.kit.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.Route.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

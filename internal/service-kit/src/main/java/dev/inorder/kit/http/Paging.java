@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.kit.http.Problem.Refused;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,9 @@ package dev.inorder.kit.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.Route.Role;
 import io.javalin.http.Context;
 import java.net.URLDecoder;
 import java.time.Duration;

@@ -2,8 +2,16 @@ package dev.inorder.kit.operations;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Route.Role;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The paths that every program answers: live, ready, and metrics for Prometheus. */
 public final class OperationsRoutes {
@@ -82,5 +91,22 @@ public final class OperationsRoutes {
 
   private static Response status(String word) {
     return Response.json(200, JsonNodeFactory.instance.objectNode().put("status", word));
+  }
+
+  /** What the process and its JVM take. */
+  static final class ProcessMetrics {
+    private ProcessMetrics() {}
+
+    static void bindTo(MeterRegistry registry) {
+      Stream.of(
+              new ClassLoaderMetrics(),
+              new JvmGcMetrics(),
+              new JvmMemoryMetrics(),
+              new JvmThreadMetrics(),
+              new FileDescriptorMetrics(),
+              new ProcessorMetrics(),
+              new UptimeMetrics())
+          .forEach(metrics -> metrics.bindTo(registry));
+    }
   }
 }

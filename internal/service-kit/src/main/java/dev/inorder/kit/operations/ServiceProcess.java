@@ -4,7 +4,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.service.LogSettings;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.tracing.Tracing;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.inorder.kit.proxy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.kit.service.Setting;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;

@@ -2,6 +2,7 @@ package dev.inorder.kit.service;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Spelling;
 import dev.inorder.kit.text.TextFile;
 import java.io.IOException;

@@ -72,4 +72,79 @@ public final class Loop implements AutoCloseable {
       return AFTER_FAILURE;
     }
   }
+
+  /**
+   * Keeps work that grows with what there is from taking a large part of the time: behind it comes
+   * a rest many times as long. For one thread.
+   */
+  public static final class Rest {
+    private static final int TIMES = 20;
+
+    private final Duration shortest;
+    private long end = System.nanoTime();
+
+    public Rest(Duration shortest) {
+      this.shortest = shortest;
+    }
+
+    /** Does the work, unless it is still time to rest from the last one. */
+    public void workAfter(Runnable work) {
+      long start = System.nanoTime();
+      if (start - end >= 0) {
+        work.run();
+        long done = System.nanoTime();
+        end = done + Math.max(shortest.toNanos(), TIMES * (done - start));
+      }
+    }
+  }
+
+  /** A polling interval that grows with the time since something last happened. */
+  public static final class IdleBackoff {
+    /** A poll delays a change by at most this fraction of the quiet time before it. */
+    private static final int DIVISOR = 10;
+
+    private final Duration shortest;
+    private final Duration longest;
+    private volatile long activeAt = System.nanoTime();
+
+    public IdleBackoff(Duration shortest, Duration longest) {
+      this.shortest = shortest;
+      this.longest = longest;
+    }
+
+    public void reset() {
+      activeAt = System.nanoTime();
+    }
+
+    public Duration interval() {
+      return interval(1);
+    }
+
+    /** For one of several pollers that together poll as often as one, once all are idle. */
+    public Duration interval(int pollers) {
+      long idle = System.nanoTime() - activeAt;
+      return Duration.ofNanos(
+          Math.clamp(idle / DIVISOR, shortest.toNanos(), longest.toNanos() * pollers));
+    }
+  }
+
+  /** Lets work gather under load, when it costs far less in batches. A lone item never waits. */
+  public static final class Linger {
+    private static final Duration PER_ITEM = Duration.ofMillis(1);
+    private static final int ITEMS = 20;
+
+    /** So few come together by chance, without any load. */
+    private static final int FREE = 3;
+
+    private Linger() {}
+
+    /** Sleeps after a batch, longer after a larger one, and returns how long. */
+    public static Duration after(long items) throws InterruptedException {
+      var time = PER_ITEM.multipliedBy(Math.clamp(items - FREE, 0, ITEMS));
+      if (time.isPositive()) {
+        Thread.sleep(time);
+      }
+      return time;
+    }
+  }
 }

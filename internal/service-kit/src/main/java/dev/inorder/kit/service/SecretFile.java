@@ -1,5 +1,6 @@
 package dev.inorder.kit.service;
 
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.inorder.kit.service;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

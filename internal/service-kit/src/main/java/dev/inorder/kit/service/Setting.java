@@ -1,5 +1,6 @@
 package dev.inorder.kit.service;
 
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Redaction;
 import java.net.URI;
 import java.nio.file.Files;

@@ -292,4 +292,17 @@ public final class Settings {
   private static String word(Enum<?> choice) {
     return choice.name().toLowerCase(Locale.ROOT);
   }
+
+  /** A setting that has no meaning; the message is one line that names it and what is allowed. */
+  public static final class SettingsInvalid extends RuntimeException {
+    public SettingsInvalid(String message) {
+      super(message);
+    }
+
+    public SettingsInvalid(String name, String value, String rule) {
+      this(
+          "%s is \"%s\"; it must be %s"
+              .formatted(name, Printable.escape(Redaction.of(value)), rule));
+    }
+  }
 }

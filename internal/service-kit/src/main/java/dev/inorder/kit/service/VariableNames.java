@@ -2,6 +2,7 @@ package dev.inorder.kit.service;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Spelling;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Redaction;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;

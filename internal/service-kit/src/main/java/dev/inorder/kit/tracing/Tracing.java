@@ -15,8 +15,8 @@ public interface Tracing extends AutoCloseable {
    * loaded.
    *
    * @param service what the spans come from, unless the variables say otherwise
-   * @throws dev.inorder.kit.service.SettingsInvalid if the variables of OpenTelemetry have no
-   *     meaning
+   * @throws dev.inorder.kit.service.Settings.SettingsInvalid if the variables of OpenTelemetry have
+   *     no meaning
    */
   static Optional<Tracing> start(String service, Settings settings) {
     boolean isOn =

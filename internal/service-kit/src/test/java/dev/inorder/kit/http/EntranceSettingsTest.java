@@ -3,8 +3,9 @@ package dev.inorder.kit.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.inorder.kit.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
 import java.net.URI;
 import java.nio.file.Path;

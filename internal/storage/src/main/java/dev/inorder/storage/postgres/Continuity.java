@@ -4,6 +4,7 @@ import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.postgres.Identity.Stamp;
 import dev.inorder.storage.postgres.schema.Requirements;
 import dev.inorder.storage.postgres.schema.Sequences;
 import java.util.List;

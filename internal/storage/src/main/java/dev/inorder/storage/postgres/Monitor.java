@@ -3,6 +3,8 @@ package dev.inorder.storage.postgres;
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.postgres.Identity.Stamp;
+import dev.inorder.storage.postgres.Pool.MonitorConnection;
 import dev.inorder.storage.postgres.schema.Requirements;
 import dev.inorder.storage.postgres.schema.Tuning;
 import java.sql.Connection;

@@ -1,11 +1,11 @@
 package dev.inorder.storage.postgres;
 
-import dev.inorder.kit.service.Linger;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.storage.Call;
+import dev.inorder.kit.service.Loop.Linger;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
+import dev.inorder.storage.Statements.Call;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,18 +2,23 @@ package dev.inorder.storage.postgres;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.storage.Call;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
+import dev.inorder.storage.Statements.Call;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.postgres.Identity.Stamp;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.jdbc.PgStatement;
 import org.postgresql.util.PSQLWarning;
@@ -207,6 +212,86 @@ final class OpenTransaction implements AutoCloseable {
             new StorageUnavailable(
                 "no synchronous standby confirmed the commit; start one, or change synchronous_standby_names"));
       }
+    }
+  }
+
+  /** Queues deferred statements and sends them with the next one whose result is needed. */
+  static final class Pipeline implements Transaction {
+    private final Statements statements;
+    private final List<Call> queued = new ArrayList<>();
+    private int roundTrips;
+    private boolean reusesPlans;
+
+    Pipeline(Statements statements) {
+      this.statements = statements;
+    }
+
+    void add(Call call) {
+      queued.add(call);
+    }
+
+    void flush() {
+      if (!queued.isEmpty()) {
+        var calls = List.copyOf(queued);
+        queued.clear();
+        roundTrips++;
+        statements.send(calls);
+      }
+    }
+
+    @Override
+    public Dialect dialect() {
+      return Dialect.POSTGRES;
+    }
+
+    @Override
+    public void reusePlans() {
+      if (!reusesPlans) {
+        reusesPlans = true;
+        Transaction.super.reusePlans();
+      }
+    }
+
+    @Override
+    public void defer(String sql, Object... arguments) {
+      add(Call.of(sql, arguments));
+    }
+
+    @Override
+    public <T> Optional<T> find(String sql, Row.Reader<T> reader, Object... arguments) {
+      return list(sql, reader, arguments).stream().findFirst();
+    }
+
+    @Override
+    public <T> List<T> list(String sql, Row.Reader<T> reader, Object... arguments) {
+      return listLater(sql, reader, arguments).get();
+    }
+
+    @Override
+    public <T> Supplier<List<T>> listLater(String sql, Row.Reader<T> reader, Object... arguments) {
+      List<T> rows = new ArrayList<>();
+      add(Call.query(sql, row -> rows.add(reader.read(row)), arguments));
+      int queuedAt = roundTrips;
+      return () -> {
+        if (roundTrips == queuedAt) {
+          flush();
+        }
+        return rows;
+      };
+    }
+
+    @Override
+    public int change(String sql, Object... arguments) {
+      var changed = new AtomicInteger();
+      add(new Call(sql, List.of(arguments), ignored -> {}, changed::set));
+      flush();
+      return changed.get();
+    }
+
+    @Override
+    public int[] changeEach(String sql, List<? extends List<?>> arguments) {
+      flush();
+      return statements.changeEach(sql, arguments);
     }
   }
 }

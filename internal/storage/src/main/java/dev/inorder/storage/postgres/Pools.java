@@ -2,6 +2,7 @@ package dev.inorder.storage.postgres;
 
 import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.storage.postgres.Identity.Stamp;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,10 @@ package dev.inorder.storage.postgres;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.storage.RowsLocked;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.Transaction.RowsLocked;
+import dev.inorder.storage.postgres.Identity.Stamp;
 import dev.inorder.storage.postgres.OpenTransaction.Mode;
 import java.sql.Connection;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.inorder.storage.service;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.DiskUse;
+import dev.inorder.storage.Database.DiskUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.operations.ServiceProcess;
 import dev.inorder.kit.operations.StandardOutput;
 import dev.inorder.kit.service.Setting;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresDatabase;

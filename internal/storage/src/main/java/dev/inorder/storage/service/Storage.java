@@ -3,7 +3,7 @@ package dev.inorder.storage.service;
 import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.sqlite.files.Links;

@@ -1,7 +1,7 @@
 package dev.inorder.storage.service;
 
 import dev.inorder.kit.service.Setting;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Spelling;
 import dev.inorder.storage.postgres.DriverUrls;
 import dev.inorder.storage.postgres.TlsSockets;

@@ -4,7 +4,11 @@ import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs writes in one open transaction, so that one that fails takes none of the others with it. */
 record Group(Statements statements, Consumer<DatabaseEvent> events) {
@@ -47,6 +51,53 @@ record Group(Statements statements, Consumer<DatabaseEvent> events) {
     } catch (SqlFailure e) {
       e.addSuppressed(cause);
       throw e;
+    }
+  }
+
+  /** One request's work, from the queue to the commit that answers it. */
+  static final class PendingWrite<T> {
+    final CompletableFuture<T> answer = new CompletableFuture<>();
+    private final Function<? super Statements, T> work;
+    private boolean isBetweenWrites;
+    private @Nullable Runnable release;
+
+    PendingWrite(Function<? super Statements, T> work) {
+      this.work = work;
+    }
+
+    /** Work that needs the writer's connection outside any transaction. */
+    static <T> PendingWrite<T> betweenWrites(Supplier<T> work) {
+      var pending = new PendingWrite<T>(ignored -> work.get());
+      pending.isBetweenWrites = true;
+      return pending;
+    }
+
+    boolean isBetweenWrites() {
+      return isBetweenWrites;
+    }
+
+    /** Does the work; what it returned is kept back until {@link #release}. */
+    void run(Statements statements) {
+      T result = work.apply(statements);
+      release = () -> answer.complete(result);
+    }
+
+    /** Keeps a failure of this work alone back, like a result. */
+    void fail(Throwable cause) {
+      release = () -> answer.completeExceptionally(cause);
+    }
+
+    /** Answers, now that the group is committed. */
+    void release() {
+      if (release == null) {
+        throw new IllegalStateException("cannot complete a write that never ran");
+      }
+      release.run();
+    }
+
+    /** Answers in place of whatever the work returned. */
+    void refuse(RuntimeException cause) {
+      answer.completeExceptionally(cause);
     }
   }
 }

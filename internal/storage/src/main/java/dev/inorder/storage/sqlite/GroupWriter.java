@@ -7,6 +7,7 @@ import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
+import dev.inorder.storage.sqlite.Group.PendingWrite;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

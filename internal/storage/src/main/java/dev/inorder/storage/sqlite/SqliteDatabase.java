@@ -3,7 +3,7 @@ package dev.inorder.storage.sqlite;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.DiskUse;
+import dev.inorder.storage.Database.DiskUse;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.SqlFailure;

@@ -9,6 +9,7 @@ import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Rows;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
+import dev.inorder.storage.sqlite.DatabaseFile.Soundness;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Schema;
+import dev.inorder.storage.sqlite.DatabaseFile.Soundness;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -2,6 +2,7 @@ package dev.inorder.types.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.inorder.event.ExactNumber;
 import dev.inorder.event.Limits;
 import dev.inorder.types.InvalidFlowType;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
 /** Gives YAML's single values their JSON types, with exact decimal numbers. */
-final class YamlScalars {
+public final class YamlScalars {
   private static final String STANDARD_TAG = "tag:yaml.org,2002:";
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern NUMBER =
@@ -73,5 +74,21 @@ final class YamlScalars {
             .orElseThrow(() ->
                 new InvalidFlowType(
                     line, "a number may have at most " + Limits.NUMBER_DIGITS + " digits")));
+  }
+
+  /**
+   * An unquoted {@code null} in YAML that keeps its spelling, for places where it can only be text.
+   */
+  public static final class NullWord extends NullNode {
+    private final String spelling;
+
+    NullWord(String spelling) {
+      this.spelling = spelling;
+    }
+
+    @Override
+    public String asText() {
+      return spelling;
+    }
   }
 }

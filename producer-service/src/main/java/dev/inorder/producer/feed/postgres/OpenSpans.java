@@ -2,7 +2,7 @@ package dev.inorder.producer.feed.postgres;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.storage.Visibility;
+import dev.inorder.storage.Snapshot.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

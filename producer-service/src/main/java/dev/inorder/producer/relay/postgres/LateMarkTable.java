@@ -1,7 +1,7 @@
 package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.event.EventId;
-import dev.inorder.producer.relay.Claim.LateMark;
+import dev.inorder.producer.relay.Dispatch.Claim.LateMark;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;

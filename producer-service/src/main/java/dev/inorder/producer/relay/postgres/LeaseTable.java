@@ -7,14 +7,18 @@ import static java.util.stream.Collectors.toList;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.relay.DeliveryOutcome;
+import dev.inorder.producer.relay.FlowReceipts.DeliveryOutcome;
 import dev.inorder.producer.relay.Leases;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** The table {@code dispatch_lease}, as one transaction sees and changes it. */
 final class LeaseTable extends Leases {
@@ -81,5 +85,26 @@ final class LeaseTable extends Leases {
   private static Leased leased(Row row) {
     var result = row.integer(5) == 1 ? DeliveryOutcome.DEFERRED : DeliveryOutcome.SENT;
     return new Leased(new EventId(row.text(2)), new FlowId(row.text(3)), row.integer(4), result);
+  }
+
+  /** The id of a claim, which says itself when its lease is over. */
+  record LeaseId(String text, Instant until) {
+    private static final Pattern TEXT = Pattern.compile("(\\d{1,15})-[0-9a-f-]{36}");
+
+    static LeaseId until(Instant until) {
+      return parse(until.toEpochMilli() + "-" + UUID.randomUUID()).orElseThrow();
+    }
+
+    /** The id that a relay names, if it was given here. */
+    static Optional<LeaseId> parse(String text) {
+      var parts = TEXT.matcher(text);
+      return parts.matches()
+          ? Optional.of(new LeaseId(text, Instant.ofEpochMilli(Long.parseLong(parts.group(1)))))
+          : Optional.empty();
+    }
+
+    boolean isOver(Instant now) {
+      return !until.isAfter(now);
+    }
   }
 }

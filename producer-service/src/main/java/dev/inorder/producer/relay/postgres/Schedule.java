@@ -1,11 +1,11 @@
 package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.relay.Claim.LateMark;
 import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.relay.Dispatch.Claim.LateMark;
+import dev.inorder.producer.relay.Dispatch.Report;
 import dev.inorder.producer.relay.DispatchPolicy;
-import dev.inorder.producer.relay.Report;
-import dev.inorder.producer.relay.Retries;
+import dev.inorder.producer.relay.DispatchPolicy.Retries;
 import dev.inorder.producer.relay.postgres.TurnTable.Turn;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;

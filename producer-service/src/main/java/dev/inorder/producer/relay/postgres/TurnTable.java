@@ -3,11 +3,11 @@ package dev.inorder.producer.relay.postgres;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.relay.Retries;
-import dev.inorder.producer.relay.Retries.Queue;
+import dev.inorder.producer.relay.DispatchPolicy.Retries;
+import dev.inorder.producer.relay.DispatchPolicy.Retries.Queue;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;

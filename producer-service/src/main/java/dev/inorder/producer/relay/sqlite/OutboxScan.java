@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.relay.Batch;
 import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.relay.DispatchPolicy.Retries.Queue;
 import dev.inorder.producer.relay.Fairness;
+import dev.inorder.producer.relay.Fairness.Batch;
 import dev.inorder.producer.relay.Outbox;
-import dev.inorder.producer.relay.Retries.Queue;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.inorder.producer.relay.postgres;
 import static java.util.Comparator.comparingLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.storage.Visibility;
+import dev.inorder.storage.Snapshot.Visibility;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -13,18 +13,18 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
-import dev.inorder.kit.http.Timestamp;
-import dev.inorder.peer.Contact;
+import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
-import dev.inorder.relay.delivery.Claim;
+import dev.inorder.peer.ServiceClient.Contact;
 import dev.inorder.relay.delivery.ClaimedEvent;
-import dev.inorder.relay.delivery.Origin;
+import dev.inorder.relay.delivery.ClaimedEvent.Origin;
+import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import dev.inorder.relay.delivery.Outbox;
-import dev.inorder.relay.delivery.Receipt;
-import dev.inorder.relay.delivery.Report;
-import dev.inorder.relay.delivery.ReportResult;
+import dev.inorder.relay.delivery.Outbox.Claim;
+import dev.inorder.relay.delivery.Outbox.Report;
+import dev.inorder.relay.delivery.Outbox.ReportResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -210,5 +210,17 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
 
   private static ObjectNode object() {
     return JsonNodeFactory.instance.objectNode();
+  }
+
+  /** Names the consumer that a request is about, so that both services can refuse another one. */
+  @FunctionalInterface
+  public interface Fence {
+
+    /**
+     * The consumer's ID; nothing where a service is too old to pair.
+     *
+     * @throws PeerFailed if the producer does not deliver to it, or that is not known yet
+     */
+    Optional<String> consumer();
   }
 }

@@ -2,12 +2,13 @@ package dev.inorder.relay.transport.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.event.SourceId;
-import dev.inorder.peer.Contact;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
+import dev.inorder.peer.ServiceClient.Contact;
 import dev.inorder.relay.delivery.RelayEvent;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
+import dev.inorder.relay.transport.http.HttpOutbox.Fence;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

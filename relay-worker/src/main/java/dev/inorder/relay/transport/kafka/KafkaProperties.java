@@ -3,7 +3,7 @@ package dev.inorder.relay.transport.kafka;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Redaction;
 import dev.inorder.kit.text.TextFile;
 import java.io.IOException;

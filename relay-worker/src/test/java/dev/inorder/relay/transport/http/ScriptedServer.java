@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.event.Seal;
-import dev.inorder.peer.Contact;
+import dev.inorder.peer.ServiceClient.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -7,7 +7,7 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.ClaimedEvent;
-import dev.inorder.relay.delivery.Receipt;
+import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import dev.inorder.relay.delivery.RelayEvent;
 import java.nio.ByteBuffer;
 import java.time.Duration;

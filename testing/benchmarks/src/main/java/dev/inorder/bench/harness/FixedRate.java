@@ -1,6 +1,6 @@
 package dev.inorder.bench.harness;
 
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

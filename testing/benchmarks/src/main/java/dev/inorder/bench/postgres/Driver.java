@@ -7,7 +7,7 @@ import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.FlowIds;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;

@@ -10,7 +10,7 @@ import dev.inorder.bench.harness.Stand;
 import dev.inorder.bench.postgres.Turns;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.inorder.bench.subscription;
 import dev.inorder.bench.harness.Connection;
 import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Stand;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

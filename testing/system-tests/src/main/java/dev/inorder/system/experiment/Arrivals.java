@@ -1,7 +1,7 @@
 package dev.inorder.system.experiment;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.experiment.Contestant.Request;
 import java.util.ArrayList;
 import java.util.List;

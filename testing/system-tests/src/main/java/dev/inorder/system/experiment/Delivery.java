@@ -2,7 +2,7 @@ package dev.inorder.system.experiment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.util.ArrayList;
 import java.util.List;
 

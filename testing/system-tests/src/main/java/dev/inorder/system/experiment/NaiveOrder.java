@@ -1,6 +1,6 @@
 package dev.inorder.system.experiment;
 
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.sqlite.SqliteDatabase;

@@ -1,8 +1,8 @@
 package dev.inorder.system.experiment;
 
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.RunningService;
-import dev.inorder.launcher.stack.Step;
 import dev.inorder.system.experiment.Contestant.Request;
 import java.util.Collections;
 import java.util.List;

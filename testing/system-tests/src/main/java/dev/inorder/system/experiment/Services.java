@@ -1,8 +1,8 @@
 package dev.inorder.system.experiment;
 
-import dev.inorder.check.Answered;
 import dev.inorder.check.Fault;
 import dev.inorder.check.LedgerCheck;
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;

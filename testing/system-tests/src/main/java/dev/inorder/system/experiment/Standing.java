@@ -1,7 +1,7 @@
 package dev.inorder.system.experiment;
 
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package dev.inorder.system.experiment;
 
 import dev.inorder.launcher.client.Service;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Stack;
-import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.launcher.stack.TempFolder;
 import java.io.IOException;

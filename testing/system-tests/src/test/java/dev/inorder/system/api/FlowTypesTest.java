@@ -8,7 +8,7 @@ import dev.inorder.check.LedgerCheck;
 import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.nio.file.Files;

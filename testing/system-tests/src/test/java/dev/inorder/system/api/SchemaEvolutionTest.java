@@ -3,7 +3,7 @@ package dev.inorder.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.kit.service.SettingsInvalid;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

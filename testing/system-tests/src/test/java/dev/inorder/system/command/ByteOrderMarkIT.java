@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.StackTest;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Service;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Stack;
-import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.CommandRun;
 import dev.inorder.system.StackTest;

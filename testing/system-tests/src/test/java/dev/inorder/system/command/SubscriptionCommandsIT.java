@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.CommandRun;
 import dev.inorder.system.StackTest;

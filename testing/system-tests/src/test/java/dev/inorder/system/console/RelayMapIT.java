@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.api.Served;
 import dev.inorder.system.api.ServedNode;
 import java.io.IOException;

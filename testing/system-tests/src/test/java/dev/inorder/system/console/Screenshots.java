@@ -2,7 +2,7 @@ package dev.inorder.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.nio.file.Files;

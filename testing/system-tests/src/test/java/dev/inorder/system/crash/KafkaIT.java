@@ -11,7 +11,7 @@ import dev.inorder.fixtures.TestSize;
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.SampleFlow;

@@ -1,6 +1,6 @@
 package dev.inorder.system.disk;
 
-import dev.inorder.check.Answered;
+import dev.inorder.check.LedgerCheck.Answered;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

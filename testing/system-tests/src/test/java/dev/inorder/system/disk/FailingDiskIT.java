@@ -3,8 +3,8 @@ package dev.inorder.system.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Service;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Stack;
-import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Tables;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.check.Fault;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.disk.Call.Acknowledged;
 import dev.inorder.system.disk.Call.Synced;
 import dev.inorder.system.disk.Replay.PowerLoss;

@@ -3,7 +3,7 @@ package dev.inorder.system.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.check.Answered;
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.event.Digest;
 import dev.inorder.event.EventId;
 import dev.inorder.system.disk.Call.Acknowledged;

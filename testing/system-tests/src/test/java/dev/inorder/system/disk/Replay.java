@@ -1,8 +1,8 @@
 package dev.inorder.system.disk;
 
-import dev.inorder.check.Answered;
 import dev.inorder.check.Fault;
 import dev.inorder.check.LedgerCheck;
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.producer.store.ProducerSchema;

@@ -8,7 +8,7 @@ import dev.inorder.fixtures.PgBouncer;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.system.StackTest;

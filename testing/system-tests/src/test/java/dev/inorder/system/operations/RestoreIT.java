@@ -2,7 +2,7 @@ package dev.inorder.system.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.check.Answered;
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Client;

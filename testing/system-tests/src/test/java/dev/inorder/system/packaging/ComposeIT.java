@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inorder.check.Answered;
 import dev.inorder.check.Fault;
 import dev.inorder.check.LedgerCheck;
+import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.storage.service.Storage.LocalFile;
 import dev.inorder.system.PatientClient;
 import dev.inorder.system.StackTest;

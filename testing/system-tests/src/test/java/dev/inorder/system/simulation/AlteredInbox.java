@@ -1,8 +1,8 @@
 package dev.inorder.system.simulation;
 
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxEntry.Filter;
 import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;

@@ -1,9 +1,9 @@
 package dev.inorder.system.simulation;
 
-import dev.inorder.producer.model.Receipt;
-import dev.inorder.producer.relay.Claim;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.relay.Dispatch;
-import dev.inorder.producer.relay.Report;
+import dev.inorder.producer.relay.Dispatch.Claim;
+import dev.inorder.producer.relay.Dispatch.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,18 +2,18 @@ package dev.inorder.system.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.inbox.Capacity;
-import dev.inorder.consumer.inbox.InboxLimits;
+import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inbox.Receiving;
-import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.inbox.Receiving.Capacity;
 import dev.inorder.consumer.model.InboxEntry;
+import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
+import dev.inorder.consumer.model.Projection.StepOutcome.Gap;
+import dev.inorder.consumer.model.Projection.StepOutcome.Idle;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
-import dev.inorder.consumer.model.StepOutcome;
-import dev.inorder.consumer.model.StepOutcome.Applied;
-import dev.inorder.consumer.model.StepOutcome.Gap;
-import dev.inorder.consumer.model.StepOutcome.Idle;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.InboxState;

@@ -1,8 +1,8 @@
 package dev.inorder.system.simulation;
 
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Receipt;
-import dev.inorder.producer.relay.Claim;
+import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Outbox;
 import java.time.Duration;
 import java.time.Instant;

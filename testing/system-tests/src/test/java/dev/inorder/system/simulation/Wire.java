@@ -7,14 +7,14 @@ import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.StrictJson;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.relay.delivery.Claim;
 import dev.inorder.relay.delivery.ClaimedEvent;
+import dev.inorder.relay.delivery.ClaimedEvent.Origin;
+import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import dev.inorder.relay.delivery.Inbox;
-import dev.inorder.relay.delivery.Origin;
 import dev.inorder.relay.delivery.Outbox;
-import dev.inorder.relay.delivery.Receipt;
-import dev.inorder.relay.delivery.Report;
-import dev.inorder.relay.delivery.ReportResult;
+import dev.inorder.relay.delivery.Outbox.Claim;
+import dev.inorder.relay.delivery.Outbox.Report;
+import dev.inorder.relay.delivery.Outbox.ReportResult;
 import dev.inorder.system.AdvanceRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -197,20 +197,25 @@ final class Wire implements Outbox, Inbox {
         Origin.UNKNOWN);
   }
 
-  private static dev.inorder.producer.model.Receipt kept(Receipt receipt) {
+  private static dev.inorder.producer.model.OutboxEntry.Receipt kept(Receipt receipt) {
     var event = receipt.event().eventId();
     return switch (receipt.result()) {
       case ACCEPTED, DUPLICATE ->
-          new dev.inorder.producer.model.Receipt.Delivered(event, receipt.event().digest());
+          new dev.inorder.producer.model.OutboxEntry.Receipt.Delivered(
+              event, receipt.event().digest());
       case ID_CONFLICT ->
-          new dev.inorder.producer.model.Receipt.Quarantine(event, ReceiveWord.ID_CONFLICT);
+          new dev.inorder.producer.model.OutboxEntry.Receipt.Quarantine(
+              event, ReceiveWord.ID_CONFLICT);
       case SEQUENCE_CONFLICT ->
-          new dev.inorder.producer.model.Receipt.Quarantine(event, ReceiveWord.SEQUENCE_CONFLICT);
+          new dev.inorder.producer.model.OutboxEntry.Receipt.Quarantine(
+              event, ReceiveWord.SEQUENCE_CONFLICT);
       case INVALID_EVENT ->
-          new dev.inorder.producer.model.Receipt.Quarantine(event, ReceiveWord.INVALID_EVENT);
-      case INBOX_FULL, DEFERRED -> new dev.inorder.producer.model.Receipt.Deferred(event);
-      case RETURNED -> new dev.inorder.producer.model.Receipt.Returned(event);
-      case SENT -> new dev.inorder.producer.model.Receipt.Sent(event);
+          new dev.inorder.producer.model.OutboxEntry.Receipt.Quarantine(
+              event, ReceiveWord.INVALID_EVENT);
+      case INBOX_FULL, DEFERRED ->
+          new dev.inorder.producer.model.OutboxEntry.Receipt.Deferred(event);
+      case RETURNED -> new dev.inorder.producer.model.OutboxEntry.Receipt.Returned(event);
+      case SENT -> new dev.inorder.producer.model.OutboxEntry.Receipt.Sent(event);
     };
   }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.RunningService;
 import dev.inorder.launcher.stack.Stack;
-import dev.inorder.launcher.stack.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.StackTest;

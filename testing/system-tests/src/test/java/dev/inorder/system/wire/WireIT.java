@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.stack.Step;
+import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.experiment.Trial;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.List;

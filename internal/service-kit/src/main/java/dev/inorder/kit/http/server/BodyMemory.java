@@ -1,8 +1,8 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Refused;
-import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.Route.Role;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

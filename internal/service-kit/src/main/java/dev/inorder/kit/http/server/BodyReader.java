@@ -1,10 +1,10 @@
 package dev.inorder.kit.http.server;
 
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
-import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Route.Role;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

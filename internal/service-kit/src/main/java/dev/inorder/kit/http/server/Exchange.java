@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.kit.http.HttpEvent;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
@@ -16,10 +15,12 @@ import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Turns one request into one answer, whatever happens in between. */
-record Exchange(
+public record Exchange(
     Consumer<HttpEvent> events, BodyReader.Limits limits, ResponseMemory memory, LineStreams lines)
     implements AutoCloseable {
   void handle(Route route, Context context) {
@@ -161,5 +162,61 @@ record Exchange(
   private static void writeLine(JsonNode value, OutputStream to) throws IOException {
     to.write(value.toString().getBytes(UTF_8));
     to.write('\n');
+  }
+
+  /**
+   * Keeps the pages of other sites, open in a browser that reaches us, from doing anything here.
+   */
+  static final class OtherSites {
+    private OtherSites() {}
+
+    /** What no foreign name can be made to lead to: this machine's own, and addresses. */
+    private static final Pattern OWN_HOST =
+        Pattern.compile("(localhost|[0-9.]+|\\[[0-9A-Fa-f:.]+])(:[0-9]+)?");
+
+    /**
+     * Lets through what comes from a page of ours or from no page at all.
+     *
+     * @throws Refused if the browser says that another site's page has sent it
+     */
+    static void refuse(Request request) {
+      // Older browsers, and all of them without TLS but on loopback, send the second header alone.
+      boolean isOurs =
+          request
+              .header("Sec-Fetch-Site")
+              .map("same-origin"::equals)
+              .orElseGet(
+                  () -> request.header("Origin").map(of -> isHere(of, request)).orElse(true));
+      if (!isOurs) {
+        var detail =
+            "cross-site request rejected: it came from another site, or from a page on a custom host name;"
+                + " use HTTPS, localhost or an IP address";
+        throw new Refused(ProblemCode.FORBIDDEN.problem(detail));
+      }
+    }
+
+    /**
+     * A proxy may replace Host. JSON then shows that the page is ours: for another origin a browser
+     * sends it only after a CORS preflight, which is never granted.
+     */
+    private static boolean isHere(String origin, Request request) {
+      var host = origin.replaceFirst("^https?://", "");
+      return OWN_HOST.matcher(host).matches()
+          && (request.header("Host").equals(Optional.of(host)) || request.isProxiedJson());
+    }
+  }
+
+  /** What happened to a request; the service turns it into log lines and metrics. */
+  public sealed interface HttpEvent {
+    /** Requests are taken from now on. */
+    record Serving(String scheme, String host, int port) implements HttpEvent {}
+
+    /** One address sent more than it may, and the request was refused before any route saw it. */
+    record TooMany() implements HttpEvent {}
+
+    record Answered(String method, String route, int status, long nanos) implements HttpEvent {}
+
+    /** The service's own code failed; the client was told only that. */
+    record Failed(String method, String route, Throwable cause) implements HttpEvent {}
   }
 }

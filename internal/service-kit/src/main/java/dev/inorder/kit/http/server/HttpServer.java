@@ -3,10 +3,10 @@ package dev.inorder.kit.http.server;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.HttpEvent;
 import dev.inorder.kit.http.PathSuggestions;
-import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Problem.ProblemCode;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
@@ -21,16 +21,24 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.LocalConnector;
 import org.eclipse.jetty.server.NetworkConnector;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.component.AbstractLifeCycle;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Serves routes over HTTP/1.1, each request on a virtual thread of its own. */
@@ -268,6 +276,53 @@ public final class HttpServer implements AutoCloseable {
         response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
       }
       return super.handle(request, response, callback);
+    }
+  }
+
+  /**
+   * Asks a server for something before it listens to others. Javalin makes itself ready in its
+   * first request, without a lock, and may fail one that comes at the same time.
+   */
+  static final class FirstRequest extends AbstractLifeCycle {
+    private static final String NOTHING = "GET /nothing HTTP/1.1\r\nHost: localhost\r\n\r\n";
+
+    private final Server server;
+
+    /** One that is sent when it is started as a part of the server, behind all handlers. */
+    FirstRequest(Server server) {
+      this.server = server;
+    }
+
+    @Override
+    protected void doStart() throws Exception {
+      var connector = new LocalConnector(server);
+      connector.start();
+      var answer = connector.getResponse(NOTHING);
+      connector.stop();
+      if (!answer.startsWith("HTTP/1.1 404")) {
+        throw new IllegalStateException("the server is not ready: " + answer);
+      }
+    }
+  }
+
+  /** Listens for TLS, and for nothing else. */
+  static final class TlsConnector {
+    private TlsConnector() {}
+
+    static ServerConnector listen(
+        Entrance entrance, SSLContext context, Server server, HttpConfiguration http) {
+      var tls = new SslContextFactory.Server();
+      tls.setSslContext(context);
+      // Probes and proxies connect by IP address. There is one certificate, and clients verify it.
+      var secure = new SecureRequestCustomizer();
+      secure.setSniHostCheck(false);
+      http.addCustomizer(secure);
+      var connector =
+          new ServerConnector(
+              server, new SslConnectionFactory(tls, "http/1.1"), new HttpConnectionFactory(http));
+      connector.setHost(entrance.host());
+      connector.setPort(entrance.port());
+      return connector;
     }
   }
 }

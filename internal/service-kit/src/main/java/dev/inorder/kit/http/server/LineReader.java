@@ -2,8 +2,8 @@ package dev.inorder.kit.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

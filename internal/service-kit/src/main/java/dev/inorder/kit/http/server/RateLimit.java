@@ -1,7 +1,7 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.HttpEvent;
-import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;

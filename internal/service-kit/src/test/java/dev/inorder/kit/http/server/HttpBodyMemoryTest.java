@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import dev.inorder.kit.http.Refused;
-import dev.inorder.kit.http.Role;
+import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.Route.Role;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.kit.http.HttpEvent;
-import dev.inorder.kit.http.ProblemCode;
-import dev.inorder.kit.http.Refused;
+import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
