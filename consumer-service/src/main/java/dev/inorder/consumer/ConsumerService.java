@@ -171,7 +171,8 @@ public final class ConsumerService implements AutoCloseable {
     var targets = new WebhookTargets(hosts, shared.settings().subscriptions());
     var store = new SubscriptionStore(engine.database(), shared.clock());
     var subscriptions = new Subscriptions(store, pipelines, engine.policy(), runners::changed);
-    SubscriptionFile.declare(shared.settings().subscriptions(), subscriptions);
+    SubscriptionFile.declare(
+        shared.settings().subscriptions(), shared.settings().subscriptionsOrigin(), subscriptions);
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
     var webhooks = new Webhooks(targets, shared.clock(), shared.kit().tracing(), telemetry::on);
     runners.start(

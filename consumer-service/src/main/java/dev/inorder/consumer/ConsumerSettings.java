@@ -13,6 +13,7 @@ import dev.inorder.flowtypes.FlowFiles.FlowFile;
 import dev.inorder.flowtypes.retention.Deleting.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Entrance.EntranceSettings;
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;
@@ -32,6 +33,7 @@ import java.util.function.Supplier;
  * @param secrets by one of which deliveries must be sealed, where there are any
  * @param flowTypes the definitions to register at start, by file
  * @param subscriptions those to create or update at start
+ * @param subscriptionsOrigin where they were written, for an error that only the database reveals
  * @param retention how long events are kept; without it only an erasure deletes any
  */
 public record ConsumerSettings(
@@ -45,6 +47,7 @@ public record ConsumerSettings(
     Optional<Supplier<List<SealingSecret>>> secrets,
     List<FlowFile> flowTypes,
     List<Definition> subscriptions,
+    Setting subscriptionsOrigin,
     WebhookHosts webhookHosts,
     Upstreams upstreams,
     Optional<Duration> retention) {
@@ -87,6 +90,7 @@ public record ConsumerSettings(
             List.of()),
         FlowFiles.fromSetting(settings, "CONSUMER_FLOWS"),
         subscriptions,
+        settings.get(Definition.FILE_VARIABLE, ""),
         WebhookHosts.fromSetting(settings, subscriptions),
         upstreams,
         RetentionSetting.read(settings, "CONSUMER_RETENTION"));

@@ -9,6 +9,7 @@ import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Entrance;
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.service.Storage;
@@ -41,6 +42,7 @@ class ConsumerSettingsTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                new Setting("CONSUMER_SUBSCRIPTIONS", "", warning -> {}),
                 WebhookHosts.LOOPBACK,
                 Upstreams.NONE,
                 Optional.empty()));

@@ -18,6 +18,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.service.Setting;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.nio.file.Path;
@@ -140,6 +141,7 @@ class OperationsTest {
               Optional.empty(),
               List.of(),
               List.of(),
+              new Setting("CONSUMER_SUBSCRIPTIONS", "", warning -> {}),
               WebhookHosts.LOOPBACK,
               Upstreams.NONE,
               Optional.empty());

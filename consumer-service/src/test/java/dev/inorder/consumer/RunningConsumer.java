@@ -11,6 +11,7 @@ import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
 import dev.inorder.event.Event;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.service.Storage;
 import java.io.IOException;
@@ -105,6 +106,7 @@ public final class RunningConsumer implements AutoCloseable {
         Optional.empty(),
         List.of(),
         List.of(),
+        new Setting("CONSUMER_SUBSCRIPTIONS", "", warning -> {}),
         WebhookHosts.LOOPBACK,
         Upstreams.NONE,
         Optional.empty());

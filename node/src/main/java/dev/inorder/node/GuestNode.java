@@ -13,11 +13,12 @@ import dev.inorder.kit.service.LogSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
+import dev.inorder.nodefile.ConfigValue;
 import dev.inorder.nodefile.NodeFile;
+import dev.inorder.storage.service.OwnNameTable;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.internal.KindCheck;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -30,8 +31,6 @@ import java.util.function.Predicate;
  * from another class loader, so its signatures have only the JDK's types.
  */
 public final class GuestNode implements AutoCloseable {
-  /** Stands for the file, so that paths are relative to the working directory. */
-  private static final Path PROPERTIES = Path.of("inorder.properties");
 
   private static final System.Logger LOG = System.getLogger("dev.inorder.node");
 
@@ -60,27 +59,23 @@ public final class GuestNode implements AutoCloseable {
       var document = new ObjectMapper().writeValueAsBytes(file);
       var variables = new HashMap<>(System.getenv());
       variables.keySet().removeIf(name -> !Proxies.isVariable(name));
-      var read = NodeFile.of(PROPERTIES, document, new Settings(variables, kit.log()::warn));
+      var read =
+          NodeFile.of(ConfigValue.PROPERTIES, document, new Settings(variables, kit.log()::warn));
       var settings = NodeSettings.from(read);
       if (!(settings.producer().database() instanceof Storage.Server)) {
         throw read.get("database").invalid("must be a PostgreSQL URL");
       }
       return new GuestNode(
           Node.start(settings, InstantSource.system(), kit), settings.producer().flowTypes());
-    } catch (SettingsInvalid e) {
-      throw cannotStart(
-          String.valueOf(e.getMessage())
-              .replaceFirst("^inorder[.]properties[:0-9]*: ", "inorder.")
-              .replace("relative to this file", "relative to the working directory"));
-    } catch (HttpServer.CannotListen e) {
-      throw cannotStart(e.getMessage() + "; a node uses three ports, from inorder.ports on");
-    } catch (DatabaseUnusable e) {
+    } catch (OwnNameTable.ForeignTables e) {
       // A node that reads its own feed cannot be renamed.
       throw cannotStart(
-          String.valueOf(e.getMessage())
-              .replaceFirst(
-                  "(belong to the service ([^,]+), not to [^;]+;).*",
-                  "$1 if the application was renamed, set inorder.name=$2. If it is another application, give it its own database, or its own inorder.schemas.outbox and inorder.schemas.inbox"));
+          "%s; if the application was renamed, set inorder.name=%s. If it is another application, give it its own database, or its own inorder.schemas.outbox and inorder.schemas.inbox"
+              .formatted(e.finding, e.owner));
+    } catch (SettingsInvalid | DatabaseUnusable e) {
+      throw cannotStart(String.valueOf(e.getMessage()));
+    } catch (HttpServer.CannotListen e) {
+      throw cannotStart(e.getMessage() + "; a node uses three ports, from inorder.ports on");
     }
   }
 

@@ -39,11 +39,7 @@ public final class Node implements AutoCloseable {
    * @throws HttpServer.CannotListen if something else listens on a port
    */
   public static Node start(NodeSettings settings, InstantSource clock, KitTelemetry kit) {
-    try {
-      return new Node(settings, clock, kit);
-    } catch (SettingsInvalid e) {
-      throw settings.variables().explain(e);
-    }
+    return new Node(settings, clock, kit);
   }
 
   private Node(NodeSettings settings, InstantSource clock, KitTelemetry kit) {

@@ -10,7 +10,6 @@ import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.NodeFile;
-import dev.inorder.nodefile.NodeVariables;
 import dev.inorder.producer.ProducerSettings;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.service.Storage;
@@ -18,44 +17,32 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * What a node is told by its file and its environment (node.md).
- *
- * @param variables explains a setting that is refused later, at the start
- */
-public record NodeSettings(
-    ProducerSettings producer,
-    ConsumerSettings consumer,
-    Entrance console,
-    NodeVariables variables) {
+/** What a node is told by its file and its environment (node.md). */
+public record NodeSettings(ProducerSettings producer, ConsumerSettings consumer, Entrance console) {
   /**
    * Reads every value. It connects to nothing and creates nothing.
    *
    * @throws SettingsInvalid if one has no meaning
    */
   public static NodeSettings from(NodeFile file) {
-    var variables = file.variables();
-    var settings = variables.all();
+    var settings = file.variables().all();
     // A file that is run on SQLite today may be run on PostgreSQL tomorrow.
     file.inboxSchema();
-    try {
-      var pools = Pools.of(connections(file, settings));
-      var producer = ProducerSettings.from(settings, pools);
-      var subscriptions =
-          settings.has(Definition.FILE_VARIABLE)
-              ? SubscriptionFile.fromSetting(settings)
-              : SubscriptionFile.read(file.get("subscriptions"), isOnServer(settings));
-      var upstreams =
-          settings.has(UpstreamFile.VARIABLE)
-              ? UpstreamFile.fromSetting(settings, producer.name())
-              : UpstreamFile.read(file.get("upstreams"), settings, producer.name());
-      var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
-      var console = EntranceSettings.read(settings, "RELAY", 8083);
-      requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
-      return new NodeSettings(producer, consumer, console, variables);
-    } catch (SettingsInvalid e) {
-      throw variables.explain(e);
-    }
+
+    var pools = Pools.of(connections(file, settings));
+    var producer = ProducerSettings.from(settings, pools);
+    var subscriptions =
+        settings.has(Definition.FILE_VARIABLE)
+            ? SubscriptionFile.fromSetting(settings)
+            : SubscriptionFile.read(file.get("subscriptions"), isOnServer(settings));
+    var upstreams =
+        settings.has(UpstreamFile.VARIABLE)
+            ? UpstreamFile.fromSetting(settings, producer.name())
+            : UpstreamFile.read(file.get("upstreams"), settings, producer.name());
+    var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
+    var console = EntranceSettings.read(settings, "RELAY", 8083);
+    requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
+    return new NodeSettings(producer, consumer, console);
   }
 
   public String name() {

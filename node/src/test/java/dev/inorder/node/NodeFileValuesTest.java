@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
+import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +84,12 @@ class NodeFileValuesTest {
     var settings =
         read("tokens: { read: %s }\n%surl: b\n    token: %1$s".formatted(token, UPSTREAM));
 
-    assertThat(settings.variables().all().get("PRODUCER_TOKENS", "").text())
+    assertThat(
+            NodeFile.read(folder, new Settings(Map.of()))
+                .variables()
+                .all()
+                .get("PRODUCER_TOKENS", "")
+                .text())
         .isEqualTo("read:" + token);
     var upstream = settings.consumer().upstreams().all().getFirst().remote().orElseThrow();
     assertThat(upstream.token().orElseThrow().get()).isEqualTo(token);

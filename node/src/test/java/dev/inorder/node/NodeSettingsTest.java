@@ -10,7 +10,6 @@ import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.flowtypes.FlowFiles.FlowFile;
-import dev.inorder.flowtypes.retention.Deleting.RetentionSetting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.NodeFile;
@@ -133,13 +132,10 @@ class NodeSettingsTest {
   @CsvSource({"30 days, PT720H", "off,", "'${UNSET:-}',"})
   void retentionIsForBothServicesUnlessOneHasItsOwn(String typed, @Nullable Duration meant)
       throws IOException {
-    var variables =
-        read("name: a\nretention: " + typed, Map.of("CONSUMER_RETENTION", "1h")).variables();
+    var settings = read("name: a\nretention: " + typed, Map.of("CONSUMER_RETENTION", "1h"));
 
-    assertThat(RetentionSetting.read(variables.all(), "PRODUCER_RETENTION").orElse(null))
-        .isEqualTo(meant);
-    assertThat(RetentionSetting.read(variables.all(), "CONSUMER_RETENTION"))
-        .contains(Duration.ofHours(1));
+    assertThat(settings.producer().retention().orElse(null)).isEqualTo(meant);
+    assertThat(settings.consumer().retention()).contains(Duration.ofHours(1));
   }
 
   @Test

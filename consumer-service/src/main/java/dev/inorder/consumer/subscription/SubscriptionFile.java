@@ -4,6 +4,7 @@ import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.ConfigValue;
@@ -79,13 +80,14 @@ public final class SubscriptionFile {
    *
    * @throws SettingsInvalid if one is refused; none has changed then
    */
-  public static void declare(List<Definition> definitions, Subscriptions subscriptions) {
+  public static void declare(
+      List<Definition> definitions, Setting origin, Subscriptions subscriptions) {
     try {
       if (!definitions.isEmpty()) {
         subscriptions.declare(definitions);
       }
     } catch (InvalidSubscription e) {
-      throw new SettingsInvalid(Definition.FILE_VARIABLE + ": " + e.getMessage());
+      throw origin.locator().apply(origin.name() + ": " + e.getMessage());
     }
   }
 

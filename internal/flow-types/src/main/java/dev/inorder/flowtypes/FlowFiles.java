@@ -75,7 +75,8 @@ public final class FlowFiles {
         settings.has(variable) ? withUniqueNames(read(settings.file(variable, ""))) : List.of();
     for (var file : files) {
       if (file.fault().isPresent() && file.unmerged().isEmpty()) {
-        throw new SettingsInvalid(variable + ": " + file.fault().get());
+        var setting = settings.get(variable, "");
+        throw setting.locator().apply(setting.name() + ": " + file.fault().get());
       }
     }
     return files;

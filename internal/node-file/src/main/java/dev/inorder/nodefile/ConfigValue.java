@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.inorder.event.ExactNumber;
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
@@ -21,6 +22,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,6 +37,12 @@ import java.util.stream.Stream;
  * @param settings the variables that the file may refer to
  */
 public record ConfigValue(Path file, Element element, Settings settings) {
+  /**
+   * This path stands for an application's properties, whose paths are relative to the working
+   * directory.
+   */
+  public static final Path PROPERTIES = Path.of("the application's properties");
+
   /** A slip in YAML can turn a token, or a URL with its password, into a key. */
   private static final Pattern SECRET_IN_KEY =
       Pattern.compile("(?<=[:=\\s]|whsec_).+|[\\w+/=.~-]{42,}|(?=.*\\d)[A-Za-z0-9+/=]{16,}");
@@ -220,7 +228,8 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     var path = path();
     if (!Files.isReadable(path)) {
       var problem = Files.exists(path) ? "cannot be read" : "does not exist";
-      throw invalid("names a path that %s; paths are relative to this file".formatted(problem));
+      var base = file.equals(PROPERTIES) ? "the working directory" : "this file";
+      throw invalid("names a path that %s; paths are relative to %s".formatted(problem, base));
     }
     return path;
   }
@@ -270,11 +279,21 @@ public record ConfigValue(Path file, Element element, Settings settings) {
     // No role has so long a name, but a token without its role does.
     var pointer = element.pointer().toString().replaceFirst("(?<=^/tokens/)[^/]{16,}", "…");
     var keys = Stream.of(pointer.substring(1).split("/", -1));
-    return String.join(
-        ".",
-        keys.map(key -> Placeholders.reveal(key.replace("~1", "/").replace("~0", "~")))
-            .map(key -> SECRET_IN_KEY.matcher(key).replaceFirst("…"))
-            .toList());
+    return (file.equals(PROPERTIES) ? "inorder." : "")
+        + String.join(
+            ".",
+            keys.map(key -> Placeholders.reveal(key.replace("~1", "/").replace("~0", "~")))
+                .map(key -> SECRET_IN_KEY.matcher(key).replaceFirst("…"))
+                .toList());
+  }
+
+  Settings.Origin origin() {
+    return new Settings.Origin(name(), isPresent() ? this::explain : SettingsInvalid::new);
+  }
+
+  /** This single value, for code that also reads variables. */
+  Setting setting() {
+    return settings.writtenAt(Map.of(name(), origin())).option(name(), text());
   }
 
   /** The fault of this value; the reason continues a sentence that starts with its name. */
@@ -300,7 +319,10 @@ public record ConfigValue(Path file, Element element, Settings settings) {
 
   /** A fault on this value's line. */
   public SettingsInvalid fault(String message) {
-    return located(element.invalid(message + Placeholders.advice(written())), file);
+    var advised = message + Placeholders.advice(written());
+    return file.equals(PROPERTIES)
+        ? new SettingsInvalid(Placeholders.reveal(advised))
+        : located(element.invalid(advised), file);
   }
 
   private static SettingsInvalid located(InvalidFlowType fault, Path file) {

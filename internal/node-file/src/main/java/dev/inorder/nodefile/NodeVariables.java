@@ -5,6 +5,7 @@ import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.postgres.PostgresUrl;
+import dev.inorder.storage.service.DatabaseUrl;
 import dev.inorder.storage.service.Storage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Translates a node's file into the variables of the services. A variable of the environment wins,
@@ -27,8 +26,6 @@ import java.util.regex.Pattern;
 public final class NodeVariables {
   /** In the order of {@link NodeFile#PORTS}. The console has the variables of the relay's port. */
   private static final List<String> PREFIXES = List.of("PRODUCER", "CONSUMER", "RELAY");
-
-  private static final Pattern VARIABLE = Pattern.compile("\\b(PRODUCER|CONSUMER|RELAY)_[A-Z_]+");
 
   private final NodeFile file;
   private final Settings environment;
@@ -89,12 +86,14 @@ public final class NodeVariables {
   /** The environment, with what the file gives for these variables. */
   public Settings only(Collection<String> variables) {
     Map<String, String> added = new HashMap<>();
+    Map<String, Settings.Origin> origins = new HashMap<>();
     for (var variable : variables) {
+      entry(variable).ifPresent(entry -> origins.put(variable, entry.key.origin()));
       entry(variable)
           .flatMap(entry -> entry.value.get())
           .ifPresent(value -> added.put(variable, value));
     }
-    return environment.with(added);
+    return environment.with(added).writtenAt(origins);
   }
 
   private Optional<Entry> entry(String variable) {
@@ -107,12 +106,8 @@ public final class NodeVariables {
   public String url(String prefix) {
     var settings = only(List.of(prefix + "_HOST", prefix + "_PORT"));
     boolean hasTls = file.get("tls").isPresent() || environment.has(prefix + "_TLS_CERTIFICATE");
-    try {
-      var host = settings.host(prefix + "_HOST", "127.0.0.1");
-      return url(hasTls ? "https" : "http", host, settings.port(prefix + "_PORT", 0));
-    } catch (SettingsInvalid e) {
-      throw explain(e);
-    }
+    var host = settings.host(prefix + "_HOST", "127.0.0.1");
+    return url(hasTls ? "https" : "http", host, settings.port(prefix + "_PORT", 0));
   }
 
   /** Where a port that is bound to a host can be reached from the same machine. */
@@ -139,25 +134,6 @@ public final class NodeVariables {
             .distinct()
             .map(token -> plain.with(Map.of("INORDER_TOKEN", token)))
             .toList();
-  }
-
-  /** Rewrites a service's complaint about a variable from the file in the file's terms. */
-  public SettingsInvalid explain(SettingsInvalid fault) {
-    var message = String.valueOf(fault.getMessage());
-    var subject = VARIABLE.matcher(message);
-    return (subject.lookingAt() ? entry(subject.group()) : Optional.<Entry>empty())
-        .filter(entry -> entry.key.isPresent())
-        .map(entry -> entry.key.explain(withKeys(message)))
-        .orElse(fault);
-  }
-
-  private String withKeys(String message) {
-    return VARIABLE
-        .matcher(message)
-        .replaceAll(found ->
-            Matcher.quoteReplacement(
-                entry(found.group()).map(entry -> entry.key.name()).orElse(found.group())))
-        .replace("guarded=", "guarded: ");
   }
 
   /** The keys {@code database} and {@code database_file}. */
@@ -198,15 +174,10 @@ public final class NodeVariables {
     }
 
     private String url(ConfigValue value) {
-      var setting = environment.option("database", value.text());
-      try {
-        if (Storage.of(setting) instanceof Storage.Server server) {
-          return server.url();
-        }
-      } catch (SettingsInvalid e) {
-        if (!String.valueOf(e.getMessage()).startsWith("database is \"")) {
-          throw value.explain(String.valueOf(e.getMessage()));
-        }
+      var setting = value.setting();
+      if (DatabaseUrl.matches(setting.text())
+          && Storage.of(setting) instanceof Storage.Server server) {
+        return server.url();
       }
       throw notADatabase(value);
     }

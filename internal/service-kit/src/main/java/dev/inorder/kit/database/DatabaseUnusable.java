@@ -3,7 +3,7 @@ package dev.inorder.kit.database;
 import java.io.IOException;
 
 /** A database that must not be served; the message is one line that says why and what to do. */
-public final class DatabaseUnusable extends RuntimeException {
+public class DatabaseUnusable extends RuntimeException {
   public DatabaseUnusable(String message) {
     super(message);
   }

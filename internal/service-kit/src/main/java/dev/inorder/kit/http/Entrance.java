@@ -1,5 +1,6 @@
 package dev.inorder.kit.http;
 
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.service.VariableNames;
@@ -81,11 +82,10 @@ public record Entrance(
       var port = settings.port(service + "_PORT", usualPort);
       var tokens = settings.secrets(service + "_TOKENS", Tokens.RULE, Tokens::parse, Tokens.NONE);
       var guarded = settings.choice(service + "_GUARDED", Guarded.HERE);
-      if (tokens.isEmpty() && guarded == Guarded.HERE && !isLoopback(service, host)) {
-        throw new SettingsInvalid(
-            ("%1$s_HOST is \"%2$s\", which other hosts can reach, but no tokens are configured: set"
-                    + " %1$s_TOKENS, or %1$s_GUARDED=elsewhere if access is controlled externally")
-                .formatted(service, host));
+      if (tokens.isEmpty()
+          && guarded == Guarded.HERE
+          && !isLoopback(settings.get(service + "_HOST", host))) {
+        throw unprotected(settings, service);
       }
       var limit = settings.optionalInteger(service + "_RATE_LIMIT", 1, LARGEST_LIMIT);
       return new Entrance(host, port, tokens, tls(settings, service), limit);
@@ -104,12 +104,26 @@ public record Entrance(
           settings.pem(certificate, file -> ServerKey.read(file, settings.file(key, ""))));
     }
 
-    private static boolean isLoopback(String service, String host) {
+    /** The advice uses a file's keys if the host came from a file. */
+    private static SettingsInvalid unprotected(Settings settings, String service) {
+      var host = settings.get(service + "_HOST", "");
+      var remedy =
+          host.name().equals(service + "_HOST")
+              ? "%1$s_TOKENS, or %1$s_GUARDED=elsewhere".formatted(service)
+              : "%s, or %s: elsewhere"
+                  .formatted(
+                      settings.get(service + "_TOKENS", "").name(),
+                      settings.get(service + "_GUARDED", "").name());
+      return host.fault(
+          "is \"%s\", which other hosts can reach, but no tokens are configured: set %s if access is controlled externally"
+              .formatted(host.text(), remedy));
+    }
+
+    private static boolean isLoopback(Setting host) {
       try {
-        return InetAddress.getByName(host).isLoopbackAddress();
+        return InetAddress.getByName(host.text()).isLoopbackAddress();
       } catch (UnknownHostException e) {
-        throw new SettingsInvalid(
-            service + "_HOST", host, "a host name or an address of this machine");
+        throw host.invalid("a host name or an address of this machine");
       }
     }
   }

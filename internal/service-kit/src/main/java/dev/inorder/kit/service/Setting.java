@@ -1,6 +1,7 @@
 package dev.inorder.kit.service;
 
 import dev.inorder.kit.service.Settings.SettingsInvalid;
+import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Redaction;
 import java.net.URI;
 import java.nio.file.Files;
@@ -9,15 +10,19 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The value of one variable or option.
+ * One value of the configuration: a variable, an option, a key of a file or a Spring property.
  *
+ * @param name what the user called it
+ * @param locator makes an error of a message, and adds where the value was written
  * @param raw exactly as it was given
  * @param warnings receives one line for each warning
  */
-public record Setting(String name, String raw, Consumer<String> warnings) {
+public record Setting(
+    String name, String raw, Consumer<String> warnings, Function<String, SettingsInvalid> locator) {
   static final int LARGEST_PORT = 65_535;
   private static final Pattern PADDING =
       Pattern.compile("^%1$s++|(?<!%1$s)%1$s++$".formatted("[\\h\\v\\x{feff}\\x{200b}]"));
@@ -45,6 +50,11 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
       Pattern.compile(
           "\\$[A-Za-z_{(]|\\{[{%]|[#%]\\{|%\\(|%[A-Za-z_]\\w+%|<[^<>/]+>|`|\\[\\[|\\(\\("
               + "|(^|/)(\\{[\\w.-]+}|@[\\w.-]+@|__[A-Z_]+__)(?=[/.]|$)");
+
+  /** Creates a variable or an option, whose name suffices to find it. */
+  public Setting(String name, String raw, Consumer<String> warnings) {
+    this(name, raw, warnings, SettingsInvalid::new);
+  }
 
   /** Without the white space and the pair of quotes that env files leave around a value. */
   public String text() {
@@ -133,7 +143,14 @@ public record Setting(String name, String raw, Consumer<String> warnings) {
 
   /** The error for a value that breaks a rule. */
   public SettingsInvalid invalid(String rule) {
-    return new SettingsInvalid(name, raw, rule + placeholderAdvice());
+    return fault(
+        "is \"%s\"; it must be %s"
+            .formatted(Printable.escape(Redaction.of(raw)), rule + placeholderAdvice()));
+  }
+
+  /** The error for a problem, which continues a sentence that begins with the name. */
+  public SettingsInvalid fault(String problem) {
+    return locator.apply(name + " " + problem);
   }
 
   public void warn(String problem) {

@@ -33,7 +33,13 @@ public final class Settings {
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9.:_\\[\\]-]+");
 
   private final Map<String, String> environment;
+  private final Map<String, Origin> origins;
   private final Consumer<String> warnings;
+
+  /**
+   * The key that stands for a variable, in a file or among Spring properties. See {@link Setting}.
+   */
+  public record Origin(String name, Function<String, SettingsInvalid> locator) {}
 
   /** Prints warnings on standard error. */
   public Settings(Map<String, String> environment) {
@@ -41,7 +47,13 @@ public final class Settings {
   }
 
   public Settings(Map<String, String> environment, Consumer<String> warnings) {
+    this(environment, Map.of(), warnings);
+  }
+
+  private Settings(
+      Map<String, String> environment, Map<String, Origin> origins, Consumer<String> warnings) {
     this.environment = Map.copyOf(environment);
+    this.origins = Map.copyOf(origins);
     this.warnings = warnings;
   }
 
@@ -49,7 +61,12 @@ public final class Settings {
   public Settings with(Map<String, String> variables) {
     var all = new HashMap<>(environment);
     all.putAll(variables);
-    return new Settings(all, warnings);
+    return new Settings(all, origins, warnings);
+  }
+
+  /** These settings, with errors that cite the given keys in place of their variables. */
+  public Settings writtenAt(Map<String, Origin> keys) {
+    return new Settings(environment, keys, warnings);
   }
 
   /** Whether a variable says anything. */
@@ -83,17 +100,22 @@ public final class Settings {
 
   /** A value from the command line, which is read like that of a variable. */
   public Setting option(String name, String value) {
-    return new Setting(name, value, warnings);
+    var origin = origins.getOrDefault(name, new Origin(name, SettingsInvalid::new));
+    return new Setting(origin.name, value, warnings, origin.locator);
   }
 
-  /** Every variable, blank ones too, ordered by name. */
+  /** Every variable that was given as one, blank ones too, ordered by name. */
   List<Setting> allGiven() {
-    return environment.keySet().stream().sorted().map(this::given).toList();
+    return environment.keySet().stream()
+        .filter(name -> !origins.containsKey(name))
+        .sorted()
+        .map(this::given)
+        .toList();
   }
 
   /** Every variable that {@link #find} finds, ordered by name. */
   public List<Setting> all() {
-    return environment.keySet().stream().sorted().flatMap(name -> find(name).stream()).toList();
+    return allGiven().stream().flatMap(given -> find(given.name()).stream()).toList();
   }
 
   /** A host name or an address to bind to. */
@@ -222,7 +244,11 @@ public final class Settings {
     try {
       return Optional.of(
           new SecretFile<>(
-              file, formatOf.apply("%s (%s)".formatted(fileName, file)), System::nanoTime));
+              file,
+              formatOf.apply("%s (%s)".formatted(given(fileName).name(), file)),
+              System::nanoTime));
+    } catch (SettingsInvalid e) {
+      throw given(fileName).locator().apply(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw unusable(fileName, file, e);
     }
@@ -255,14 +281,15 @@ public final class Settings {
     return has(name) ? Optional.of(pem(name, Authorities::read)) : Optional.empty();
   }
 
-  private static SettingsInvalid unusable(String name, Path file, Exception cause) {
+  private SettingsInvalid unusable(String name, Path file, Exception cause) {
     var reason =
         cause instanceof NoSuchFileException
             ? "no such file: " + cause.getMessage()
             : cause.toString();
-    return new SettingsInvalid(
-        "%s is \"%s\", which cannot be used: %s"
-            .formatted(name, Redaction.of(file.toString()), Redaction.of(reason)));
+    return given(name)
+        .fault(
+            "is \"%s\", which cannot be used: %s"
+                .formatted(Redaction.of(file.toString()), Redaction.of(reason)));
   }
 
   private Setting given(String name) {
@@ -297,12 +324,6 @@ public final class Settings {
   public static final class SettingsInvalid extends RuntimeException {
     public SettingsInvalid(String message) {
       super(message);
-    }
-
-    public SettingsInvalid(String name, String value, String rule) {
-      this(
-          "%s is \"%s\"; it must be %s"
-              .formatted(name, Printable.escape(Redaction.of(value)), rule));
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Turns a libpq or JDBC URL into one that the driver accepts. No message quotes a value in it. */
-final class DatabaseUrl {
+public final class DatabaseUrl {
   private static final String JDBC = "jdbc:postgresql:";
   private static final String SCHEME = "(?is)(?<jdbc>jdbc:)?postgres(?:ql)?(?:\\+\\w+)?://";
   private static final Pattern URL =
@@ -33,7 +33,7 @@ final class DatabaseUrl {
 
   private DatabaseUrl() {}
 
-  static boolean matches(String text) {
+  public static boolean matches(String text) {
     return text.startsWith(JDBC) || text.matches(SCHEME + ".*");
   }
 
@@ -47,7 +47,10 @@ final class DatabaseUrl {
     // Only the server can tell whether a trailing space belongs to the password.
     if (setting.raw().matches(JDBC + ".*[?&]password=[^&]*+(?<= )")) {
       var spaced =
-          resolve(new Setting(setting.name(), "", ignored -> {}), setting.raw(), environment);
+          resolve(
+              new Setting(setting.name(), "", ignored -> {}, setting.locator()),
+              setting.raw(),
+              environment);
       if (DriverUrls.canLogIn(spaced)) {
         setting.warn("ends in a space, which is used as part of the password; write it as %20");
         return spaced;
@@ -85,9 +88,8 @@ final class DatabaseUrl {
         ? Map.of()
         : DriverUrls.service(given.getOrDefault("service", ""))
             .orElseThrow(() ->
-                new SettingsInvalid(
-                    setting.name()
-                        + " names a service that is not in PGSERVICEFILE or ~/.pg_service.conf, or whose entry has a key that the JDBC driver does not know"));
+                setting.fault(
+                    "names a service that is not in PGSERVICEFILE or ~/.pg_service.conf, or whose entry has a key that the JDBC driver does not know"));
   }
 
   /** The parts of the address for which libpq or the driver would look elsewhere. */
@@ -140,9 +142,8 @@ final class DatabaseUrl {
   }
 
   private static SettingsInvalid invalid(Setting setting) {
-    return new SettingsInvalid(
-        setting.name()
-            + " is not a valid PostgreSQL URL; write postgres://USER:PASSWORD@HOST:PORT/DATABASE?NAME=VALUE&NAME=VALUE with a TCP host instead of a socket folder, and percent-encode / ? & and % in the password");
+    return setting.fault(
+        "is not a valid PostgreSQL URL; write postgres://USER:PASSWORD@HOST:PORT/DATABASE?NAME=VALUE&NAME=VALUE with a TCP host instead of a socket folder, and percent-encode / ? & and % in the password");
   }
 
   /**
@@ -172,9 +173,8 @@ final class DatabaseUrl {
         Set<String> omitted, Map<String, String> service, Map<String, String> environment) {
       if (!environment.getOrDefault("PGSERVICE", "").isEmpty() && service.isEmpty()) {
         if (!omitted.isEmpty()) {
-          throw new SettingsInvalid(
-              setting.name()
-                  + " is ambiguous, because the variable PGSERVICE is set; unset it, or write the user, host, port and database into the URL");
+          throw setting.fault(
+              "is ambiguous, because the variable PGSERVICE is set; unset it, or write the user, host, port and database into the URL");
         }
         setting.warn("does not use the variable PGSERVICE; add service=NAME to the URL instead");
       }
@@ -201,13 +201,13 @@ final class DatabaseUrl {
         return;
       }
       if (part.equals("host") && wanted.matches("(?s)[/@].*")) {
-        throw new SettingsInvalid(
-            "%s gets a Unix socket from %s, but only TCP is supported; write postgres://USER@HOST:PORT/DATABASE without it"
-                .formatted(setting.name(), source));
+        throw setting.fault(
+            "gets a Unix socket from %s, but only TCP is supported; write postgres://USER@HOST:PORT/DATABASE without it"
+                .formatted(source));
       }
-      throw new SettingsInvalid(
-          "%s is ambiguous: %s names another %s than the URL's address. Name it only there, as in postgres://USER@HOST:PORT/DATABASE. If the service has already run with this URL, its data is at the address, not where %2$s points"
-              .formatted(setting.name(), source, part.equals("dbname") ? "database" : part));
+      throw setting.fault(
+          "is ambiguous: %s names another %s than the URL's address. Name it only there, as in postgres://USER@HOST:PORT/DATABASE. If the service has already run with this URL, its data is at the address, not where %2$s points"
+              .formatted(source, part.equals("dbname") ? "database" : part));
     }
 
     /** One port stands for the same port on every host. */

@@ -45,8 +45,22 @@ public final class OwnNameTable {
             ? "database, or in its node's file schemas: { outbox: %1$s_outbox, inbox: %1$s_inbox }"
                 .formatted(own.replace('-', '_'))
             : "folder";
-    throw new DatabaseUnusable(
-        "the tables in %s belong to the service %s, not to %s; give %3$s its own %s. If it was renamed, run DELETE FROM own_name in each of its schemas or files"
-            .formatted(place, recorded, own, remedy));
+    throw new ForeignTables(
+        recorded,
+        "the tables in %s belong to the service %s, not to %s".formatted(place, recorded, own),
+        "give %s its own %s. If it was renamed, run DELETE FROM own_name in each of its schemas or files"
+            .formatted(own, remedy));
+  }
+
+  /** The tables belong to a service of another name. */
+  public static final class ForeignTables extends DatabaseUnusable {
+    public final String owner;
+    public final String finding;
+
+    private ForeignTables(String owner, String finding, String remedy) {
+      super(finding + "; " + remedy);
+      this.owner = owner;
+      this.finding = finding;
+    }
   }
 }

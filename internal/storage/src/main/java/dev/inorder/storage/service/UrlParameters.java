@@ -294,7 +294,7 @@ final class UrlParameters {
   }
 
   private SettingsInvalid refused(String problem) {
-    return new SettingsInvalid(setting.name() + " " + problem);
+    return setting.fault(problem);
   }
 
   private static Set<String> words(String text) {

@@ -1,7 +1,6 @@
 package dev.inorder.storage.service;
 
 import dev.inorder.kit.service.Setting;
-import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.TextFile;
 import dev.inorder.storage.postgres.TlsSockets;
 import java.io.IOException;
@@ -143,7 +142,7 @@ record UrlTls(Setting setting, Map<String, String> parameters) {
 
   private void require(boolean condition, String problem) {
     if (!condition) {
-      throw new SettingsInvalid(setting.name() + " " + problem);
+      throw setting.fault(problem);
     }
   }
 }
