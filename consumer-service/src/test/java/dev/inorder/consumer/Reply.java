@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 
 /**
- * An answer as far as a program may depend on it. A problem's title and its details are words for
- * people: they must be there, and are not compared.
+ * An answer as far as a program may depend on it. A problem's title, its details and a flow's
+ * explanation are words for people: they must be there, and are not compared.
  */
 public record Reply(int status, String type, JsonNode body) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -21,6 +21,9 @@ public record Reply(int status, String type, JsonNode body) {
   public static Reply of(HttpResponse<String> response) {
     var type = response.headers().firstValue("Content-Type").orElse("");
     var body = parse(response.body());
+    for (var stall : body.findParents("explanation")) {
+      assertThat(((ObjectNode) stall).remove("explanation").path("why").asText()).isNotBlank();
+    }
     return new Reply(response.statusCode(), type, type.equals(PROBLEM) ? compared(body) : body);
   }
 

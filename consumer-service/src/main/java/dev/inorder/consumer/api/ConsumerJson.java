@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.consumer.model.ChangePage;
 import dev.inorder.consumer.model.ChangePage.Unhandled;
+import dev.inorder.consumer.model.FlowExplanation;
 import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
@@ -56,6 +57,7 @@ public final class ConsumerJson {
       case FlowProgress.Next.Blocked(var step, var violation) -> {
         var blocked = blocked(step);
         violation.ifPresent(detail -> blocked.put("detail", detail));
+        blocked.set("explanation", explanation(FlowExplanation.ofBlocked(step, violation)));
         body.set("blocked", blocked);
       }
       case FlowProgress.Next.Idle ignored -> {}
@@ -77,6 +79,17 @@ public final class ConsumerJson {
                 .ifPresentOrElse(
                     json -> body.putRawValue("data", new RawValue(json)),
                     () -> body.put("data_error", DATA_ERROR)));
+    return body;
+  }
+
+  public static ObjectNode explanation(FlowExplanation explanation) {
+    var body = object().put("why", explanation.why());
+    var remedies = body.putArray("remedies");
+    for (var remedy : explanation.remedies()) {
+      var item = remedies.addObject().put("action", remedy.action().word());
+      remedy.event().ifPresent(event -> item.put("event_id", event.value()));
+      item.put("advice", remedy.advice());
+    }
     return body;
   }
 

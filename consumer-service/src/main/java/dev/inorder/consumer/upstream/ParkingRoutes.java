@@ -2,7 +2,6 @@ package dev.inorder.consumer.upstream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.model.Parked;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.HttpQueries;
@@ -29,7 +28,7 @@ public record ParkingRoutes(ParkingStore parking) {
   private Response list(Request request) {
     var paging = Paging.of("parked", request.query());
     var found = parking.list(paging.after(FlowId::parse), paging.toRead());
-    return paging.answer(found, ParkingRoutes::json, parked -> parked.flow().value());
+    return paging.answer(found, ParkingRoutes::json, each -> each.parked().flow().value());
   }
 
   private Response show(Request request) {
@@ -52,11 +51,13 @@ public record ParkingRoutes(ParkingStore parking) {
     return ProblemCode.NOT_FOUND.problem("flow " + flow + " is not parked").answer();
   }
 
-  private static ObjectNode json(Parked parked) {
+  private static ObjectNode json(ParkingStore.ExplainedFlow flow) {
+    var parked = flow.parked();
     var body = ConsumerJson.object().put("flow_id", parked.flow().value()).put("seq", parked.seq());
     parked.event().ifPresent(event -> body.put("event_id", event.value()));
     return body.put("reason", parked.reason().word())
         .put("detail", parked.detail())
-        .put("since", Timestamp.of(parked.since()));
+        .put("since", Timestamp.of(parked.since()))
+        .set("explanation", ConsumerJson.explanation(flow.explanation()));
   }
 }

@@ -1,7 +1,10 @@
 package dev.inorder.consumer.upstream;
 
+import dev.inorder.consumer.model.FlowExplanation;
+import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.SqlInboxPages;
@@ -17,12 +20,17 @@ import java.util.Optional;
 /** The parked flows in a source's database. */
 public record ParkingStore(Database database, InstantSource clock) {
 
-  public Optional<Parked> find(FlowId flow) {
-    return database.read(view -> find(view, flow));
+  record ExplainedFlow(Parked parked, FlowExplanation explanation) {}
+
+  Optional<ExplainedFlow> find(FlowId flow) {
+    return database.read(view -> find(view, flow).map(parked -> explain(view, parked)));
   }
 
-  public List<Parked> list(Optional<FlowId> after, int limit) {
-    return database.read(view -> ParkedTable.list(view, after, limit));
+  List<ExplainedFlow> list(Optional<FlowId> after, int limit) {
+    return database.read(view ->
+        ParkedTable.list(view, after, limit).stream()
+            .map(parked -> explain(view, parked))
+            .toList());
   }
 
   /**
@@ -45,10 +53,7 @@ public record ParkingStore(Database database, InstantSource clock) {
         parked.reason() == Parked.Reason.DIVERGED && parked.seq() > 1
             ? parked.seq() - 1
             : parked.seq();
-    var own =
-        SqlInboxPages.listBySeq(tx, parked.flow(), seq - 1, 1).stream()
-            .filter(entry -> entry.seq() == seq)
-            .findFirst();
+    var own = eventAt(tx, parked.flow(), seq);
     if (own.isEmpty()) {
       return new Intervention.NotApplicable(
           "no_rival",
@@ -72,5 +77,27 @@ public record ParkingStore(Database database, InstantSource clock) {
 
   private static Optional<Parked> find(Snapshot view, FlowId flow) {
     return Optional.ofNullable(ParkedTable.findAll(view, List.of(flow)).get(flow));
+  }
+
+  private static ExplainedFlow explain(Snapshot view, Parked parked) {
+    var explanation =
+        switch (parked.reason()) {
+          case SEQUENCE_CONFLICT ->
+              FlowExplanation.ofParked(parked, eventAt(view, parked.flow(), parked.seq()), true);
+          case ID_CONFLICT ->
+              FlowExplanation.ofParked(
+                  parked,
+                  parked.event().flatMap(event -> InboxTable.find(view, event)),
+                  eventAt(view, parked.flow(), parked.seq()).isPresent());
+          case MISSING, DAMAGED, DIVERGED, INBOX_FULL ->
+              FlowExplanation.ofParked(parked, Optional.empty(), false);
+        };
+    return new ExplainedFlow(parked, explanation);
+  }
+
+  private static Optional<InboxEntry> eventAt(Snapshot view, FlowId flow, long seq) {
+    return SqlInboxPages.listBySeq(view, flow, seq - 1, 1).stream()
+        .filter(entry -> entry.seq() == seq)
+        .findFirst();
   }
 }

@@ -1,14 +1,11 @@
 // The status of an upstream's flow in this service, and its remedies. A flow here is its projection
 // with the progress of each subscription, plus `parked` while it is parked.
 import { applyNow } from './acts.js';
-import { eventsFrom, items } from './api.js';
 import { cellRows } from './cells.js';
 import { button } from './doing.js';
 import { remedy } from './remedies.js';
 import { retryAndSkip } from './subscription-actions.js';
 import { count, plural } from './words.js';
-
-const CONFLICTS = ['id_conflict', 'sequence_conflict'];
 
 const TO_APPLY = { word: 'to apply', why: 'Accepted events wait to be applied.' };
 const ERASING = {
@@ -22,13 +19,8 @@ const failing = ({ subscriptions = [] }) => subscriptions.filter(({ last_error: 
 export function holds(flow) {
   const { parked, blocked, progress, since, last_seq: applied, subscriptions = [] } = flow;
   return [
-    parked && {
-      ...parked,
-      word: 'parked',
-      why: `Event ${count(parked.seq)} is parked: ${parked.reason}.`,
-      advice: parked.detail,
-    },
-    blocked && { word: 'blocked', seq: blocked.seq, since, ...blockage(blocked) },
+    parked && { ...parked, word: 'parked', ...explained(parked) },
+    blocked && { word: 'blocked', seq: blocked.seq, since, ...explained(blocked) },
     progress === 'gap' && {
       word: 'gap',
       seq: flow.waiting_for,
@@ -52,21 +44,15 @@ export function holds(flow) {
   ].filter(Boolean);
 }
 
-function blockage({ seq, reason, detail = '' }) {
-  if (reason === 'history_gone') {
-    return {
-      why: `The producer deleted event ${count(seq)} before this service got it: history_gone.`,
-      advice: 'Restore a backup that has the deleted events, or void their base to continue without them.',
-    };
-  }
-  return {
-    why: `Event ${count(seq)} cannot be applied: ${reason}. ${detail}`,
-    advice:
-      reason === 'damaged'
-        ? 'Evict it, so that it is fetched again.'
-        : 'Fix the cause, or void the event.',
-  };
-}
+const remediesOf = stall => stall?.explanation?.remedies ?? [];
+
+/** The consumer's explanation. An older consumer sends only the reason. */
+const explained = stall => ({
+  why: stall.explanation?.why ?? `Event ${count(stall.seq)}: ${stall.reason}. ${stall.detail ?? ''}`,
+  advice: remediesOf(stall)
+    .map(({ advice }) => advice)
+    .join(' '),
+});
 
 export const atRest = ({ erasure, subscriptions }) =>
   erasure
@@ -102,19 +88,14 @@ function handlerRow({ name, lag, handled_seq: handled, last_error: last }, appli
 /** The remedies for a parked or blocked flow. */
 export function sourceButtons(flow) {
   const { flow_id: id, parked, blocked } = flow;
-  const isConflict = CONFLICTS.includes(parked?.reason);
-  const isApplied = parked?.reason === 'sequence_conflict' && parked.seq <= flow.last_seq;
   const canApply = blocked ? blocked.reason !== 'history_gone' : flow.progress === 'ready' && !flow.erasure;
-  const acts = [
-    isConflict &&
-      !isApplied && {
-        name: 'evict',
-        prepare: async () => remedy('evict', await rival(parked)).prepare(),
-      },
-    (isConflict || parked?.reason === 'diverged') && acknowledgement(id),
-    canApply && applyNow(flow),
-    blocked && remedy(blocked.reason === 'damaged' ? 'evict' : 'void', blocked.event_id, blocked.reason),
-  ];
+  const offered = stall =>
+    remediesOf(stall).map(({ action, event_id: event }) => {
+      if (action === 'acknowledge') return acknowledgement(id);
+      const act = ['evict', 'void'].includes(action) && remedy(action, event, stall.reason);
+      return act && stall === parked ? { ...act, name: action } : act;
+    });
+  const acts = [...offered(parked), canApply && applyNow(flow), ...offered(blocked)];
   return acts.filter(Boolean).map(act => button(id, act));
 }
 
@@ -123,14 +104,6 @@ export function handlerButtons(flow) {
   const [only, other] = failing(flow);
   if (!only || other) return [];
   return retryAndSkip(only, only.last_error).map(act => button(flow.flow_id, act));
-}
-
-/** The ID of the inbox event that a parked event conflicts with. */
-async function rival({ flow_id: id, seq, reason, event_id: event }) {
-  if (reason === 'id_conflict') return event;
-  const [entry] = await items('consumer/inbox', eventsFrom(id, seq), 1);
-  if (entry?.event.seq === seq) return entry.event.event_id;
-  throw new Error(`The inbox has no event ${seq} of flow ${id} any more.`);
 }
 
 const acknowledgement = id => ({

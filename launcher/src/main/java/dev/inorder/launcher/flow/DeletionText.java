@@ -1,7 +1,6 @@
 package dev.inorder.launcher.flow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.event.Deletion;
 import dev.inorder.launcher.terminal.Output;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
@@ -11,7 +10,6 @@ import java.util.function.Supplier;
 
 /** Describes a flow's base and its erasure for people. */
 public final class DeletionText {
-  static final String HISTORY_GONE = Deletion.HISTORY_GONE.word();
 
   private DeletionText() {}
 

@@ -3,8 +3,6 @@ package dev.inorder.launcher.flow;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.event.BlockReason;
-import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.network.NetworkText;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Terminal;
@@ -12,8 +10,6 @@ import dev.inorder.launcher.terminal.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Says what a received flow waits for, with commands that can be pasted. */
 final class ReceivedExplanation {
@@ -29,14 +25,15 @@ final class ReceivedExplanation {
   List<String> lines() {
     var json = received.json();
     switch (json.path("progress").asText()) {
-      case "blocked" -> blocked(json.path("blocked"));
+      case "blocked" -> stalled("Blocked", json.path("blocked"), json);
       case "gap" -> headline("Waiting for seq " + json.path("waiting_for").asLong(), json);
       case "ready" -> ready(json);
       case "idle" -> idle(json);
       default -> {}
     }
     if (received.isParked()) {
-      parked(json.path("parked"));
+      stalled("Parked", json.path("parked"), json.path("parked"));
+      say("Then: The flow is fetched again automatically, at least every 10 seconds.");
     }
     lines.addAll(Text.wrapped(NetworkText.failure(json.path("upstream")), terminal.columns(), ""));
     return lines;
@@ -48,10 +45,9 @@ final class ReceivedExplanation {
       return;
     }
     headline("Waiting to apply seq " + (received.applied() + 1), json);
-    advise(
-        "It is applied automatically, unless CONSUMER_APPLY is manual. To apply it now:",
-        "retry",
-        received.flow());
+    say(
+        "Next action: It is applied automatically, unless CONSUMER_APPLY is manual. To apply it now:");
+    command("retry", received.flow());
   }
 
   private void erasing(JsonNode json) {
@@ -82,98 +78,29 @@ final class ReceivedExplanation {
                 .formatted(received.source(), received.applied()));
   }
 
-  private void historyGone(String base) {
-    say(
-        ("Why: history_gone. This service has applied the flow up to seq %d, but the producer has deleted"
-                + " the next events, and sent their base %s instead.")
-            .formatted(received.applied(), base));
-    say(
-        "Next action: Restore a backup of this consumer that has those events. Or skip them permanently, so that no subscription gets them:");
-    command("void", base);
-    say("Then: The flow continues from the state of the base.");
-  }
-
-  private void blocked(JsonNode blocked) {
-    var reason = blocked.path("reason").asText();
-    var event = blocked.path("event_id").asText();
-    headline("Blocked at seq " + blocked.path("seq").asLong(), received.json());
-    if (reason.equals(DeletionText.HISTORY_GONE)) {
-      historyGone(event);
-      return;
+  /** Prints the consumer's explanation. An older consumer sends only the reason. */
+  private void stalled(String word, JsonNode stall, JsonNode state) {
+    headline(word + " at seq " + stall.path("seq").asLong(), state);
+    var reason =
+        "%s at event %s. %s For the remedies, see docs/stalled-flows.md."
+            .formatted(
+                stall.path("reason").asText(),
+                stall.path("event_id").asText(stall.path("seq").asText()),
+                stall.path("detail").asText());
+    say("Why: " + Hint.of(stall.at("/explanation/why").asText(reason)));
+    var prefix = "Next action: ";
+    for (var remedy : stall.at("/explanation/remedies")) {
+      say(prefix + remedy.path("advice").asText());
+      prefix = "";
+      var action = remedy.path("action").asText();
+      var target = remedy.path("event_id").asText(received.flow());
+      switch (action) {
+        case "check" -> lines.add("    " + Hint.of("./inorder check"));
+        case "repair" -> lines.add(Hint.command(action, target, " --reason TEXT"));
+        case "retry", "void", "evict", "acknowledge" -> command(action, target);
+        default -> {}
+      }
     }
-    say(
-        "Why: Event %s cannot be applied: %s. %s"
-            .formatted(event, reason, blocked.path("detail").asText())
-            .strip());
-    if (Stream.of(BlockReason.values()).anyMatch(each -> each.word().equals(reason))) {
-      advise(
-          "If the definition is wrong, correct it at the producer, and retry:",
-          "retry",
-          received.flow());
-      say("Or skip the event permanently:");
-      command("void", event);
-    } else {
-      advise("Evict the damaged copy, so that it is fetched again:", "evict", event);
-    }
-  }
-
-  private void parked(JsonNode parked) {
-    var reason = parked.path("reason").asText();
-    long seq = parked.path("seq").asLong();
-    headline("Parked at seq " + seq, parked);
-    say("Why: %s. %s".formatted(reason, Hint.of(parked.path("detail").asText())));
-    switch (reason) {
-      case "sequence_conflict" -> conflict(ownAt(seq), seq);
-      case "id_conflict" ->
-          conflict(
-              received
-                  .servers()
-                  .consumer()
-                  .find(
-                      Query.of("/inbox/", parked.path("event_id").asText())
-                          .with("source", received.source())),
-              seq);
-      case "damaged", "diverged" -> damaged(parked);
-      default -> {}
-    }
-    say("Then: The flow is fetched again automatically, at least every 10 seconds.");
-  }
-
-  private void conflict(Optional<JsonNode> rival, long seq) {
-    var evictable = rival.filter(entry -> !entry.path("state").asText().equals("applied"));
-    if (evictable.isPresent()) {
-      advise(
-          "Evict this inbox's event, so that the producer's takes its place:",
-          "evict",
-          evictable.get().at("/event/event_id").asText());
-    } else if (seq <= received.applied() || ownAt(seq).isPresent()) {
-      advise(
-          "This inbox's event is applied. Keep it, and continue after it:",
-          "acknowledge",
-          received.flow());
-    } else {
-      advise(
-          "Post a placeholder with a new event_id for seq %d to /inbox?source=%s, then keep it:"
-              .formatted(seq, received.source()),
-          "acknowledge",
-          received.flow());
-    }
-  }
-
-  private void damaged(JsonNode parked) {
-    say("Next action: At %s, find the damaged event and repair it:".formatted(received.source()));
-    lines.add("    " + Hint.of("./inorder check"));
-    if (parked.has("event_id")) {
-      lines.add(Hint.command("repair", parked.path("event_id").asText(), " --reason TEXT"));
-      say("If the producer is sound, keep this inbox's earlier events:");
-      command("acknowledge", received.flow());
-    }
-  }
-
-  private Optional<JsonNode> ownAt(long seq) {
-    return received.events(seq - 1, 1).stream()
-        .filter(entry -> entry.at("/event/seq").asLong() == seq)
-        .findFirst();
   }
 
   private void headline(String text, JsonNode state) {
@@ -181,11 +108,6 @@ final class ReceivedExplanation {
     lines.add(
         "%s from %s%s."
             .formatted(text, received.source(), elapsed.isEmpty() ? "" : " for " + elapsed));
-  }
-
-  private void advise(String advice, String command, String argument) {
-    say("Next action: " + advice);
-    command(command, argument);
   }
 
   private void command(String command, String argument) {

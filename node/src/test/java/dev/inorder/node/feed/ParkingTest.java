@@ -150,6 +150,8 @@ class ParkingTest extends Network {
             .isEqualTo("sequence_conflict"));
     assertThat(payments.consumer("GET", "/inbox/A-2?source=orders", "").status()).isEqualTo(404);
 
+    assertThat(payments.consumer("/parked?source=orders").findValuesAsText("action"))
+        .containsExactly("acknowledge");
     assertThat(payments.consumer("POST", "/parked/A/acknowledge?source=orders", SIGNED).status())
         .isEqualTo(200);
 
@@ -207,6 +209,11 @@ class ParkingTest extends Network {
         .start(upstreams(orders.asUpstream(BEGINNING)))
         .consumer("POST", "/inbox?source=orders", RIVAL);
     orders.append("order.noted", "A", 1);
+    eventually(() -> {
+      var remedies = payments.consumer("/parked/A?source=orders").at("/explanation/remedies");
+      assertThat(remedies.findValuesAsText("action")).containsExactly("evict", "acknowledge");
+      assertThat(remedies.findValuesAsText("event_id")).containsExactly("rival");
+    });
     eventually(() ->
         assertThat(
                 payments.consumer("POST", "/parked/A/acknowledge?source=orders", SIGNED).status())
