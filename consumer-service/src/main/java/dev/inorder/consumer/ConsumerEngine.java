@@ -1,13 +1,13 @@
 package dev.inorder.consumer;
 
-import dev.inorder.consumer.OtherProcesses.SqlActivity;
+import dev.inorder.consumer.ReplicaPoller.SqlActivity;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.source.SqlConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
-import dev.inorder.consumer.subscription.queue.Runners.WebhookLeases;
 import dev.inorder.consumer.subscription.queue.SqlWebhookLeases;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.WebhookLeases;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.postgres.PostgresDatabase;

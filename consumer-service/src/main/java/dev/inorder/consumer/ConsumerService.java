@@ -10,8 +10,8 @@ import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.SubscriptionRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
-import dev.inorder.consumer.subscription.queue.Runner;
-import dev.inorder.consumer.subscription.queue.Runners;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners;
 import dev.inorder.consumer.subscription.webhook.Webhooks;
 import dev.inorder.consumer.subscription.webhook.Webhooks.WebhookTargets;
 import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
@@ -41,14 +41,14 @@ public final class ConsumerService implements AutoCloseable {
   private static final String CHANNEL = "inorder_inbox";
 
   private final SourceRegistry<SourcePipeline> pipelines;
-  private final Runners runners;
-  private final UpstreamReaders upstreams;
+  private final SubscriptionRunners runners;
+  private final UpstreamWiring upstreams;
   private final HttpServer server;
 
   private ConsumerService(
       SourceRegistry<SourcePipeline> pipelines,
-      Runners runners,
-      UpstreamReaders upstreams,
+      SubscriptionRunners runners,
+      UpstreamWiring upstreams,
       HttpServer server) {
     this.upstreams = upstreams;
     this.runners = runners;
@@ -86,7 +86,7 @@ public final class ConsumerService implements AutoCloseable {
       KitTelemetry kit,
       HttpOwnFeed own,
       Predicate<String> workers) {
-    var runners = new Runners();
+    var runners = new SubscriptionRunners();
     var shared =
         new SourcePipeline.Shared(
             settings,
@@ -104,7 +104,7 @@ public final class ConsumerService implements AutoCloseable {
       var subscriptions = startSubscriptions(pipelines, shared, workers);
       shared.subscriptions().complete(subscriptions);
       registerGauges(pipelines, shared);
-      var upstreams = new UpstreamReaders(pipelines, subscriptions, shared);
+      var upstreams = new UpstreamWiring(pipelines, subscriptions, shared);
       var routing = new SourceRouting<>(pipelines);
       var routes =
           Route.join(
@@ -154,7 +154,7 @@ public final class ConsumerService implements AutoCloseable {
   }
 
   private static Map<String, Integer> healthDetails(
-      SourceRegistry<SourcePipeline> pipelines, UpstreamReaders upstreams) {
+      SourceRegistry<SourcePipeline> pipelines, UpstreamWiring upstreams) {
     Map<String, Integer> details = new TreeMap<>(upstreams.details());
     details.put("unusable_sources", pipelines.unusable().size());
     details.values().removeIf(count -> count == 0);
@@ -176,7 +176,7 @@ public final class ConsumerService implements AutoCloseable {
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
     var webhooks = new Webhooks(targets, shared.clock(), shared.kit().tracing(), telemetry::on);
     runners.start(
-        new Runner.Context(
+        new SubscriptionRunner.Context(
             store,
             engine.leases(),
             pipelines,
@@ -205,7 +205,6 @@ public final class ConsumerService implements AutoCloseable {
     return server.port();
   }
 
-  /** All that it can be asked. */
   public List<Route> routes() {
     return server.routes();
   }

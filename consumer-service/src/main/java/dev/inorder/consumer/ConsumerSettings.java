@@ -10,7 +10,7 @@ import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowFiles.FlowFile;
-import dev.inorder.flowtypes.retention.Deleting.RetentionSetting;
+import dev.inorder.flowtypes.retention.EventDeleter.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.service.Setting;
@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What the consumer is told by its environment (configuration.md, Variables).
+ * The consumer's settings (configuration.md, Variables).
  *
  * @param schemas those that are decoded from this start on, unless it was decided before
  * @param sources whose events are taken, beside those that are known already

@@ -3,7 +3,7 @@ package dev.inorder.consumer;
 import dev.inorder.consumer.apply.Applier.ApplyEvent;
 import dev.inorder.consumer.apply.ApplyLoop;
 import dev.inorder.consumer.apply.ApplyRoutes;
-import dev.inorder.consumer.apply.Applying;
+import dev.inorder.consumer.apply.ManualApplier;
 import dev.inorder.consumer.apply.SchemaRoutes;
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
@@ -34,19 +34,19 @@ import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.consumer.subscription.SubscriptionFlowRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.subscription.queue.Runners;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners;
 import dev.inorder.consumer.upstream.ParkingRoutes;
 import dev.inorder.consumer.upstream.ParkingStore;
-import dev.inorder.consumer.upstream.SqlIntake.SqlShortcut;
+import dev.inorder.consumer.upstream.SqlPageIntake.ApplyOnArrival;
 import dev.inorder.consumer.upstream.UpstreamStore;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
-import dev.inorder.flowtypes.retention.Deleting;
 import dev.inorder.flowtypes.retention.DeletionStore;
 import dev.inorder.flowtypes.retention.DeletionTelemetry;
+import dev.inorder.flowtypes.retention.EventDeleter;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.KitTelemetry;
@@ -65,14 +65,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** What belongs to one source, from its file up to its routes. */
+/** The wiring of one source: its database, stores, background loops and routes. */
 final class SourcePipeline implements SourceRegistry.Pipeline {
   private static final Duration LONGEST_APPLY = Duration.ofSeconds(10);
 
   final ConsumerEngine engine;
   final OverviewStore overview;
   final ChangeFeed feed;
-  final Deleting deleting;
+  final EventDeleter deleting;
   private final Shared shared;
   private final Database database;
   private final QueueStore queue;
@@ -82,10 +82,10 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   private final SqlApplier applier;
   private final Optional<ApplyLoop> loop;
   private final Optional<Archiving> archiving;
-  private final Optional<OtherProcesses> others;
+  private final Optional<ReplicaPoller> others;
 
   /**
-   * What the pipelines of a consumer have in common.
+   * The objects that all pipelines of a consumer share.
    *
    * @param subscriptions complete once the declared ones exist, which nothing may be deleted before
    */
@@ -94,7 +94,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
       InstantSource clock,
       KitTelemetry kit,
       ConsumerTelemetry telemetry,
-      Runners runners,
+      SubscriptionRunners runners,
       DeletionTelemetry deletions,
       CompletableFuture<Subscriptions> subscriptions) {}
 
@@ -127,7 +127,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     overview = new OverviewStore(database);
     feed = new ChangeFeed(new SqlInterventionChanges(database, new SqlChanges(database)));
     applier = new SqlApplier(database, clock, round -> applied(round, List.of()));
-    deleting = new Deleting(deletions(), shared.settings.retention(), clock, shared.deletions);
+    deleting = new EventDeleter(deletions(), shared.settings.retention(), clock, shared.deletions);
 
     loop =
         switch (shared.settings.apply()) {
@@ -143,8 +143,8 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     others =
         engine
             .activity()
-            .map(activity ->
-                new OtherProcesses(activity, feed, loop, shared.runners, telemetry::on));
+            .map(
+                activity -> new ReplicaPoller(activity, feed, loop, shared.runners, telemetry::on));
     var unused = shared.subscriptions.thenRun(deleting::start);
   }
 
@@ -202,7 +202,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
         Route.join(
             new InboxRoutes(engine.inbox(), this::received).routes(),
             new InterventionRoutes(interventions, actions, this::intervened).routes(),
-            new ApplyRoutes(new Applying(applier, engine.inbox()), actions, clock).routes(),
+            new ApplyRoutes(new ManualApplier(applier, engine.inbox()), actions, clock).routes(),
             new OverviewRoutes(overview, clock).routes(),
             new RetentionRoutes(deleting, clock).routes(),
             new SchemaRoutes(schemas, clock, () -> loop.ifPresent(ApplyLoop::lookAgain)).routes(),
@@ -233,7 +233,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   UpstreamStore upstreamInbox(Subscriptions subscriptions) {
     // Only SQL workers gain from the queue's shortcut, and they need PostgreSQL.
     var shortcut =
-        new SqlShortcut(
+        new ApplyOnArrival(
             applier,
             queue,
             engine.policy().sqlWorkers().isPresent()
@@ -255,7 +255,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   }
 
   /** Announces a stored page, and returns when it is applied or after a timeout. */
-  void fetched(UpstreamStore.Kept kept) throws InterruptedException {
+  void fetched(UpstreamStore.StoredPage kept) throws InterruptedException {
     shared.telemetry.on(kept.outcomes(), kept.contexts());
     Set<EventId> done = new HashSet<>();
     kept.applied()
@@ -295,10 +295,10 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     loop.filter(ignored -> outcome.isWritten()).ifPresent(ApplyLoop::lookAgain);
   }
 
-  /** Ends what nobody asks for any more. */
+  /** Stops the loops and closes the database. */
   @Override
   public void close() {
-    others.ifPresent(OtherProcesses::close);
+    others.ifPresent(ReplicaPoller::close);
     archiving.ifPresent(Archiving::close);
     deleting.close();
     loop.ifPresent(ApplyLoop::close);

@@ -6,7 +6,7 @@ import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
-import dev.inorder.consumer.subscription.queue.Runners.SubscriptionEvent;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
@@ -36,7 +36,7 @@ final class SubscriptionTelemetry {
     this.subscriptions = subscriptions;
   }
 
-  private record Reading(Subscription subscription, Backlog backlog) {}
+  private record BacklogSample(Subscription subscription, Backlog backlog) {}
 
   void on(SubscriptionEvent event) {
     switch (event) {
@@ -114,8 +114,8 @@ final class SubscriptionTelemetry {
             now -> now.subscription.outage().isPresent() ? 1 : 0);
   }
 
-  private Reading read(String name) {
+  private BacklogSample read(String name) {
     var subscription = subscriptions.find(name).orElseThrow();
-    return new Reading(subscription, subscriptions.backlog(subscription));
+    return new BacklogSample(subscription, subscriptions.backlog(subscription));
   }
 }

@@ -9,7 +9,6 @@ import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.service.Storage;
@@ -29,7 +28,8 @@ class ConsumerSettingsTest {
 
   @Test
   void whatIsNotSetHasItsDefault() {
-    assertThat(ConsumerSettings.from(new Settings(Map.of())))
+    var settings = new Settings(Map.of());
+    assertThat(ConsumerSettings.from(settings))
         .isEqualTo(
             new ConsumerSettings(
                 Entrance.open("127.0.0.1", 8082),
@@ -42,7 +42,7 @@ class ConsumerSettingsTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                new Setting("CONSUMER_SUBSCRIPTIONS", "", warning -> {}),
+                settings.get("CONSUMER_SUBSCRIPTIONS", ""),
                 WebhookHosts.LOOPBACK,
                 Upstreams.NONE,
                 Optional.empty()));
@@ -61,7 +61,8 @@ class ConsumerSettingsTest {
             "CONSUMER_FLOW_LIMIT", "5",
             "CONSUMER_SOURCES", ONE + ", " + OTHER,
             "CONSUMER_KEEP_DAYS", "90");
-    assertThat(ConsumerSettings.from(new Settings(environment)))
+    var settings = new Settings(environment);
+    assertThat(ConsumerSettings.from(settings))
         .isEqualTo(
             new ConsumerSettings(
                 Entrance.open("::1", 0),
@@ -74,6 +75,7 @@ class ConsumerSettingsTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                settings.get("CONSUMER_SUBSCRIPTIONS", ""),
                 WebhookHosts.LOOPBACK,
                 Upstreams.NONE,
                 Optional.empty()));

@@ -4,7 +4,7 @@ import static dev.inorder.consumer.Samples.step;
 import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.OtherProcesses.SqlActivity;
+import dev.inorder.consumer.ReplicaPoller.SqlActivity;
 import dev.inorder.consumer.apply.Applier;
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;

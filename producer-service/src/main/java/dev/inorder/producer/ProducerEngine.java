@@ -1,7 +1,7 @@
 package dev.inorder.producer;
 
 import dev.inorder.kit.database.DatabaseEvent;
-import dev.inorder.producer.OtherProcesses.SqlActivity;
+import dev.inorder.producer.ReplicaPoller.SqlActivity;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.SqlFlows;
 import dev.inorder.producer.feed.FeedHead.Numbering;

@@ -18,19 +18,19 @@ import dev.inorder.kit.operations.OperationsRoutes;
 import dev.inorder.producer.ProducerTelemetry.ProducerGauges;
 import dev.inorder.producer.ProducerTelemetry.TracedFlows;
 import dev.inorder.producer.append.AdvanceRoutes;
-import dev.inorder.producer.append.Advancing;
 import dev.inorder.producer.append.Backlog;
+import dev.inorder.producer.append.FlowAdvancer;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.epoch.EpochRoutes;
 import dev.inorder.producer.epoch.EpochStore;
-import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRoutes;
 import dev.inorder.producer.feed.FeedStore;
-import dev.inorder.producer.feed.Fetching;
+import dev.inorder.producer.feed.FetchHandler;
+import dev.inorder.producer.feed.ReaderPositionCache;
 import dev.inorder.producer.feed.ReaderRoutes;
 import dev.inorder.producer.feed.ReaderStore;
-import dev.inorder.producer.feed.Sequels;
 import dev.inorder.producer.inspect.FlowRoutes;
 import dev.inorder.producer.inspect.Overview;
 import dev.inorder.producer.inspect.OverviewRoutes;
@@ -52,7 +52,7 @@ import dev.inorder.producer.relay.RelayRoutes;
 import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.producer.relay.UpgradeHold;
 import dev.inorder.producer.store.SqlOutboxArchive;
-import dev.inorder.producer.watch.Watches;
+import dev.inorder.producer.watch.FlowWatches;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archiving;
 import dev.inorder.storage.service.DatabaseGauges;
@@ -70,19 +70,19 @@ public final class ProducerService implements AutoCloseable {
   private final Outbox outbox;
   private final Backlog backlog;
   private final Dispatch dispatch;
-  private final Watches watches;
+  private final FlowWatches watches;
   private final Timeline timeline;
-  private final Recovery recovery;
-  private final AfterCommit afterCommit;
+  private final RestoreDetector recovery;
+  private final CommitNotifier notifier;
   private final boolean hasRelay;
   private final ReaderStore readers;
   private final FeedRoutes feed;
   private final FeedHead head;
-  private final ProducerDeletion deletion;
-  private final ProducerTimeouts timeouts;
+  private final DeletionWiring deletion;
+  private final TimeoutWiring timeouts;
   private final HttpServer server;
   private final Optional<Archiving> archiving;
-  private final Optional<OtherProcesses> others;
+  private final Optional<ReplicaPoller> others;
 
   /**
    * Starts to serve.
@@ -107,7 +107,7 @@ public final class ProducerService implements AutoCloseable {
       ProducerEngine engine, ProducerSettings settings, InstantSource clock, KitTelemetry kit) {
     this.clock = clock;
     database = engine.database();
-    timeouts = new ProducerTimeouts(engine, clock, kit);
+    timeouts = new TimeoutWiring(engine, clock, kit);
     types =
         new SqlFlowTypes(
             database,
@@ -130,39 +130,40 @@ public final class ProducerService implements AutoCloseable {
 
     timeline = new Timeline(clock);
     var telemetry = new ProducerTelemetry(kit, timeline);
-    recovery = new Recovery(new EpochStore(database), clock, telemetry::on);
+    recovery = new RestoreDetector(new EpochStore(database), clock, telemetry::on);
     head = new FeedHead(engine.numbering(), telemetry::numberingFailed);
     readers = new ReaderStore(database, head);
     var overview = new SqlOverview(database);
     var readersOnly =
         new ReadersOnly(engine.flows(), overview, () -> readers.list(Optional.empty(), 0));
     var flows = hasRelay ? engine.flows() : readersOnly;
-    watches = new Watches(flows::find);
+    watches = new FlowWatches(flows::find);
     // A producer with a relay may have no readers, and then pays nothing for them.
     Runnable wakeReaders = hasRelay ? head::committed : head::announce;
-    afterCommit = new AfterCommit(telemetry, backlog, dispatch, watches, wakeReaders);
-    var self = new Fetching.Producer(settings.name(), new SourceId(database.identity()), hasRelay);
-    var fetching =
-        new Fetching(
+    notifier = new CommitNotifier(telemetry, backlog, dispatch, watches, wakeReaders);
+    var self =
+        new FetchHandler.Producer(settings.name(), new SourceId(database.identity()), hasRelay);
+    var fetchHandler =
+        new FetchHandler(
             self,
             new FeedStore(database),
             head,
-            new Sequels(),
+            new ReaderPositionCache(),
             readers,
             recovery,
             watches,
             engine.sharedClock(),
             telemetry::rewound);
-    feed = new FeedRoutes(fetching);
-    deletion = ProducerDeletion.of(engine, settings, recovery, clock, kit);
+    feed = new FeedRoutes(fetchHandler);
+    deletion = DeletionWiring.of(engine, settings, recovery, clock, kit);
     try {
-      fetching.confirmUpgrade();
+      fetchHandler.confirmUpgrade();
       var routes =
           Route.join(
               flowRoutes(flows, engine.sharedClock(), kit),
               deliveryRoutes(engine.sharedClock()),
-              feedRoutes(fetching, settings.entrance(), kit),
-              deletion.routes(flows, afterCommit),
+              feedRoutes(fetchHandler, settings.entrance(), kit),
+              deletion.routes(flows, notifier),
               monitoring(hasRelay ? overview : readersOnly, kit));
       server = HttpServer.start(settings.entrance().ofSource(database.identity()), routes, kit::on);
     } catch (RuntimeException e) {
@@ -171,7 +172,7 @@ public final class ProducerService implements AutoCloseable {
       throw e;
     }
     deletion.loop().start();
-    timeouts.start(afterCommit, () -> !hasRelay || recovery.isCompared(), readers);
+    timeouts.start(notifier, () -> !hasRelay || recovery.isCompared(), readers);
     archiving =
         settings
             .age()
@@ -180,27 +181,27 @@ public final class ProducerService implements AutoCloseable {
         engine
             .activity()
             .map(activity ->
-                new OtherProcesses(
-                    activity, () -> refresh(fetching), recovery, watches, telemetry::failed));
+                new ReplicaPoller(
+                    activity, () -> refresh(fetchHandler), recovery, watches, telemetry::failed));
   }
 
-  /** Takes up what other processes, and applications in SQL, have written. */
-  private void refresh(Fetching fetching) {
+  /** Catches up with what other replicas, and applications in SQL, have written. */
+  private void refresh(FetchHandler fetchHandler) {
     deletion.loop().wake();
     if (hasRelay) {
       backlog.recount(outbox.countToSend());
     } else {
-      fetching.confirmUpgrade();
+      fetchHandler.confirmUpgrade();
     }
   }
 
   /** For applications: appending events and reading flows. */
   private List<Route> flowRoutes(Flows flows, InstantSource sharedClock, KitTelemetry kit) {
     var traced = kit.tracing().<Flows.Writer>map(tracing -> new TracedFlows(flows, tracing));
-    var advancing =
-        new Advancing(traced.orElse(flows::advance), backlog, recovery, afterCommit::advanced);
+    var advancer =
+        new FlowAdvancer(traced.orElse(flows::advance), backlog, recovery, notifier::advanced);
     return Route.join(
-        new AdvanceRoutes(advancing, types, watches, readers::all, clock).routes(),
+        new AdvanceRoutes(advancer, types, watches, readers::all, clock).routes(),
         new FlowTypeRoutes(types).routes(),
         new FlowRoutes(flows, types, dispatch, recovery, watches, readers::all, sharedClock)
             .routes());
@@ -212,7 +213,7 @@ public final class ProducerService implements AutoCloseable {
     var pairing = new PairingRoutes(new PairingStore(database, sharedClock), source);
     var ledger = new ProgressStore(database);
 
-    var interventions = new OutboxInterventionStore(database, clock, afterCommit::released);
+    var interventions = new OutboxInterventionStore(database, clock, notifier::released);
     var ofRelay =
         Route.join(
             new RelayRoutes(
@@ -221,31 +222,32 @@ public final class ProducerService implements AutoCloseable {
                     interventions::voided,
                     recovery,
                     source,
-                    afterCommit::reported)
+                    notifier::reported)
                 .routes(pairing),
-            new ProgressRoutes(ledger, recovery, source, clock, afterCommit::heard).routes(pairing),
+            new ProgressRoutes(ledger, recovery, source, clock, notifier::heard).routes(pairing),
             pairing.routes());
     return Route.join(
         hasRelay ? ofRelay : ofRelay.stream().map(RelayRoutes::switchedOff).toList(),
         new EpochRoutes(recovery, source, deletion.loop()::wake).routes(),
-        new OutboxRoutes(outbox, watches, clock, afterCommit::released).routes(),
+        new OutboxRoutes(outbox, watches, clock, notifier::released).routes(),
         new InterventionRoutes(interventions).routes());
   }
 
   /** For readers, and for operators who look after them. */
-  private List<Route> feedRoutes(Fetching fetching, Entrance entrance, KitTelemetry kit) {
+  private List<Route> feedRoutes(FetchHandler fetchHandler, Entrance entrance, KitTelemetry kit) {
     var gauges =
-        new ReaderGauges(kit.registry(), fetching.clock(), () -> readers.list(Optional.empty(), 0));
+        new ReaderGauges(
+            kit.registry(), fetchHandler.clock(), () -> readers.list(Optional.empty(), 0));
     gauges.show(readers.all().stream().map(Reader::name).collect(toSet()));
     Runnable deleted =
         () -> {
           watches.allChanged();
-          fetching.confirmUpgrade();
+          fetchHandler.confirmUpgrade();
         };
     return Route.join(
         feed.routes(),
         new ReaderRoutes(
-                readers, fetching.producer(), entrance, recovery, fetching.clock(), deleted)
+                readers, fetchHandler.producer(), entrance, recovery, fetchHandler.clock(), deleted)
             .routes());
   }
 
@@ -268,7 +270,7 @@ public final class ProducerService implements AutoCloseable {
         new OperationsRoutes(kit.registry(), database::fault, this::details).routes());
   }
 
-  /** What whoever asks for readiness should know, though the producer is ready. */
+  /** The warnings that a readiness response includes although the producer is ready. */
   private Map<String, Integer> details() {
     int quarantined = dispatch.quarantinedFlows();
     return quarantined == 0 ? Map.of() : Map.of("quarantined_flows", quarantined);
@@ -293,7 +295,6 @@ public final class ProducerService implements AutoCloseable {
     return server.port();
   }
 
-  /** All that it can be asked. */
   public List<Route> routes() {
     return server.routes();
   }
@@ -301,13 +302,13 @@ public final class ProducerService implements AutoCloseable {
   @Override
   public void close() {
     timeouts.close();
-    afterCommit.close();
+    notifier.close();
     head.close();
     timeline.close();
     server.close();
     archiving.ifPresent(Archiving::close);
     deletion.loop().close();
-    others.ifPresent(OtherProcesses::close);
+    others.ifPresent(ReplicaPoller::close);
     database.close();
   }
 }

@@ -2,7 +2,7 @@ package dev.inorder.producer;
 
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowFiles.FlowFile;
-import dev.inorder.flowtypes.retention.Deleting.RetentionSetting;
+import dev.inorder.flowtypes.retention.EventDeleter.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.service.ServiceName;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the producer is told by its environment (configuration.md, Variables).
+ * The producer's settings (configuration.md, Variables).
  *
  * @param backlogLimit how many committed events may wait to be accepted
  * @param lease how long a relay may keep what it claimed

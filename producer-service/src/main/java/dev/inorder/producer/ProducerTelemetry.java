@@ -12,7 +12,7 @@ import dev.inorder.kit.operations.KitTelemetry.Tally;
 import dev.inorder.kit.tracing.Tracing;
 import dev.inorder.producer.append.Backlog;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.inspect.Overview;
 import dev.inorder.producer.inspect.Overview.Totals;
 import dev.inorder.producer.inspect.Timeline;
@@ -22,7 +22,7 @@ import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.relay.Dispatch;
-import dev.inorder.producer.relay.Dispatch.Reported;
+import dev.inorder.producer.relay.Dispatch.ReportResult;
 import dev.inorder.producer.relay.ProgressStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -76,7 +76,7 @@ final class ProducerTelemetry {
     timeline.add(committed, TimelineEntry::committed);
   }
 
-  void on(Reported reported) {
+  void on(ReportResult reported) {
     if (reported.isStale()) {
       stale.increment();
     }
@@ -85,7 +85,7 @@ final class ProducerTelemetry {
     timeline.add(reported.kept().refused(), TimelineEntry::refused);
   }
 
-  void on(ProgressStore.Kept kept) {
+  void on(ProgressStore.StoredProgress kept) {
     lost.increment(kept.lostEvents());
     if (kept.lostEvents() > 0) {
       var one = kept.lost().iterator().next();
@@ -100,7 +100,7 @@ final class ProducerTelemetry {
       LogMembers.of(log.atError(), flow.value())
           .log("diverged: the applied events of flow {} differ from the committed ones", flow);
     }
-    if (!kept.areRetold()) {
+    if (!kept.isResendingProgress()) {
       timeline.add(kept.changes().interventions(), TimelineEntry::intervened);
       timeline.add(List.copyOf(kept.changes().applied().entrySet()), TimelineEntry::applied);
       timeline.add(
@@ -244,7 +244,7 @@ final class ProducerTelemetry {
           .show("inorder.outbox.backlog", "Committed events not yet accepted", Totals::toSend);
     }
 
-    void show(Recovery recovery) {
+    void show(RestoreDetector recovery) {
       new Gauges<>(registry, recovery::isRestored)
           .show(
               "inorder.restored",

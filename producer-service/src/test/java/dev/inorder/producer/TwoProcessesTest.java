@@ -17,7 +17,7 @@ import dev.inorder.fixtures.HeldCommit;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.epoch.EpochStore;
-import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.relay.SqlOutbox;
@@ -151,8 +151,8 @@ class TwoProcessesTest {
 
   @Test
   void whatOneGoesOnWithTheOtherDoesNotTakeForLost() {
-    var first = new Recovery(new EpochStore(one), CLOCK, ignored -> {});
-    var second = new Recovery(new EpochStore(other), CLOCK, ignored -> {});
+    var first = new RestoreDetector(new EpochStore(one), CLOCK, ignored -> {});
+    var second = new RestoreDetector(new EpochStore(other), CLOCK, ignored -> {});
     first.compare(Optional.of(new Mark(1, 9, new EventId("lost"))));
     assertThat(first.isRestored()).isTrue();
     long epoch = first.goOn(new Signature("anna", "a test")).orElseThrow().number();

@@ -4,8 +4,8 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.RelayWord;
 import dev.inorder.event.Word;
 import dev.inorder.peer.PeerFailed;
+import dev.inorder.relay.delivery.BatchDeliverer;
 import dev.inorder.relay.delivery.ClaimedEvent;
-import dev.inorder.relay.delivery.Deliverer;
 import dev.inorder.relay.delivery.Outbox.Report;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import dev.inorder.relay.progress.HttpProgressFeed;
@@ -25,14 +25,15 @@ final class OneRound {
   private static final Duration LONGEST_DELIVERY = Duration.ofSeconds(8);
 
   private final HttpOutbox outbox;
-  private final Deliverer deliverer;
+  private final BatchDeliverer deliverer;
   private final HttpProgressFeed feed;
 
   OneRound(RelaySettings settings) {
     Fence fence = new HttpPairing(settings.producer(), settings.consumer())::consumerOnceDecided;
     this.outbox = new HttpOutbox(settings.producer(), fence);
     this.feed = new HttpProgressFeed(settings.producer(), settings.consumer(), fence);
-    this.deliverer = new Deliverer(new HttpInbox(settings.consumer(), fence), System::nanoTime);
+    this.deliverer =
+        new BatchDeliverer(new HttpInbox(settings.consumer(), fence), System::nanoTime);
   }
 
   /**

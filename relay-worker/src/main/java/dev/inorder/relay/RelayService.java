@@ -8,7 +8,7 @@ import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.peer.ServiceClient;
-import dev.inorder.relay.delivery.Deliverer;
+import dev.inorder.relay.delivery.BatchDeliverer;
 import dev.inorder.relay.delivery.PeerBackoffs;
 import dev.inorder.relay.delivery.Relay;
 import dev.inorder.relay.delivery.RelayEvent;
@@ -80,11 +80,11 @@ public final class RelayService implements AutoCloseable {
     this.inbox = new HttpInbox(settings.consumer(), pairing);
     this.feed = new HttpProgressFeed(settings.producer(), settings.consumer(), pairing);
     var random = RandomGenerator.getDefault();
-    var deliverer = new Deliverer(inbox, System::nanoTime);
+    var deliverer = new BatchDeliverer(inbox, System::nanoTime);
     this.transport =
         settings.transport().map(topic -> new TopicTransport(topic, telemetry.listener()));
     this.reading = transport.map(topic -> startReading(topic, deliverer, telemetry));
-    var first = writer.map(entry -> new Deliverer(entry, System::nanoTime)).orElse(deliverer);
+    var first = writer.map(entry -> new BatchDeliverer(entry, System::nanoTime)).orElse(deliverer);
     var events = telemetry.listener();
     var relay = new Relay(outbox, first, random, events);
     telemetry.show(relay);
@@ -138,7 +138,8 @@ public final class RelayService implements AutoCloseable {
   }
 
   /** Starts the loop that takes events out of the topic and delivers them to the inbox. */
-  private Loop startReading(TopicTransport topic, Deliverer deliverer, RelayTelemetry telemetry) {
+  private Loop startReading(
+      TopicTransport topic, BatchDeliverer deliverer, RelayTelemetry telemetry) {
     var backoffs = new PeerBackoffs(RandomGenerator.getDefault(), telemetry.listener());
     var reader = new TransportReader(topic, deliverer, outbox, backoffs, System::nanoTime);
     // A barred relay must not keep partitions from the relays of the paired consumer.

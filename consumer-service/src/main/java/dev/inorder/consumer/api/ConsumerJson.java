@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.consumer.model.ChangePage;
-import dev.inorder.consumer.model.ChangePage.Unhandled;
+import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
 import dev.inorder.consumer.model.FlowExplanation;
 import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.consumer.model.FlowProgress.Stall;
@@ -22,7 +22,7 @@ import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.types.MergedData;
 
-/** The consumer's answers as JSON (protocol.md, Consumer). */
+/** The JSON of the consumer's responses (protocol.md, Consumer). */
 public final class ConsumerJson {
   private static final String DATA_ERROR =
       "the merged data is not kept, because the flow skipped deleted events, or because the data exceeded %d bytes or is damaged; GET /inbox?flow_id= lists the stored events"
@@ -149,7 +149,7 @@ public final class ConsumerJson {
     return body;
   }
 
-  public static ObjectNode unhandled(Unhandled flow) {
+  public static ObjectNode unhandled(UnhandledEvent flow) {
     var body =
         object()
             .put("flow_id", flow.flow().value())

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies what is accepted, as one store can. */
+/** Applies accepted events in the order of their seqs. */
 public interface Applier {
 
   /**

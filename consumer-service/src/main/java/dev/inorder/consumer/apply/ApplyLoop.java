@@ -23,13 +23,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Applies what is accepted, as it is accepted. It looks at the flows of which something was
- * received, and once, at the start and when asked, at every flow with something to apply; a flow
- * that cannot go on costs nothing until something of it changes.
- *
- * <p>Each round looks at many flows in one transaction, and does a bounded number of steps of each,
- * so that a long flow does not keep others waiting. A round that failed is repeated with half of
- * its flows, down to a single one; that one comes again after a second, and alone.
+ * Calls the {@link Applier} for each flow that has received an event. At the start and on request
+ * it visits every flow with unapplied events. A stalled flow costs nothing until it changes.
  */
 public final class ApplyLoop implements AutoCloseable {
   private static final int FLOWS_IN_A_ROUND = 500;
@@ -71,12 +66,12 @@ public final class ApplyLoop implements AutoCloseable {
     return new ApplyLoop(applier, inbox, clock, events);
   }
 
-  /** A look at every flow with something to apply, as far as it has come. */
+  /** The position of a sweep over all flows with unapplied events. */
   private record Sweep(Optional<FlowId> after) {
     static final Sweep START = new Sweep(Optional.empty());
   }
 
-  /** Something of these flows was received. */
+  /** Schedules flows that have received an event. */
   public void received(Collection<FlowId> flows) {
     addWoken(flows);
     loop.wake();
@@ -96,7 +91,7 @@ public final class ApplyLoop implements AutoCloseable {
     return woken.isEmpty() && !isInRound;
   }
 
-  /** Has every flow with something to apply looked at again. */
+  /** Starts a new sweep over all flows with unapplied events. */
   public void lookAgain() {
     synchronized (this) {
       sweep = Optional.of(Sweep.START);
@@ -125,8 +120,8 @@ public final class ApplyLoop implements AutoCloseable {
   }
 
   /**
-   * One attempt for all. One flow is enough to fail it, and which one shows in smaller and smaller
-   * rounds, in few attempts also where the storage fails for every flow.
+   * All flows share one attempt, which a single flow can fail. Ever smaller rounds then find that
+   * flow, in few attempts even if the storage fails for every flow.
    */
   private void takeTurns(List<FlowId> flows) {
     try {
@@ -208,7 +203,7 @@ public final class ApplyLoop implements AutoCloseable {
     return flows;
   }
 
-  /** Where the look goes on; it waits while a whole round is woken. */
+  /** The sweep pauses while the woken flows fill a whole round. */
   private synchronized Optional<Sweep> sweep() {
     return woken.size() < FLOWS_IN_A_ROUND ? sweep : Optional.empty();
   }

@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Applying on request. */
-public record ApplyRoutes(Applying applying, OperatorActionStore actions, InstantSource clock) {
-  private static final String RULE = "must be an integer from 1 to " + Applying.MOST_STEPS;
+public record ApplyRoutes(
+    ManualApplier applying, OperatorActionStore actions, InstantSource clock) {
+  private static final String RULE = "must be an integer from 1 to " + ManualApplier.MOST_STEPS;
 
   private static final Set<String> MEMBERS = Set.of("max_steps");
   private static final Set<String> MEMBERS_FOR_ONE = Set.of("max_steps", "actor", "reason");
@@ -50,10 +51,10 @@ public record ApplyRoutes(Applying applying, OperatorActionStore actions, Instan
       Request request, Set<String> members, Function<Fields, Optional<Signature>> signature) {
     var body = request.optionalJson(Limits.BODY_BYTES);
     if (body.isEmpty()) {
-      return new ApplyRequest(Applying.MOST_STEPS, Optional.empty());
+      return new ApplyRequest(ManualApplier.MOST_STEPS, Optional.empty());
     }
     var fields = Fields.of(JsonRequests.parse(body.get()), members);
-    long most = fields.has("max_steps") ? mostSteps(fields) : Applying.MOST_STEPS;
+    long most = fields.has("max_steps") ? mostSteps(fields) : ManualApplier.MOST_STEPS;
     var by = signature.apply(fields);
     JsonRequests.requireNone(fields.faults());
     return new ApplyRequest(Math.toIntExact(most), by);
@@ -61,7 +62,7 @@ public record ApplyRoutes(Applying applying, OperatorActionStore actions, Instan
 
   private static long mostSteps(Fields fields) {
     return fields
-        .whole("max_steps", RULE, steps -> 1 <= steps && steps <= Applying.MOST_STEPS)
+        .whole("max_steps", RULE, steps -> 1 <= steps && steps <= ManualApplier.MOST_STEPS)
         .orElse(0L);
   }
 }

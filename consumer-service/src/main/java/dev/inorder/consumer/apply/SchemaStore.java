@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The supported schemas, in the table {@code schema_support}. */
+/** Stores which schema versions of the built-in flow the consumer supports. */
 public record SchemaStore(Database database) {
   private static final String SUPPORTED = "SELECT schema FROM schema_support WHERE supported = 1";
   private static final String SUPPORT =
@@ -32,7 +32,7 @@ public record SchemaStore(Database database) {
       """;
   private static final Signature NOBODY = new Signature("", "");
 
-  /** Every schema that this program can decode, and how it stands with it. */
+  /** Lists every schema version that the consumer can decode, and whether it is supported. */
   public SortedMap<Integer, Support> all() {
     return database.read(view -> {
       var supported = supported(view);
@@ -46,7 +46,7 @@ public record SchemaStore(Database database) {
   }
 
   /**
-   * Decides on a schema for good: what the settings say of it at a later start does not count.
+   * Turns support for a schema on or off. This overrides the settings at later starts.
    *
    * @param by who did and why, which is kept where it is said
    */
@@ -62,7 +62,7 @@ public record SchemaStore(Database database) {
     });
   }
 
-  /** Supports schemas of which nobody has decided yet; that is a decision from then on. */
+  /** Supports those of the schemas that have no stored decision yet, and stores that. */
   public void supportUndecided(Set<Integer> schemas) {
     database.write(tx -> {
       schemas.forEach(schema -> tx.change(SUPPORT_UNDECIDED, schema));
@@ -75,7 +75,7 @@ public record SchemaStore(Database database) {
   }
 
   /**
-   * How it stands with a schema.
+   * The support for one schema version.
    *
    * @param isSupported whether it is decoded
    * @param blockedFlows how many flows wait for just that, counted up to {@link

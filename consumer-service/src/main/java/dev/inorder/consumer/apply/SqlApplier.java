@@ -44,7 +44,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Applies what is in the inbox of consumer.db. */
+/**
+ * Applies each flow's next events from the inbox. One transaction updates the {@link Projection},
+ * marks the event as applied and adds the effect that subscriptions read.
+ */
 public final class SqlApplier implements Applier {
   /** A flow's turn ends after this many bytes, so that other flows get a part of the round. */
   private static final int BYTES_PER_TURN = ByteBudget.BYTES / 4;
@@ -93,7 +96,7 @@ public final class SqlApplier implements Applier {
     return new SqlArrivals(tx, types.in(tx), stored);
   }
 
-  /** What a look at one flow came to. */
+  /** The result of applying one flow's waiting events. */
   private record Turn(
       Projection from,
       Projection to,
@@ -107,7 +110,7 @@ public final class SqlApplier implements Applier {
     }
   }
 
-  /** All flows are read and written at once where that can be, since a server is far. */
+  /** All flows are read and written together where possible, to save round trips. */
   public Round apply(Transaction tx, List<FlowId> flows, int most) {
     tx.reusePlans();
     var now = clock.instant();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The inbox, as one store keeps it. Each method is one whole transaction. */
+/** Stores and lists accepted events. Each method is one whole transaction. */
 public interface Inbox {
 
   /**

@@ -43,7 +43,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * The inbox: receive one event or many, look at one, list them.
+ * Receives events singly or in batches, and lists the inbox.
  *
  * @param received told of the outcomes of each request once they are on disk
  */

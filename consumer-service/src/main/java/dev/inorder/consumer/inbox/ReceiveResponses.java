@@ -19,7 +19,10 @@ import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.Response;
 import java.util.List;
 
-/** What becomes of what came, as HTTP: by itself, and as one of a batch. */
+/**
+ * Turns the result of receiving an event into an HTTP response, or an element of a batch's
+ * response.
+ */
 final class ReceiveResponses {
   /** A thousand events with a hundred faults each would be answered with more than they are. */
   private static final int FAULTS_TOLD_IN_BATCH = 8;

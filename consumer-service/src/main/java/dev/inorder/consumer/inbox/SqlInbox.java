@@ -1,7 +1,7 @@
 package dev.inorder.consumer.inbox;
 
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
-import dev.inorder.consumer.inbox.Receiving.Capacity;
+import dev.inorder.consumer.inbox.ReceiveRule.Capacity;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxEntry.Filter;
@@ -42,7 +42,8 @@ import java.util.function.BiPredicate;
 import java.util.function.ToLongBiFunction;
 
 /**
- * The inbox in consumer.db.
+ * Accepts events: it stores those that {@link ReceiveRule} finds new, in one transaction and in
+ * whatever order they arrive.
  *
  * @param countWaiting counts the unapplied events before a batch of some size
  * @param insert writes the accepted events
@@ -115,8 +116,8 @@ public record SqlInbox(
       var recorded = batch.recorded(tx, event);
       var holder = batch.holder(event);
       var outcome =
-          Receiving.ofDeleted(event, holder, batch.applied(event))
-              .orElseGet(() -> Receiving.decide(event, recorded, holder, capacity));
+          ReceiveRule.ofDeleted(event, holder, batch.applied(event))
+              .orElseGet(() -> ReceiveRule.decide(event, recorded, holder, capacity));
       if (outcome instanceof ReceiveOutcome.IdConflict
           && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
         outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);

@@ -2,7 +2,7 @@ package dev.inorder.consumer.inbox;
 
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.InboxEntry.Step;
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The part of the accepted ledger that some events are about. It is read at once and written at
- * once, since the way to a server takes longer than what is done there.
+ * The inbox rows that a batch of events concerns. They are read together and written together, to
+ * save round trips.
  */
 final class SqlReceiveBatch {
   /** Most events are new. On PostgreSQL one query can tell that all of them are. */
@@ -41,7 +41,7 @@ final class SqlReceiveBatch {
       """;
 
   private final Map<EventId, SqlLazyEntry> events = new HashMap<>();
-  private final Map<Step, EventId> holders = new HashMap<>();
+  private final Map<FlowSeq, EventId> holders = new HashMap<>();
   private final List<InboxEntry> archived = new ArrayList<>();
   private final List<FlowId> flows;
   private final List<InboxEntry> added = new ArrayList<>();
@@ -87,7 +87,7 @@ final class SqlReceiveBatch {
   Optional<EventId> holder(Event event) {
     return archived(event, entry -> entry.seq() == event.seq())
         .map(InboxEntry::eventId)
-        .or(() -> Optional.ofNullable(holders.get(Step.of(event))));
+        .or(() -> Optional.ofNullable(holders.get(FlowSeq.of(event))));
   }
 
   /** How many events of a flow are not yet applied, counted up to a number. */
@@ -116,7 +116,7 @@ final class SqlReceiveBatch {
   /** Has what follows see a new row. */
   void add(InboxEntry entry) {
     events.put(entry.eventId(), new SqlLazyEntry(entry));
-    holders.put(new Step(entry.flowId(), entry.seq()), entry.eventId());
+    holders.put(new FlowSeq(entry.flowId(), entry.seq()), entry.eventId());
     added.add(entry);
     if (entry.state() != InboxState.APPLIED) {
       addedOfFlow.merge(entry.flowId(), 1L, Long::sum);

@@ -11,7 +11,7 @@ import dev.inorder.storage.Row;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The overview of consumer.db. */
+/** Counts one source's events and stalled flows. */
 public record OverviewStore(Database database) {
   /**
    * What is to apply is indexed flow by flow, not by its age: an index for that would cost every

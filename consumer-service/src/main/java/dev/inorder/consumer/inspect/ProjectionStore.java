@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The projections and effects in consumer.db. */
+/** Reads projections and effects, each time from one snapshot. */
 public final class ProjectionStore {
   private static final int PAGE = 500;
 

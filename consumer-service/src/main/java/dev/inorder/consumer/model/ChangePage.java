@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * What changed behind a position.
+ * A page of the progress feed: the changes after a position.
  *
  * @param applied how far each flow is applied, as far as this page goes
  * @param stalls flows that came to stand still, where they still do
@@ -23,7 +23,7 @@ import java.util.SequencedMap;
  * @param interventions the voids and evictions
  */
 public record ChangePage(
-    SequencedMap<FlowId, Applied> applied,
+    SequencedMap<FlowId, AppliedPrefix> applied,
     List<Stall> stalls,
     String next,
     boolean hasMore,
@@ -35,7 +35,7 @@ public record ChangePage(
   public record Intervened(OperatorAction act, boolean isStalled) {}
 
   /** Up to which seq a flow is applied, and what its steps were. */
-  public record Applied(long seq, History history) {}
+  public record AppliedPrefix(long seq, History history) {}
 
   /** Whether it says no more than the page before it. */
   public boolean isNothing() {
@@ -48,7 +48,7 @@ public record ChangePage(
    * @param since when it was applied
    * @param reason the last error, or why the subscription is paused or down
    */
-  public record Unhandled(
+  public record UnhandledEvent(
       FlowId flow,
       long seq,
       String subscription,

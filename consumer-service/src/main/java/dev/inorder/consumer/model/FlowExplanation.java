@@ -67,7 +67,7 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
    * @param isSeqTaken whether the inbox has or had an event at the parked seq
    */
   public static FlowExplanation ofParked(
-      Parked parked, Optional<InboxEntry> rival, boolean isSeqTaken) {
+      ParkedFlow parked, Optional<InboxEntry> rival, boolean isSeqTaken) {
     return new FlowExplanation(
         "Event %d is parked: %s. %s"
             .formatted(parked.seq(), parked.reason().word(), parked.detail()),
@@ -94,11 +94,11 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
         });
   }
 
-  private static List<Remedy> forDamage(Parked parked) {
+  private static List<Remedy> forDamage(ParkedFlow parked) {
     List<Remedy> remedies = new ArrayList<>();
     remedies.add(Action.CHECK.onFlow("At the producer, find the damaged event."));
     parked.event().ifPresent(event -> remedies.add(Action.REPAIR.on(event, "Repair it there.")));
-    if (parked.event().isPresent() || parked.reason() == Parked.Reason.DIVERGED) {
+    if (parked.event().isPresent() || parked.reason() == ParkedFlow.Reason.DIVERGED) {
       remedies.add(
           Action.ACKNOWLEDGE.onFlow("If the producer is sound, keep this inbox's earlier events."));
     }

@@ -70,7 +70,8 @@ public record InboxEntry(
   public record Filter(Optional<FlowId> flow, Optional<InboxState> state) {}
 
   /**
-   * What travels beside an event and is no part of its body or digest. The first delivery's counts.
+   * The metadata that travels beside an event, outside its body and digest. That of the first
+   * delivery is kept.
    *
    * @param trace where its advance stands in a trace
    * @param committedAt when the producer committed it, which is stored in milliseconds
@@ -80,9 +81,9 @@ public record InboxEntry(
   }
 
   /** A place in a flow. */
-  public record Step(FlowId flow, long seq) {
-    public static Step of(Event event) {
-      return new Step(event.flowId(), event.seq());
+  public record FlowSeq(FlowId flow, long seq) {
+    public static FlowSeq of(Event event) {
+      return new FlowSeq(event.flowId(), event.seq());
     }
   }
 }

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Something that was done by hand, to a flow, a schema or a subscription.
+ * An operator's action on a flow, a schema or a subscription.
  *
  * @param position its place in the order in which such things were done
  */
@@ -31,7 +31,7 @@ public record OperatorAction(
    */
   public record Target(EventId eventId, long seq, Digest digest) {}
 
-  /** What can be done by hand. */
+  /** The kinds of action. */
   public enum What implements Word {
     APPLY,
     SUPPORT_SCHEMA,

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A flow as far as it is applied here.
+ * A flow's state after its applied events. It decides whether the next event can be applied.
  *
  * @param lastSeq the seq of the last applied step; 0 where none is
  * @param history what the applied steps were
@@ -153,7 +153,7 @@ public record Projection(
   }
 
   /**
-   * One step that was done here.
+   * The record of one applied event.
    *
    * @param position its place in the order in which steps were done; 0 before it has one
    * @param held what the flow held after it
@@ -170,22 +170,22 @@ public record Projection(
       Optional<Instant> at,
       Optional<String> voidedTo) {}
 
-  /** What the next step of a flow comes to (protocol.md, Consumer). */
+  /** The result of trying to apply a flow's next event (protocol.md, Consumer). */
   public sealed interface StepOutcome {
 
-    /** It is done: where it led, and the effect that it has. */
+    /** The event is applied, with this new projection and effect. */
     record Applied(Projection moved, Effect effect) implements StepOutcome {}
 
-    /** It cannot be done, and holds up all that is beyond it. */
+    /** The event cannot be applied, and holds up all later ones. */
     sealed interface Stalled extends StepOutcome, ApplyRun.Stop {}
 
-    /** It is here and cannot be applied. */
+    /** The event is in the inbox, but cannot be applied. */
     record Blocked(EventId eventId, long seq, Word reason) implements Stalled {}
 
-    /** It is not here, and something beyond it is. */
+    /** The event is missing, and a later one is in the inbox. */
     record Gap(long waitingFor) implements Stalled {}
 
-    /** It is an erasure, which waits until the earlier events are handled and deleted. */
+    /** The event is an erasure, which waits until the earlier events are handled and deleted. */
     record Erasing() implements StepOutcome, ApplyRun.Stop {}
 
     /** Nothing beyond the last step is here. */
@@ -193,7 +193,7 @@ public record Projection(
   }
 
   /**
-   * What a run over one flow came to.
+   * The result of applying one flow's events.
    *
    * @param applied how many steps it did
    * @param stopped why it ended; {@link Stop#word()} is the protocol's word
@@ -214,14 +214,14 @@ public record Projection(
       }
     }
 
-    /** It had done as many steps as it may. */
+    /** The run has reached its limit of events. */
     public record Limit() implements Stop {}
 
     /** A flow that a run over all left short of idle. */
     public record Unfinished(FlowId flow, ApplyRun run) {}
 
     /**
-     * What a run over all flows came to.
+     * The result of applying the events of all flows.
      *
      * @param stopped limit where the steps ran out; else blocked or gap where any flow is, in that
      *     order; else idle

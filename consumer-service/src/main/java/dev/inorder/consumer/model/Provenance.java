@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where events say that they are from.
+ * The producer that a delivery names as its sender.
  *
  * @param source the producer's database
  * @param mark the latest place in its outbox among them

@@ -9,7 +9,7 @@ import dev.inorder.event.InboxState;
 import dev.inorder.event.ReceiveWord;
 import java.util.List;
 
-/** How what came to the inbox is answered, in the order of the checks (protocol.md, Consumer). */
+/** The result of receiving an event, in the order of the checks (protocol.md, Consumer). */
 public sealed interface ReceiveOutcome {
   default ReceiveWord word() {
     return switch (this) {
@@ -22,10 +22,10 @@ public sealed interface ReceiveOutcome {
     };
   }
 
-  /** It is not an event. */
+  /** The body is not an event. */
   record InvalidEvent(List<Fault> faults) implements ReceiveOutcome {}
 
-  /** The event was here before; {@code state} is where it stands now. */
+  /** The event was accepted before; {@code state} is its current one. */
   record Duplicate(EventId eventId, Digest digest, InboxState state) implements ReceiveOutcome {}
 
   /** The id belongs to an event with another body. */

@@ -3,7 +3,7 @@ package dev.inorder.consumer.progress;
 import static java.util.Comparator.comparingLong;
 
 import dev.inorder.consumer.model.ChangePage;
-import dev.inorder.consumer.model.InboxEntry.Step;
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.progress.ChangeFeed.Changes;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.EffectTable;
@@ -46,7 +46,7 @@ public final class SqlChanges implements Changes {
   }
 
   /** An effect, or the last deleted one of a flow. */
-  private record Applied(long position, Step step, String mark) {}
+  private record EffectMark(long position, FlowSeq step, String mark) {}
 
   @Override
   public ChangePage read(String after, int limit) {
@@ -66,7 +66,7 @@ public final class SqlChanges implements Changes {
     boolean isFromStart = known.isEmpty() && !after.isEmpty();
     boolean hasMore = effects.size() == limit || stalls.size() == limit;
     return new ChangePage(
-        ProjectionTable.applied(view, effects.stream().map(Applied::step).toList()),
+        ProjectionTable.applied(view, effects.stream().map(EffectMark::step).toList()),
         stalls,
         text(next),
         hasMore,
@@ -87,13 +87,13 @@ public final class SqlChanges implements Changes {
   }
 
   /** The newest effect is never deleted, so any deleted one leaves a hole before a later one. */
-  private static List<Applied> applied(Snapshot view, long after, int limit) {
+  private static List<EffectMark> applied(Snapshot view, long after, int limit) {
     var effects =
         EffectTable.list(view, Optional.empty(), after, limit).stream()
             .map(effect ->
-                new Applied(
+                new EffectMark(
                     effect.position(),
-                    new Step(effect.flowId(), effect.seq()),
+                    new FlowSeq(effect.flowId(), effect.seq()),
                     EffectTable.markOf(effect.eventId().value())))
             .toList();
     if (effects.isEmpty() || effects.getLast().position == after + effects.size()) {
@@ -101,9 +101,10 @@ public final class SqlChanges implements Changes {
     }
     var bases =
         BaseTable.between(view, after, effects.getLast().position, limit).stream()
-            .map(base -> new Applied(base.position(), new Step(base.flow(), base.seq()), NO_MARK));
+            .map(base ->
+                new EffectMark(base.position(), new FlowSeq(base.flow(), base.seq()), NO_MARK));
     return Stream.concat(effects.stream(), bases)
-        .sorted(comparingLong(Applied::position))
+        .sorted(comparingLong(EffectMark::position))
         .limit(limit)
         .toList();
   }

@@ -2,8 +2,8 @@ package dev.inorder.consumer.progress;
 
 import static java.util.Comparator.comparing;
 
-import dev.inorder.consumer.model.ChangePage.Unhandled;
-import dev.inorder.consumer.model.ChangePage.Unhandled.Cause;
+import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
+import dev.inorder.consumer.model.ChangePage.UnhandledEvent.Cause;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;
@@ -39,7 +39,7 @@ public record SqlUnhandled(Database database, InstantSource clock) {
   private static final String READY = FIRST_EVENTS.formatted("ready = 1", SqlQueuedEvents.IS_FIRST);
 
   /** One entry per flow, by cause and then longest waiting first. */
-  public List<Unhandled> list(List<Subscription> subscriptions) {
+  public List<UnhandledEvent> list(List<Subscription> subscriptions) {
     if (subscriptions.isEmpty()) {
       return List.of();
     }
@@ -50,16 +50,16 @@ public record SqlUnhandled(Database database, InstantSource clock) {
     var flows = new HashSet<FlowId>();
     return found.stream()
         .sorted(
-            comparing(Unhandled::cause)
-                .thenComparing(Unhandled::since)
-                .thenComparing(Unhandled::flow)
-                .thenComparing(Unhandled::subscription))
+            comparing(UnhandledEvent::cause)
+                .thenComparing(UnhandledEvent::since)
+                .thenComparing(UnhandledEvent::flow)
+                .thenComparing(UnhandledEvent::subscription))
         .filter(each -> flows.add(each.flow()))
         .limit(UnhandledFeed.LIMIT)
         .toList();
   }
 
-  private Stream<Unhandled> list(Snapshot view, Subscription subscription) {
+  private Stream<UnhandledEvent> list(Snapshot view, Subscription subscription) {
     var now = clock.instant();
     return Stream.concat(
         list(view, subscription, FAILED, Cause.FAILING),
@@ -68,7 +68,7 @@ public record SqlUnhandled(Database database, InstantSource clock) {
                 each.cause() != Cause.BEHIND || Elapsed.exceeds(BEHIND_AFTER, each.since(), now)));
   }
 
-  private static Stream<Unhandled> list(
+  private static Stream<UnhandledEvent> list(
       Snapshot view, Subscription subscription, String sql, Cause ifActive) {
     var cause =
         subscription
@@ -78,9 +78,9 @@ public record SqlUnhandled(Database database, InstantSource clock) {
             .orElse(ifActive);
     var condition = subscription.pause().or(subscription::outage).map(Condition::reason);
     var secrets = subscription.definition().secrets();
-    Row.Reader<Unhandled> reader =
+    Row.Reader<UnhandledEvent> reader =
         row ->
-            new Unhandled(
+            new UnhandledEvent(
                 new FlowId(row.text(1)),
                 row.integer(2),
                 subscription.name(),

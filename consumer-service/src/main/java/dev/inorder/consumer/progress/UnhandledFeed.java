@@ -1,6 +1,6 @@
 package dev.inorder.consumer.progress;
 
-import dev.inorder.consumer.model.ChangePage.Unhandled;
+import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
 import dev.inorder.event.Digest;
 import java.time.Duration;
 import java.util.List;
@@ -22,16 +22,16 @@ public final class UnhandledFeed {
   /** A list is reused for this many times as long as reading it took. */
   private static final int REUSE_FACTOR = 10;
 
-  private final Supplier<List<Unhandled>> reading;
+  private final Supplier<List<UnhandledEvent>> reading;
   private volatile Cached cached = new Cached(Optional.empty(), System.nanoTime());
 
-  public UnhandledFeed(Supplier<List<Unhandled>> reading) {
+  public UnhandledFeed(Supplier<List<UnhandledEvent>> reading) {
     this.reading = reading;
   }
 
   /** A list, and what it adds to a position; nothing if it is empty. */
-  public record Listed(List<Unhandled> flows, String digest) {
-    static Listed of(List<Unhandled> flows) {
+  public record Listed(List<UnhandledEvent> flows, String digest) {
+    static Listed of(List<UnhandledEvent> flows) {
       var digest = Digest.of(flows.toString()).value();
       return new Listed(
           flows, flows.isEmpty() ? "" : ".u" + digest.substring(digest.length() - 16));
@@ -59,7 +59,7 @@ public final class UnhandledFeed {
   }
 
   /** The whole list; empty if it cannot be read. */
-  public List<Unhandled> flows() {
+  public List<UnhandledEvent> flows() {
     return current().map(Listed::flows).orElse(List.of());
   }
 

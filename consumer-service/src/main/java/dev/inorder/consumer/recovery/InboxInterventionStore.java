@@ -29,7 +29,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Void and evict in the consumer's database. */
+/** Voids and evicts accepted events for an operator. */
 public final class InboxInterventionStore {
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;

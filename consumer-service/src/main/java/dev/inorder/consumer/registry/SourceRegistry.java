@@ -6,7 +6,7 @@ import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.subscription.queue.Runners.Sources;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.SqlFlowTypes;
@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * The sources whose events are taken. Each has a pipeline with a database of its own, so that equal
- * ids of two producers never meet. The first pipeline is that of whoever names no source, and of
- * the first that names itself.
+ * The sources that this consumer serves. Each has a pipeline with a database of its own, so that
+ * equal IDs of two producers never meet. The first pipeline serves requests without a source, and
+ * the first source that names itself.
  */
 public final class SourceRegistry<P extends SourceRegistry.Pipeline>
     implements FlowTypes, Sources, AutoCloseable {

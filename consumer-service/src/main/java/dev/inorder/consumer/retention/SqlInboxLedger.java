@@ -10,7 +10,7 @@ import dev.inorder.flowtypes.retention.Cut.Hold;
 import dev.inorder.flowtypes.retention.Cut.Prefix;
 import dev.inorder.flowtypes.retention.Cut.StoredStep;
 import dev.inorder.flowtypes.retention.DeletionStore.Erasure;
-import dev.inorder.flowtypes.retention.DeletionStore.Place;
+import dev.inorder.flowtypes.retention.DeletionStore.ScanPosition;
 import dev.inorder.flowtypes.retention.DeletionStore.SqlLedger;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.flowtypes.retention.SqlCuts;
@@ -127,7 +127,7 @@ public record SqlInboxLedger(
   }
 
   @Override
-  public List<StoredStep> after(Snapshot view, Place place, int limit) {
+  public List<StoredStep> after(Snapshot view, ScanPosition place, int limit) {
     return view.list(AFTER, SqlCuts::step, place.after(), limit);
   }
 

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Whose events are in consumer.db. */
+/** Records which producer an inbox belongs to. */
 public final class OriginStore {
   private final Database database;
   private final InstantSource clock;
@@ -40,8 +40,7 @@ public final class OriginStore {
   }
 
   /**
-   * Writes down whose events these are, for good, unless there are some already and nobody said
-   * whose.
+   * Assigns the inbox to a source permanently, unless it has events that came without one.
    *
    * @return whether they are this source's now
    */
@@ -60,7 +59,7 @@ public final class OriginStore {
     }
   }
 
-  /** Whether there are events, and nobody has said whose. */
+  /** Whether the inbox has events but no source. */
   public boolean hasAnonymousEvents() {
     return source().isEmpty()
         && database.read(view -> !InboxTable.isEmpty(view) && SourceTable.find(view).isEmpty());
@@ -71,7 +70,7 @@ public final class OriginStore {
     return database.read(SourceTable::latest);
   }
 
-  /** Whether the events are this source's, or nobody's yet. */
+  /** Whether the inbox belongs to this source, or to none yet. */
   public boolean admits(SourceId other) {
     return source().orElse(other).equals(other);
   }

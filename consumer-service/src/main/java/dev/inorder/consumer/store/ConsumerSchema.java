@@ -4,7 +4,7 @@ import dev.inorder.storage.Schema;
 import java.util.List;
 import java.util.Map;
 
-/** What consumer.db contains. */
+/** The consumer's migrations and SQL functions, for each engine. */
 public final class ConsumerSchema {
   /** "INOC" in the header of the file: an Inorder consumer's. */
   private static final int APPLICATION_ID = 0x494E4F43;

@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The table {@code effect}. */
+/**
+ * The table {@code effect} has one row for each applied event, in the order in which they were
+ * applied.
+ */
 public final class EffectTable {
   private static final Sql ADD =
       new Sql(
@@ -101,8 +104,8 @@ public final class EffectTable {
   }
 
   /**
-   * What tells the effect at a position from another one there, in a store that somebody restored
-   * without its knowing; {@code 0} where there is none.
+   * Returns a fingerprint of the effect at a position, which reveals an unnoticed restore; {@code
+   * 0} if there is none.
    */
   public static String markOf(Snapshot view, long position) {
     return view.find(FIND_EVENT, row -> markOf(row.text(1)), position).orElse("0");

@@ -2,7 +2,7 @@ package dev.inorder.consumer.store;
 
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.InboxEntry.Step;
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The table {@code inbox}. */
+/** The table {@code inbox} holds the accepted events, and whether each is applied. */
 public final class InboxTable {
   private static final String FIND =
       """
@@ -94,7 +94,7 @@ public final class InboxTable {
       )\
       """;
 
-  /** So that who applies it at the same moment is in the way, and looks again. */
+  /** This statement makes a concurrent apply of the flow conflict and run again. */
   private static final Sql KEEP_WAITING =
       SqlUnappliedEvents.onPending(
           """
@@ -148,9 +148,9 @@ public final class InboxTable {
     return view.list(FIND_HOLDERS, Holder::read, places.toList());
   }
 
-  public record Holder(Step step, EventId event) {
+  public record Holder(FlowSeq step, EventId event) {
     static Holder read(Row row) {
-      var step = new Step(new FlowId(row.text(1)), row.integer(2));
+      var step = new FlowSeq(new FlowId(row.text(1)), row.integer(2));
       return new Holder(step, new EventId(row.text(3)));
     }
   }
@@ -206,7 +206,7 @@ public final class InboxTable {
     tx.changeOne(KEEP_WAITING.in(tx), flow.value());
   }
 
-  /** Has the applier skip an event; false if it is applied or marked already. */
+  /** Marks an event for the applier to skip. Returns false if it is applied or marked already. */
   public static boolean markVoided(Transaction tx, EventId event) {
     return tx.change(MARK_VOIDED.in(tx), event.value()) == 1;
   }

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What was done by hand, in consumer.db. */
+/** Records and lists operator actions. */
 public record OperatorActionStore(Database database) {
 
-  /** Notes that somebody asked for a flow to be applied. */
+  /** Records an operator's request to apply a flow. */
   public void applying(FlowId flow, Signature by, Instant now) {
     database.write(tx -> {
       OperatorActionTable.addApplying(tx, flow, by, now);
@@ -20,7 +20,7 @@ public record OperatorActionStore(Database database) {
   }
 
   /**
-   * What was done, the newest first.
+   * Lists the actions, the newest first.
    *
    * @param flow what was done to one flow, or everything where empty
    * @param before only what was done before this position

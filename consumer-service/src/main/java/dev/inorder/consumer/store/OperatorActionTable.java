@@ -1,7 +1,7 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.Step;
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.event.Digest;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The table {@code act}. */
+/** The table {@code act} records operator actions. */
 public final class OperatorActionTable {
   private static final String ADD_ON_FLOW =
       "INSERT INTO act (act, flow_id, at, actor, reason) VALUES (?, ?, ?, ?, ?)";
@@ -63,7 +63,7 @@ public final class OperatorActionTable {
   private OperatorActionTable() {}
 
   /** An action on a subscription, or on one of its events. */
-  public record OnSubscription(What what, String name, Optional<Step> step, Signature by) {}
+  public record OnSubscription(What what, String name, Optional<FlowSeq> step, Signature by) {}
 
   public static void add(Transaction tx, OnSubscription act, Instant now) {
     var by = act.by();
@@ -72,7 +72,7 @@ public final class OperatorActionTable {
         act.what().word(),
         act.name(),
         act.step().map(step -> step.flow().value()),
-        act.step().map(Step::seq),
+        act.step().map(FlowSeq::seq),
         now.toEpochMilli(),
         by.actor(),
         by.reason());

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.store;
 
-import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
@@ -48,7 +48,7 @@ public final class ParkedTable {
 
   private ParkedTable() {}
 
-  public static Map<FlowId, Parked> findAll(Snapshot view, Collection<FlowId> flows) {
+  public static Map<FlowId, ParkedFlow> findAll(Snapshot view, Collection<FlowId> flows) {
     return view.map(FIND_ALL, row -> new FlowId(row.text(1)), ParkedTable::parked, ids(flows));
   }
 
@@ -57,16 +57,16 @@ public final class ParkedTable {
     return view.listLater(FIND_ALL, row -> new FlowId(row.text(1)), ids(flows));
   }
 
-  public static List<Parked> list(Snapshot view, Optional<FlowId> after, int limit) {
+  public static List<ParkedFlow> list(Snapshot view, Optional<FlowId> after, int limit) {
     return view.list(LIST, ParkedTable::parked, after.map(FlowId::value).orElse(""), limit);
   }
 
-  public static List<Parked> due(Snapshot view, Instant now, int limit) {
-    var farthest = now.plus(Parked.LONGEST_BACKOFF.multipliedBy(2));
+  public static List<ParkedFlow> due(Snapshot view, Instant now, int limit) {
+    var farthest = now.plus(ParkedFlow.LONGEST_BACKOFF.multipliedBy(2));
     return view.list(DUE, ParkedTable::parked, now.toEpochMilli(), farthest.toEpochMilli(), limit);
   }
 
-  public static void put(Transaction tx, Collection<Parked> flows) {
+  public static void put(Transaction tx, Collection<ParkedFlow> flows) {
     if (!flows.isEmpty()) {
       tx.changeOneEach(
           PUT,
@@ -94,8 +94,10 @@ public final class ParkedTable {
   public static void refetch(Transaction tx, FlowId flow, long seq, Instant now) {
     if (tx.change(INTERRUPT) == 1) {
       long first =
-          findAll(tx, List.of(flow)).values().stream().map(Parked::seq).reduce(seq, Math::min);
-      put(tx, List.of(Parked.at(flow, first, Optional.empty(), Parked.Reason.MISSING, now)));
+          findAll(tx, List.of(flow)).values().stream().map(ParkedFlow::seq).reduce(seq, Math::min);
+      put(
+          tx,
+          List.of(ParkedFlow.at(flow, first, Optional.empty(), ParkedFlow.Reason.MISSING, now)));
     }
   }
 
@@ -103,12 +105,12 @@ public final class ParkedTable {
     return flows.stream().map(FlowId::value).toList();
   }
 
-  private static Parked parked(Row row) {
-    return new Parked(
+  private static ParkedFlow parked(Row row) {
+    return new ParkedFlow(
         new FlowId(row.text(1)),
         row.integer(2),
         row.optionalText(3).map(EventId::new),
-        Word.parse(Parked.Reason.class, row.text(4)).orElse(Parked.Reason.MISSING),
+        Word.parse(ParkedFlow.Reason.class, row.text(4)).orElse(ParkedFlow.Reason.MISSING),
         row.time(5).orElseThrow(),
         row.integer(6),
         row.time(7).orElseThrow());

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The table {@code projection_data}. */
+/** The table {@code projection_data} holds the merged payloads of a flow's applied events. */
 public final class ProjectionDataTable {
   private static final String FIND = "SELECT data FROM projection_data WHERE flow_id = ?";
   private static final String SIZES =

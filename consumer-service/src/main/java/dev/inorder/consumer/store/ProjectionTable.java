@@ -4,8 +4,8 @@ import static java.util.Comparator.comparing;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
-import dev.inorder.consumer.model.ChangePage.Applied;
-import dev.inorder.consumer.model.InboxEntry.Step;
+import dev.inorder.consumer.model.ChangePage.AppliedPrefix;
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** The table {@code projection}. */
+/** The table {@code projection} holds each flow's state and last applied seq. */
 public final class ProjectionTable {
   private static final String FIND =
       "SELECT flow_id, last_seq, state, amount, history, type FROM projection WHERE flow_id = ?";
@@ -77,11 +77,11 @@ WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
    *
    * @param steps those of each flow in their order, so that its last one counts
    */
-  public static SequencedMap<FlowId, Applied> applied(Snapshot view, List<Step> steps) {
+  public static SequencedMap<FlowId, AppliedPrefix> applied(Snapshot view, List<FlowSeq> steps) {
     SequencedMap<FlowId, Long> last = new LinkedHashMap<>();
     steps.forEach(step -> last.put(step.flow(), step.seq()));
     var projections = findAll(view, last.sequencedKeySet());
-    SequencedMap<FlowId, Applied> applied = new LinkedHashMap<>();
+    SequencedMap<FlowId, AppliedPrefix> applied = new LinkedHashMap<>();
     last.forEach((flow, seq) -> {
       // What its steps were is unknown where it has gone on since.
       var history =
@@ -89,7 +89,7 @@ WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
               .filter(projection -> projection.lastSeq() == seq)
               .map(Projection::history)
               .orElse(History.UNKNOWN);
-      applied.put(flow, new Applied(seq, history));
+      applied.put(flow, new AppliedPrefix(seq, history));
     });
     return applied;
   }

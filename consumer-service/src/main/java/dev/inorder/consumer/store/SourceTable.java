@@ -10,7 +10,7 @@ import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.util.Optional;
 
-/** The table {@code source}. */
+/** The table {@code source} names the inbox's producer, and holds its high-water mark. */
 public final class SourceTable {
   private static final String FIND = "SELECT source FROM source WHERE one = 1";
   private static final String LABEL = "SELECT coalesce(name, source) FROM source WHERE one = 1";

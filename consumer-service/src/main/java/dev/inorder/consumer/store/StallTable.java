@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The table {@code stall}. */
+/** The table {@code stall} lists the flows that have a gap or are blocked. */
 public final class StallTable {
   private static final String FIND =
       "SELECT position, flow_id, seq, event_id, reason, since FROM stall WHERE flow_id = ?";
@@ -73,7 +73,7 @@ public final class StallTable {
     return view.find(LAST.in(view), row -> row.integer(1)).orElse(0L);
   }
 
-  /** How many flows are blocked since a schema is not supported, counted up to a number. */
+  /** Counts the flows that an unsupported schema blocks, up to a limit. */
   public static long countBlocked(Snapshot view, int schema, int most) {
     return view.find(COUNT_BLOCKED, row -> row.integer(1), schema, most).orElseThrow();
   }

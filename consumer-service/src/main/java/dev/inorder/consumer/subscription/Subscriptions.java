@@ -13,7 +13,7 @@ import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
-import dev.inorder.consumer.subscription.queue.Runners.Sources;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.OperatorAction;
-import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -33,7 +33,7 @@ public interface Feed extends AutoCloseable {
   record Spare(
       int bytes,
       ToIntFunction<OperatorAction> ofAction,
-      ToIntFunction<Parked> ofParked,
+      ToIntFunction<ParkedFlow> ofParked,
       ToIntFunction<FlowId> ofSettled,
       ToIntFunction<BehindFlow> ofBehind) {}
 
@@ -50,7 +50,7 @@ public interface Feed extends AutoCloseable {
   record Fetch(
       UpstreamStore.State state,
       Report report,
-      List<Parked> flows,
+      List<ParkedFlow> flows,
       Collection<String> definitions,
       Duration longestWait) {
     Fetch waiting(Duration longest) {

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.OperatorAction;
-import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
@@ -54,7 +54,7 @@ final class FetchJson {
     return ConsumerJson.object().put("flow_id", flow.value());
   }
 
-  private static ObjectNode bySeq(Parked parked) {
+  private static ObjectNode bySeq(ParkedFlow parked) {
     return flow(parked.flow()).put("after_seq", parked.seq() - 1);
   }
 

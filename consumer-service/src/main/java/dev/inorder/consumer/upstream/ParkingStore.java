@@ -3,7 +3,7 @@ package dev.inorder.consumer.upstream;
 import dev.inorder.consumer.model.FlowExplanation;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.OperatorAction;
-import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.ParkedTable;
@@ -20,7 +20,7 @@ import java.util.Optional;
 /** The parked flows in a source's database. */
 public record ParkingStore(Database database, InstantSource clock) {
 
-  record ExplainedFlow(Parked parked, FlowExplanation explanation) {}
+  record ExplainedFlow(ParkedFlow parked, FlowExplanation explanation) {}
 
   Optional<ExplainedFlow> find(FlowId flow) {
     return database.read(view -> find(view, flow).map(parked -> explain(view, parked)));
@@ -44,13 +44,14 @@ public record ParkingStore(Database database, InstantSource clock) {
             .orElseGet(Intervention.NotFound::new));
   }
 
-  private Intervention.Outcome acknowledge(Transaction tx, Parked parked, Intervention request) {
-    if (parked.reason() == Parked.Reason.INBOX_FULL || !parked.isStalled()) {
+  private Intervention.Outcome acknowledge(
+      Transaction tx, ParkedFlow parked, Intervention request) {
+    if (parked.reason() == ParkedFlow.Reason.INBOX_FULL || !parked.isStalled()) {
       return new Intervention.NotApplicable(
           "no_conflict", "flow %s has no conflict. %s".formatted(parked.flow(), parked.detail()));
     }
     long seq =
-        parked.reason() == Parked.Reason.DIVERGED && parked.seq() > 1
+        parked.reason() == ParkedFlow.Reason.DIVERGED && parked.seq() > 1
             ? parked.seq() - 1
             : parked.seq();
     var own = eventAt(tx, parked.flow(), seq);
@@ -75,11 +76,11 @@ public record ParkingStore(Database database, InstantSource clock) {
     return outcome;
   }
 
-  private static Optional<Parked> find(Snapshot view, FlowId flow) {
+  private static Optional<ParkedFlow> find(Snapshot view, FlowId flow) {
     return Optional.ofNullable(ParkedTable.findAll(view, List.of(flow)).get(flow));
   }
 
-  private static ExplainedFlow explain(Snapshot view, Parked parked) {
+  private static ExplainedFlow explain(Snapshot view, ParkedFlow parked) {
     var explanation =
         switch (parked.reason()) {
           case SEQUENCE_CONFLICT ->

@@ -1,8 +1,8 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.model.ChangePage.Unhandled;
+import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
 import dev.inorder.consumer.model.FlowProgress.Stall;
-import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.consumer.store.ParkedTable;
@@ -40,7 +40,10 @@ final class SqlReport {
    *     so many
    */
   static UpstreamStore.Report of(
-      Snapshot view, UpstreamStore.Scope scope, List<Parked> parked, List<Unhandled> unhandled) {
+      Snapshot view,
+      UpstreamStore.Scope scope,
+      List<ParkedFlow> parked,
+      List<UnhandledEvent> unhandled) {
     var after = scope.after();
     var behind = find(view, SqlUnappliedEvents.flowsToApply(view, after, LIMIT + 1), parked);
     Optional<FlowId> through =
@@ -77,7 +80,7 @@ final class SqlReport {
   }
 
   private static Map<FlowId, BehindFlow> find(
-      Snapshot view, List<FlowId> unapplied, Collection<Parked> parked) {
+      Snapshot view, List<FlowId> unapplied, Collection<ParkedFlow> parked) {
     Map<FlowId, BehindFlow> behind = new LinkedHashMap<>();
     if (!unapplied.isEmpty()) {
       StallTable.findAll(view, unapplied).forEach(stall -> behind.put(stall.flowId(), of(stall)));
@@ -145,7 +148,7 @@ final class SqlReport {
     };
   }
 
-  private static BehindFlow of(Parked flow) {
+  private static BehindFlow of(ParkedFlow flow) {
     return new BehindFlow(
         flow.flow(),
         flow.seq(),
@@ -158,7 +161,7 @@ final class SqlReport {
         flow.since());
   }
 
-  private static BehindFlow of(Unhandled event) {
+  private static BehindFlow of(UnhandledEvent event) {
     var detail =
         "Subscription " + event.subscription() + event.reason().map(": "::concat).orElse(".");
     return new BehindFlow(

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Shows how the reading of each upstream goes. */
-public record UpstreamRoutes(Optional<String> reader, Supplier<List<Puller>> pullers) {
+public record UpstreamRoutes(Optional<String> reader, Supplier<List<FeedPuller>> pullers) {
   public List<Route> routes() {
     return List.of(Route.get(Role.READ, "/upstreams", ignored -> list()));
   }
@@ -25,7 +25,7 @@ public record UpstreamRoutes(Optional<String> reader, Supplier<List<Puller>> pul
     return Response.json(200, body);
   }
 
-  private static ObjectNode json(Puller puller) {
+  private static ObjectNode json(FeedPuller puller) {
     var upstream = puller.upstream();
     var status = puller.status();
     var contact = status.contact();

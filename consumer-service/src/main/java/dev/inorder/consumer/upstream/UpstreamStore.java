@@ -2,11 +2,11 @@ package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.apply.Applier.ApplyEvent;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.model.ChangePage.Unhandled;
+import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxTotals;
 import dev.inorder.consumer.model.OperatorAction;
-import dev.inorder.consumer.model.Parked;
+import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.source.OriginStore;
@@ -15,8 +15,8 @@ import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.upstream.SqlIntake.Chains;
-import dev.inorder.consumer.upstream.SqlIntake.SqlShortcut;
+import dev.inorder.consumer.upstream.SqlPageIntake.ApplyOnArrival;
+import dev.inorder.consumer.upstream.SqlPageIntake.ChainEndCache;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -38,7 +38,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The table {@code upstream}, and the transaction that moves its cursor. */
+/**
+ * Stores a fetched page in the inbox and moves the cursor, in one transaction. It also applies and
+ * queues each event that is simply its flow's next (decision 0046).
+ */
 public final class UpstreamStore {
   private static final String SQLITE_NOW = "CAST(unixepoch('subsec') * 1000 AS INTEGER)";
   private static final String POSTGRES_NOW =
@@ -103,17 +106,17 @@ public final class UpstreamStore {
   private final Database database;
   private final SqlInbox inbox;
   private final InstantSource clock;
-  private final Supplier<List<Unhandled>> unhandled;
+  private final Supplier<List<UnhandledEvent>> unhandled;
   private final String identity;
   private final String place;
-  private final Optional<SqlShortcut> shortcut;
+  private final Optional<ApplyOnArrival> shortcut;
 
   /** The state after the last page, if only the cursor has changed. */
   private Optional<State> next = Optional.empty();
 
   private long readAt;
   private long shortcutFrom = System.nanoTime();
-  private final Chains chains = new Chains();
+  private final ChainEndCache chains = new ChainEndCache();
 
   /**
    * Prepares to read into an inbox.
@@ -125,8 +128,8 @@ public final class UpstreamStore {
   public UpstreamStore(
       SqlInbox inbox,
       String place,
-      Supplier<List<Unhandled>> unhandled,
-      Optional<SqlShortcut> shortcut) {
+      Supplier<List<UnhandledEvent>> unhandled,
+      Optional<ApplyOnArrival> shortcut) {
     this.shortcut = shortcut;
     this.database = inbox.database();
     this.inbox = inbox;
@@ -172,7 +175,7 @@ public final class UpstreamStore {
       var parked =
           own.hasParked
               ? ParkedTable.list(view, scope.after(), FeedLimits.REPORTED_FLOWS + 1)
-              : List.<Parked>of();
+              : List.<ParkedFlow>of();
       return new State(
           identity,
           place,
@@ -192,12 +195,12 @@ public final class UpstreamStore {
    * Stores a page's events together with its cursor, or nothing if another process or an operator
    * has changed the state since.
    */
-  public Optional<Kept> keep(Feed.Fetch request, Feed.Page page, Definition.From from) {
+  public Optional<StoredPage> keep(Feed.Fetch request, Feed.Page page, Definition.From from) {
     if (shortcut.isEmpty() || page.entries().isEmpty() || System.nanoTime() - shortcutFrom < 0) {
       return store(request, page, from, Optional.empty());
     }
     try {
-      return store(request, page, from, shortcut.map(SqlShortcut::forPage));
+      return store(request, page, from, shortcut.map(ApplyOnArrival::forPage));
     } catch (CommitUnknown e) {
       throw e;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -209,21 +212,21 @@ public final class UpstreamStore {
     }
   }
 
-  private Optional<Kept> store(
-      Feed.Fetch request, Feed.Page page, Definition.From from, Optional<SqlShortcut> taken) {
+  private Optional<StoredPage> store(
+      Feed.Fetch request, Feed.Page page, Definition.From from, Optional<ApplyOnArrival> taken) {
     var state = request.state();
     chains.continueAt(state.version());
     var intake =
         database.write(tx -> {
           if (!moveCursor(tx, state, page, from)) {
-            return Optional.<SqlIntake>empty();
+            return Optional.<SqlPageIntake>empty();
           }
           if (!state.source().equals(Optional.of(page.source()))) {
             OriginStore.settle(tx, page.source(), clock.instant());
             SourceTable.require(
                 tx, new Provenance(Optional.of(page.source()), Optional.empty(), Map.of()));
           }
-          var each = new SqlIntake(tx, chains, state.from().orElse(from), clock.instant());
+          var each = new SqlPageIntake(tx, chains, state.from().orElse(from), clock.instant());
           each.store(request.flows(), page, inbox, taken);
           return Optional.of(each);
         });
@@ -232,7 +235,7 @@ public final class UpstreamStore {
         intake
             .filter(stored -> stored.isAllApplied(page) && !page.hasForgotten())
             .flatMap(ignored -> state.movedTo(page.cursor()));
-    return intake.map(SqlIntake::kept);
+    return intake.map(SqlPageIntake::kept);
   }
 
   /** A producer that was restored, or has forgotten this reader, hears of every action again. */
@@ -317,7 +320,7 @@ public final class UpstreamStore {
       long version,
       Report report,
       List<OperatorAction> actions,
-      List<Parked> due) {
+      List<ParkedFlow> due) {
     State with(List<OperatorAction> fewer) {
       return new State(consumer, place, source, from, cursor, version, report, fewer, due);
     }
@@ -355,15 +358,15 @@ public final class UpstreamStore {
   }
 
   /** What became of a page's events, and the flows that are parked for a new reason. */
-  public record Kept(
+  public record StoredPage(
       List<ReceiveOutcome> outcomes,
       Map<EventId, EventContext> contexts,
       Set<Event> voided,
-      List<Parked> parked,
-      Optional<Applied> applied) {}
+      List<ParkedFlow> parked,
+      Optional<AppliedOnArrival> applied) {}
 
   /** What was applied and queued together with a page. */
-  public record Applied(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {}
+  public record AppliedOnArrival(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {}
 
   /** A lease of no duration releases it. A forced one is taken from its holder. */
   public record Lease(String owner, Duration duration, boolean isForced) {}

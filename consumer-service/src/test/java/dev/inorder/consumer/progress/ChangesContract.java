@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
 import dev.inorder.consumer.model.ChangePage;
-import dev.inorder.consumer.model.ChangePage.Applied;
+import dev.inorder.consumer.model.ChangePage.AppliedPrefix;
 import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.event.BlockReason;
@@ -52,11 +52,20 @@ public abstract class ChangesContract extends StoreContract {
     applyAll("A");
     var first = changes().read("", 3);
     assertThat(first.applied())
-        .isEqualTo(Map.of(A, new Applied(1, History.UNKNOWN), B, new Applied(2, History.UNKNOWN)));
+        .isEqualTo(
+            Map.of(
+                A,
+                new AppliedPrefix(1, History.UNKNOWN),
+                B,
+                new AppliedPrefix(2, History.UNKNOWN)));
     var second = changes().read(first.next(), 3);
     assertThat(second.applied())
         .isEqualTo(
-            Map.of(B, new Applied(3, history(steps("B"))), A, new Applied(3, history(steps("A")))));
+            Map.of(
+                B,
+                new AppliedPrefix(3, history(steps("B"))),
+                A,
+                new AppliedPrefix(3, history(steps("A")))));
     assertThat(changes().read(second.next(), 3).isNothing()).isTrue();
   }
 

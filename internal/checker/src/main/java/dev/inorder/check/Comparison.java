@@ -10,7 +10,7 @@ import dev.inorder.check.rows.ConsumerRows.InboxRow;
 import dev.inorder.check.rows.ConsumerRows.ProjectionRow;
 import dev.inorder.check.rows.Ledger;
 import dev.inorder.check.rows.Ledger.BaseRow;
-import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.Ledger.FlowSeq;
 import dev.inorder.check.rows.ProducerRows;
 import dev.inorder.check.rows.ProducerRows.FlowRow;
 import dev.inorder.check.rows.ProducerRows.OutboxRow;
@@ -29,10 +29,10 @@ import java.util.stream.Stream;
  */
 final class Comparison {
   /** The databases sort ids by their bytes. */
-  private static final Comparator<Place> ORDER =
-      Comparator.<Place, byte[]>comparing(
+  private static final Comparator<FlowSeq> ORDER =
+      Comparator.<FlowSeq, byte[]>comparing(
               place -> place.flow().getBytes(UTF_8), Arrays::compareUnsigned)
-          .thenComparingLong(Place::seq);
+          .thenComparingLong(FlowSeq::seq);
 
   private final Report report;
   private final StoredTypes producerTypes;
@@ -42,7 +42,7 @@ final class Comparison {
   private final Ledger<OutboxRow> outbox;
   private final Ledger<OutboxRow> earlier;
   private final Ledger<OutboxRow> setAside;
-  private final Ledger<Place> acknowledged;
+  private final Ledger<FlowSeq> acknowledged;
   private final Ledger<InboxRow> inbox;
   private final Ledger<EffectRow> effects;
   private final Ledger<ProjectionRow> projections;
@@ -50,7 +50,7 @@ final class Comparison {
   private final Ledger<BaseRow> consumerBases;
   private final Optional<FrozenDatabase> consumer;
   private final Ledger<FeedCheck.Numbered> numbered;
-  private final Optional<Reading> reading;
+  private final Optional<ReaderState> reading;
   private final boolean hasProducer;
 
   /** Either side may be absent. */
@@ -61,7 +61,8 @@ final class Comparison {
       Optional<FrozenDatabase> after) {
     this.report = report;
     this.hasProducer = after.isPresent();
-    this.reading = consumer.filter(Reading::isReader).map(source -> Reading.of(after, source));
+    this.reading =
+        consumer.filter(ReaderState::isReader).map(source -> ReaderState.of(after, source));
     var relayed = before.filter(ignored -> reading.isEmpty());
     this.producerTypes = types(after, report);
     this.consumerTypes = types(consumer, report);
@@ -73,7 +74,7 @@ final class Comparison {
     this.acknowledged = Ledger.of(after, ProducerRows::acknowledged);
     this.numbered =
         Ledger.of(
-            after.filter(ignored -> reading.map(Reading::cursor).orElse(0L) > 0),
+            after.filter(ignored -> reading.map(ReaderState::cursor).orElse(0L) > 0),
             FeedCheck::numbered);
     this.consumer = consumer;
     this.producerBases = Ledger.of(after, BaseRow::ofProducer);
@@ -94,7 +95,7 @@ final class Comparison {
 
   void run() {
     reading
-        .map(Reading::parked)
+        .map(ReaderState::parked)
         .filter(parked -> !parked.isEmpty())
         .ifPresent(parked ->
             report.warn(
@@ -104,7 +105,7 @@ final class Comparison {
     }
   }
 
-  private Optional<Place> next() {
+  private Optional<FlowSeq> next() {
     return first(
         Stream.of(
             flows.next(),
@@ -115,13 +116,13 @@ final class Comparison {
             nextStep()));
   }
 
-  private Optional<Place> nextStep() {
+  private Optional<FlowSeq> nextStep() {
     return first(
         Stream.of(outbox, earlier, setAside, acknowledged, numbered, inbox, effects)
             .map(Ledger::next));
   }
 
-  private static Optional<Place> first(Stream<Optional<Place>> places) {
+  private static Optional<FlowSeq> first(Stream<Optional<FlowSeq>> places) {
     return places.flatMap(Optional::stream).min(ORDER);
   }
 
@@ -130,7 +131,7 @@ final class Comparison {
    * has the flow once more, that is a flow without steps, which is a fault.
    */
   private void checkFlow(String flow) {
-    var whole = new Place(flow, 0);
+    var whole = new FlowSeq(flow, 0);
     var row = flows.take(whole);
     var projection = projections.take(whole);
     told.take(whole).ifPresent(said -> requireDone(said, projection));
@@ -170,7 +171,7 @@ final class Comparison {
     }
   }
 
-  private void checkStep(Place place, ProducerFlow committed, ConsumerFlow applied) {
+  private void checkStep(FlowSeq place, ProducerFlow committed, ConsumerFlow applied) {
     var written = outbox.take(place);
     var received = inbox.take(place);
     var effect = effects.take(place);
@@ -203,17 +204,17 @@ final class Comparison {
   }
 
   /** Whether the consumer's base, or the base event that is next in its inbox, covers a place. */
-  private boolean isDeleted(Place place, ConsumerFlow applied) {
+  private boolean isDeleted(FlowSeq place, ConsumerFlow applied) {
     return place.seq() <= applied.baseSeq()
         || inbox.peek().filter(next -> isLaterBase(place, next.place(), next.body())).isPresent();
   }
 
-  private boolean isDeleted(Place place, ProducerFlow committed) {
+  private boolean isDeleted(FlowSeq place, ProducerFlow committed) {
     return place.seq() <= committed.baseSeq()
         || outbox.peek().filter(next -> isLaterBase(place, next.place(), next.body())).isPresent();
   }
 
-  private static boolean isLaterBase(Place place, Place next, String body) {
+  private static boolean isLaterBase(FlowSeq place, FlowSeq next, String body) {
     return next.flow().equals(place.flow()) && StoredEvent.isBase(body);
   }
 
@@ -278,7 +279,7 @@ final class Comparison {
     }
   }
 
-  private static boolean isOf(Optional<Place> place, String flow) {
+  private static boolean isOf(Optional<FlowSeq> place, String flow) {
     return place.filter(next -> next.flow().equals(flow)).isPresent();
   }
 }

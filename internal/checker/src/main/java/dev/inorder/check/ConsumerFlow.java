@@ -7,7 +7,7 @@ import dev.inorder.check.rows.ConsumerRows.EffectRow;
 import dev.inorder.check.rows.ConsumerRows.InboxRow;
 import dev.inorder.check.rows.ConsumerRows.ProjectionRow;
 import dev.inorder.check.rows.Ledger.BaseRow;
-import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.Ledger.FlowSeq;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.types.FlowType;
@@ -47,7 +47,7 @@ final class ConsumerFlow {
     return baseSeq;
   }
 
-  void step(Place place, Optional<InboxRow> received, Optional<EffectRow> effect) {
+  void step(FlowSeq place, Optional<InboxRow> received, Optional<EffectRow> effect) {
     received.ifPresent(this::count);
     if (place.seq() <= baseSeq) {
       // An erasure leaves the database's newest effect until its own follows.
@@ -72,7 +72,7 @@ final class ConsumerFlow {
   }
 
   /** The damaged rival of an acknowledged event, of which no copy exists. */
-  void lostRival(Place place, InboxRow received, Optional<EffectRow> effect) {
+  void lostRival(FlowSeq place, InboxRow received, Optional<EffectRow> effect) {
     count(received);
     requireMarkLikeEffect(place, Optional.of(received), effect);
     report.warn(
@@ -103,7 +103,7 @@ final class ConsumerFlow {
   }
 
   private void requireMarkLikeEffect(
-      Place place, Optional<InboxRow> received, Optional<EffectRow> effect) {
+      FlowSeq place, Optional<InboxRow> received, Optional<EffectRow> effect) {
     var marked = received.filter(InboxRow::isApplied).map(InboxRow::event);
     var done = effect.map(EffectRow::event);
     if (!marked.equals(done)) {
@@ -115,7 +115,7 @@ final class ConsumerFlow {
     }
   }
 
-  private void done(Place place, Optional<Event> event, EffectRow effect) {
+  private void done(FlowSeq place, Optional<Event> event, EffectRow effect) {
     var before = fold;
     boolean isBase = event.filter(step -> step.kind().isBase()).isPresent();
     boolean isNext = before.filter(stands -> isBase || stands.seq() + 1 == place.seq()).isPresent();
@@ -156,7 +156,7 @@ final class ConsumerFlow {
     merged.ifPresent(data -> data.add(event));
   }
 
-  private void requireEffectLikeEvent(Place place, Event event, EffectRow effect) {
+  private void requireEffectLikeEvent(FlowSeq place, Event event, EffectRow effect) {
     var expected =
         fold.map(stands ->
             new EffectRow(

@@ -2,7 +2,7 @@ package dev.inorder.check;
 
 import dev.inorder.check.rows.Ledger;
 import dev.inorder.check.rows.Ledger.BaseRow;
-import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.Ledger.FlowSeq;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.postgres.FrozenSchema;
 import java.util.List;
@@ -75,7 +75,7 @@ final class FeedCheck {
    *
    * @param number 0 while it has none
    */
-  record Numbered(Place place, String type, long position, long number) {}
+  record Numbered(FlowSeq place, String type, long position, long number) {}
 
   /** Positions that an open transaction may still fill. */
   private record Span(long first, long last) {}
@@ -84,7 +84,7 @@ final class FeedCheck {
     return new Ledger<>(
         producer,
         NUMBERED.formatted(BaseRow.isSupported(producer) ? AND_BASES : ""),
-        row -> new Numbered(Place.of(row), row.text(3), row.integer(4), row.integer(5)),
+        row -> new Numbered(FlowSeq.of(row), row.text(3), row.integer(4), row.integer(5)),
         Numbered::place);
   }
 

@@ -54,7 +54,7 @@ public final class ServiceCheck {
   static boolean isPipe(FrozenDatabase producer, FrozenDatabase first) {
     try {
       return Sources.names(first).isEmpty()
-          && !Reading.isReader(first)
+          && !ReaderState.isReader(first)
           && !(producer.hasColumn("reader", "name")
               && Sources.text(producer, HAS_ONLY_READERS).isPresent());
     } catch (DatabaseUnusable e) {

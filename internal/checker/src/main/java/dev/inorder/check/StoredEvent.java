@@ -3,7 +3,7 @@ package dev.inorder.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.check.Fault.Kind;
-import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.Ledger.FlowSeq;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
@@ -17,7 +17,7 @@ final class StoredEvent {
   private StoredEvent() {}
 
   /** The event of a row; nothing, and a fault, where its body is not the row's event. */
-  static Optional<Event> read(Report report, Place place, String id, String body) {
+  static Optional<Event> read(Report report, FlowSeq place, String id, String body) {
     var reading = EventReader.read(body.getBytes(UTF_8));
     if (reading instanceof Read(var event) && isOf(event, place, id) && event.body().equals(body)) {
       return Optional.of(event);
@@ -37,7 +37,7 @@ final class StoredEvent {
     return StoredBody.parse(body).flatMap(Base::of).isPresent();
   }
 
-  private static boolean isOf(Event event, Place place, String id) {
+  private static boolean isOf(Event event, FlowSeq place, String id) {
     return event.eventId().value().equals(id)
         && event.flowId().value().equals(place.flow())
         && event.seq() == place.seq();

@@ -5,7 +5,7 @@ import static dev.inorder.check.Sources.text;
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.rows.Ledger;
 import dev.inorder.check.rows.Ledger.BaseRow;
-import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.Ledger.FlowSeq;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.service.Storage;
@@ -93,9 +93,9 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
   private static final String AFTER_FLOW_START =
       "AND seq > coalesce((SELECT seq FROM flow_start WHERE flow_start.flow_id = effect.flow_id), 0)";
 
-  private record Finding(Place place, String text) {
+  private record Finding(FlowSeq place, String text) {
     static Finding read(Row row) {
-      return new Finding(Place.of(row), row.text(3));
+      return new Finding(FlowSeq.of(row), row.text(3));
     }
   }
 
@@ -136,7 +136,7 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
     find(Kind.HANDLED_BUT_QUEUED, HANDLED_BUT_QUEUED);
     find(Kind.STRANDED, STRANDED);
     if (!subscription.isReadable()) {
-      add(Kind.INVALID_SUBSCRIPTION, new Place("", 0), "its stored definition cannot be read");
+      add(Kind.INVALID_SUBSCRIPTION, new FlowSeq("", 0), "its stored definition cannot be read");
     } else if (subscription.isUnchanged()) {
       findMissing();
     }
@@ -166,7 +166,7 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
         });
   }
 
-  private void add(Kind kind, Place place, String what) {
+  private void add(Kind kind, FlowSeq place, String what) {
     report.add(kind, subscription.name() + (place.flow().isEmpty() ? "" : " " + place), what);
   }
 }

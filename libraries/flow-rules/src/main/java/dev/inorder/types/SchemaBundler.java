@@ -39,7 +39,7 @@ final class SchemaBundler {
 
   private final Element root;
   private final SchemaIndex index;
-  private final Map<SchemaIndex.Place, String> names = new HashMap<>();
+  private final Map<SchemaIndex.Location, String> names = new HashMap<>();
   private final List<Element> targets = new ArrayList<>();
   private final List<Element> dynamic = new ArrayList<>();
   private int schemas;
@@ -213,7 +213,7 @@ final class SchemaBundler {
     if (DYNAMIC_REFERENCES.contains(keyword)) {
       dynamic.add(schema);
     }
-    return SchemaIndex.Place.of(target).equals(SchemaIndex.Place.of(root))
+    return SchemaIndex.Location.of(target).equals(SchemaIndex.Location.of(root))
         ? "#"
         : "#/$defs/" + name(target);
   }
@@ -221,7 +221,7 @@ final class SchemaBundler {
   /** The name of a target under {@code $defs}; its first use puts it in line for translation. */
   private String name(Element target) {
     return names.computeIfAbsent(
-        SchemaIndex.Place.of(target),
+        SchemaIndex.Location.of(target),
         place -> {
           targets.add(target);
           var plain =

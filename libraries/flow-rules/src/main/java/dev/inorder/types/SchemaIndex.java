@@ -25,19 +25,19 @@ final class SchemaIndex {
   private static final String RECURSIVE = "$recursiveAnchor";
 
   private final Optional<FlowFolder> folder;
-  private final Map<Place, Scope> scopes = new HashMap<>();
+  private final Map<Location, Scope> scopes = new HashMap<>();
   private final Map<URI, Element> resources = new HashMap<>();
   private final Map<Anchor, Element> anchors = new HashMap<>();
   private final List<String> dynamicAnchors = new ArrayList<>();
 
   /** Identifies a value; two YAML aliases of one value are two places. */
-  record Place(Element.Source document, String pointer) {
-    static Place of(Element value) {
-      return new Place(value.source(), value.pointer().toString());
+  record Location(Element.Source document, String pointer) {
+    static Location of(Element value) {
+      return new Location(value.source(), value.pointer().toString());
     }
   }
 
-  private record Anchor(Place resource, String name) {}
+  private record Anchor(Location resource, String name) {}
 
   /**
    * What a schema inherits.
@@ -68,7 +68,7 @@ final class SchemaIndex {
     var target =
         fragment.isEmpty() || fragment.startsWith("/")
             ? resource.at(fragment)
-            : anchors.get(new Anchor(Place.of(resource), fragment));
+            : anchors.get(new Anchor(Location.of(resource), fragment));
     if (target == null || !target.isPresent()) {
       throw invalid(
           reference,
@@ -90,21 +90,21 @@ final class SchemaIndex {
 
   private Scope scope(Element value) {
     var at = value.pointer();
-    while (!scopes.containsKey(new Place(value.source(), at.toString()))) {
+    while (!scopes.containsKey(new Location(value.source(), at.toString()))) {
       at = at.head();
     }
-    return requireNonNull(scopes.get(new Place(value.source(), at.toString())));
+    return requireNonNull(scopes.get(new Location(value.source(), at.toString())));
   }
 
   private void add(Element schema, Scope outer) {
-    if (scopes.containsKey(Place.of(schema))) {
+    if (scopes.containsKey(Location.of(schema))) {
       return;
     }
     var scope = enter(schema, outer);
-    scopes.put(Place.of(schema), scope);
+    scopes.put(Location.of(schema), scope);
     for (var keyword : List.of("$anchor", "$dynamicAnchor")) {
       if (schema.node().path(keyword).isTextual()) {
-        anchors.put(new Anchor(Place.of(scope.resource), schema.get(keyword).text()), schema);
+        anchors.put(new Anchor(Location.of(scope.resource), schema.get(keyword).text()), schema);
       }
     }
     if (schema.node().has("$dynamicAnchor") || schema.node().path(RECURSIVE).asBoolean()) {
@@ -116,7 +116,7 @@ final class SchemaIndex {
   private Scope enter(Element schema, Scope outer) {
     var draft = schema.node().has("$schema") ? Draft.of(schema.get("$schema")) : outer.draft;
     var id = schema.get(draft == Draft.DRAFT_04 && schema.node().has("id") ? "id" : "$id");
-    boolean isRoot = Place.of(schema).equals(Place.of(outer.resource));
+    boolean isRoot = Location.of(schema).equals(Location.of(outer.resource));
     if (!id.node().isTextual()
         || (draft.isReferenceExclusive() && schema.node().has("$ref") && !isRoot)) {
       return new Scope(outer.resource, outer.base, draft, outer.file);
@@ -128,7 +128,7 @@ final class SchemaIndex {
       resources.putIfAbsent(scope.base, schema);
     }
     if (parts.length == 2) {
-      anchors.put(new Anchor(Place.of(scope.resource), parts[1]), schema);
+      anchors.put(new Anchor(Location.of(scope.resource), parts[1]), schema);
     }
     return scope;
   }

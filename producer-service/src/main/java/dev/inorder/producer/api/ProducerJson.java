@@ -8,7 +8,7 @@ import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Response.Timestamp;
-import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowReport.Ledgers;
@@ -17,7 +17,7 @@ import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.Reader.ReaderProgress;
 
-/** The producer's answers as JSON (protocol.md, Producer). */
+/** The JSON of the producer's responses (protocol.md, Producer). */
 public final class ProducerJson {
   private ProducerJson() {}
 

@@ -44,11 +44,11 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
   }
 
   /** What one of many turned out to be. */
-  sealed interface Reading {
-    record Read(Advance advance) implements Reading {}
+  sealed interface ParsedAdvance {
+    record Read(Advance advance) implements ParsedAdvance {}
 
     /** Not an advance, and every reason why. */
-    record NotAnAdvance(List<Fault> faults) implements Reading {}
+    record NotAnAdvance(List<Fault> faults) implements ParsedAdvance {}
   }
 
   /**
@@ -70,20 +70,20 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
   }
 
   /** Reads the text of one of many advances. */
-  Reading read(byte[] line, HttpAdvanceFields beside) {
+  ParsedAdvance read(byte[] line, HttpAdvanceFields beside) {
     return switch (StrictJson.read(HttpEventBodies.check(line, "kind"))) {
       case StrictJson.Reading.Read(var value) -> read(value, beside);
-      case StrictJson.Reading.NotJson(var fault) -> new Reading.NotAnAdvance(List.of(fault));
+      case StrictJson.Reading.NotJson(var fault) -> new ParsedAdvance.NotAnAdvance(List.of(fault));
     };
   }
 
   /** Reads one of many advances, each of which names its flow. */
-  Reading read(Json value, HttpAdvanceFields beside) {
+  ParsedAdvance read(Json value, HttpAdvanceFields beside) {
     var fields =
         Fields.of(value, schemas == Schemas.IGNORE ? FIELDS_OF_RECOVERED : FIELDS_OF_ONE_OF_MANY);
     return advance(fields.flowId("flow_id"), beside, fields)
-        .<Reading>map(Reading.Read::new)
-        .orElseGet(() -> new Reading.NotAnAdvance(BuiltInFlow.faultsWithHint(fields)));
+        .<ParsedAdvance>map(ParsedAdvance.Read::new)
+        .orElseGet(() -> new ParsedAdvance.NotAnAdvance(BuiltInFlow.faultsWithHint(fields)));
   }
 
   /** Empty where any of the fields is at fault. */

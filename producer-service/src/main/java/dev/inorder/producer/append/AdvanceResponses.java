@@ -37,7 +37,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** What becomes of an advance, as HTTP: by itself, and as one of many. */
+/** Turns the result of an advance into an HTTP response, or an element of a batch's response. */
 final class AdvanceResponses {
   /** A thousand advances with a hundred faults each would be answered with more than they are. */
   private static final int FAULTS_TOLD_OF_ONE_OF_MANY = 8;

@@ -13,15 +13,15 @@ import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.append.AdvanceRequests.Reading;
+import dev.inorder.producer.append.AdvanceRequests.ParsedAdvance;
 import dev.inorder.producer.append.AdvanceRequests.Schemas;
 import dev.inorder.producer.append.AdvanceResponses.ExampleJson;
 import dev.inorder.producer.append.AdvanceResponses.Reached;
 import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.watch.FlowWatches;
 import dev.inorder.producer.watch.HttpWait;
-import dev.inorder.producer.watch.Watches;
 import dev.inorder.types.FlowTypes;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -33,11 +33,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Advancing: one flow by one step, or any flows by many. */
+/** The routes that commit events, singly or in batches. */
 public record AdvanceRoutes(
-    Advancing advancing,
+    FlowAdvancer advancer,
     FlowTypes types,
-    Watches watches,
+    FlowWatches watches,
     Supplier<List<Reader>> readers,
     InstantSource clock) {
   private static final Set<String> PARAMETERS =
@@ -63,14 +63,14 @@ public record AdvanceRoutes(
     var advance =
         ExampleJson.forSingle(beside, clock)
             .read(request, Limits.TYPED_BODY_BYTES, body -> reader.read(flow, beside, body));
-    var outcome = advancing.advance(List.of(advance)).getFirst();
+    var outcome = advancer.advance(List.of(advance)).getFirst();
     var event = outcome.onDisk();
     var reached =
         awaited.isPresent() && event.isPresent()
             ? Optional.of(
                 await(
                     event.get(),
-                    new Watches.Awaited(awaited.get(), event.get().seq(), view),
+                    new FlowWatches.Awaited(awaited.get(), event.get().seq(), view),
                     request.beginWait(
                         longest, Role.WRITE, Math.toIntExact(advance.event().bytes()))))
             : Optional.<Reached>empty();
@@ -78,7 +78,7 @@ public record AdvanceRoutes(
   }
 
   /** How far a committed step has come, once that is as far as is waited for or time is over. */
-  private Reached await(Event event, Watches.Awaited awaited, Duration longest)
+  private Reached await(Event event, FlowWatches.Awaited awaited, Duration longest)
       throws InterruptedException {
     try {
       var report = watches.await(event.flowId(), awaited, longest);
@@ -93,17 +93,17 @@ public record AdvanceRoutes(
   }
 
   private Response advanceMany(Request request) {
-    return Response.jsonArray("results", answer(readBatch(request), advancing(request)).iterator());
+    return Response.jsonArray("results", answer(readBatch(request), advancer(request)).iterator());
   }
 
   /** The parsed text can be collected once this returns. */
-  private List<Reading> readBatch(Request request) {
+  private List<ParsedAdvance> readBatch(Request request) {
     var beside = HttpAdvanceFields.ofMany(request);
     return ExampleJson.forBatch(clock)
         .read(request, Limits.BATCH_BYTES, body -> readBatch(body, beside, reader(request)));
   }
 
-  private static List<Reading> readBatch(
+  private static List<ParsedAdvance> readBatch(
       byte[] body, HttpAdvanceFields beside, AdvanceRequests reader) {
     var fields = Fields.of(JsonRequests.parse(body), Set.of("advances"));
     var elements = fields.elements("advances", 1, Limits.BATCH_EVENTS);
@@ -111,36 +111,37 @@ public record AdvanceRoutes(
     return HttpEventBodies.readBatch(
         JsonRequests.require(fields, elements),
         element -> reader.read(element, beside),
-        reading -> reading instanceof Reading.Read(var advance) ? advance.event().bytes() : 0);
+        reading ->
+            reading instanceof ParsedAdvance.Read(var advance) ? advance.event().bytes() : 0);
   }
 
   private Route.Lines advanceLines(Request request) {
     var beside = HttpAdvanceFields.ofMany(request);
-    var advance = advancing(request);
+    var advance = advancer(request);
     var reader = reader(request);
     return lines -> answer(lines.stream().map(line -> reader.read(line, beside)).toList(), advance);
   }
 
   private AdvanceRequests reader(Request request) {
-    boolean isRecovered = advancing.isRestored() && request.query().containsKey(RECOVERED);
+    boolean isRecovered = advancer.isRestored() && request.query().containsKey(RECOVERED);
     return new AdvanceRequests(types, isRecovered ? Schemas.IGNORE : Schemas.ENFORCE);
   }
 
   /** How many steps are advanced: as any others, or as those that the consumer has already. */
-  private Function<List<Advance>, List<AdvanceOutcome>> advancing(Request request) {
+  private Function<List<Advance>, List<AdvanceOutcome>> advancer(Request request) {
     return switch (request.query().get(RECOVERED)) {
-      case null -> advancing::advance;
-      case "true" -> advancing::commit;
+      case null -> advancer::advance;
+      case "true" -> advancer::commit;
       default -> throw Request.invalid(RECOVERED, "must be true or omitted");
     };
   }
 
   /** Does those that are advances by one transaction, and answers all in their order. */
   private static Stream<ObjectNode> answer(
-      List<Reading> readings, Function<List<Advance>, List<AdvanceOutcome>> way) {
+      List<ParsedAdvance> readings, Function<List<Advance>, List<AdvanceOutcome>> way) {
     List<Advance> advances = new ArrayList<>();
     for (var reading : readings) {
-      if (reading instanceof Reading.Read(var advance)) {
+      if (reading instanceof ParsedAdvance.Read(var advance)) {
         advances.add(advance);
       }
     }
@@ -148,9 +149,9 @@ public record AdvanceRoutes(
     return readings.stream()
         .map(reading ->
             switch (reading) {
-              case Reading.Read(var advance) ->
+              case ParsedAdvance.Read(var advance) ->
                   AdvanceResponses.oneOfMany(advance, outcomes.next());
-              case Reading.NotAnAdvance(var faults) -> AdvanceResponses.oneOfMany(faults);
+              case ParsedAdvance.NotAnAdvance(var faults) -> AdvanceResponses.oneOfMany(faults);
             });
   }
 }

@@ -5,11 +5,11 @@ import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.Flow.Filter;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import java.util.List;
 import java.util.Optional;
 
-/** The flows, as one store keeps them. Each method is one whole transaction. */
+/** Advances and reads flows. Each method is one whole transaction. */
 public interface Flows {
 
   /**
@@ -30,7 +30,7 @@ public interface Flows {
   Optional<FlowReport> find(FlowId flow);
 
   /** A flow with the step that it waits for; also one that only the consumer knows. */
-  Optional<Situation> situation(FlowId flow);
+  Optional<FlowSituation> situation(FlowId flow);
 
   /**
    * Flows in the order of their ids.

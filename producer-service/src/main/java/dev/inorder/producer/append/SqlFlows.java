@@ -8,7 +8,7 @@ import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.Flow.Filter;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.producer.store.FlowTable;
 import dev.inorder.producer.store.OutboxTable;
 import dev.inorder.producer.store.SqlFlowReports;
@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The flows in the producer's database. */
+/**
+ * Commits a flow's new state and its event in one transaction, and reads flows. {@link Flow#decide}
+ * makes the decision.
+ */
 public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable types)
     implements Flows {
 
@@ -57,7 +60,7 @@ public record SqlFlows(Database database, Flows.Writer writer, FlowTypeTable typ
   }
 
   @Override
-  public Optional<Situation> situation(FlowId flow) {
+  public Optional<FlowSituation> situation(FlowId flow) {
     return database.read(view -> SqlFlowReports.situation(view, types, flow));
   }
 

@@ -14,8 +14,8 @@ import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.model.Epoch;
 import java.util.List;
 
-/** Which producer this is, whether it was restored, and how it goes on then. */
-public record EpochRoutes(Recovery recovery, SourceId source, Runnable resumed) {
+/** Shows the producer's source ID and epoch, and lets an operator resume after a restore. */
+public record EpochRoutes(RestoreDetector recovery, SourceId source, Runnable resumed) {
   public List<Route> routes() {
     return List.of(
         Route.get(Role.READ, "/epoch", ignored -> answer(recovery.epoch())),

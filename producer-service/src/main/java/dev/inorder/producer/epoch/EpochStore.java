@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The epochs in producer.db. */
+/** Stores the epochs, and marks the current one as restored if the database is a copy. */
 public record EpochStore(Database database) {
   private static final String LAST = "WHERE number = (SELECT max(number) FROM epoch)";
   private static final String PRESENT =

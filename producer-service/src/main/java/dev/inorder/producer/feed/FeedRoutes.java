@@ -18,7 +18,7 @@ import dev.inorder.producer.model.Reader.TypeFilter;
 import java.util.List;
 
 /** The route by which readers fetch. */
-public record FeedRoutes(Fetching fetching) {
+public record FeedRoutes(FetchHandler fetchHandler) {
   /** Enough for a full report whose texts are all escaped. */
   private static final int REQUEST_BYTES = 8 * 1024 * 1024;
 
@@ -52,7 +52,7 @@ public record FeedRoutes(Fetching fetching) {
   }
 
   private Response respond(Fetch request) throws InterruptedException {
-    return switch (fetching.fetch(request)) {
+    return switch (fetchHandler.fetch(request)) {
       case FetchOutcome.AnotherProducer(var expected, var actual) ->
           conflict(
               "another_producer",
@@ -64,7 +64,7 @@ public record FeedRoutes(Fetching fetching) {
               "another_source",
               "Another source",
               "this producer's database is %s, but the reader has read from %s"
-                  .formatted(fetching.producer().source(), expected));
+                  .formatted(fetchHandler.producer().source(), expected));
       case FetchOutcome.AnotherConsumer(var known) ->
           conflict(
               "another_consumer",
@@ -103,7 +103,7 @@ public record FeedRoutes(Fetching fetching) {
   }
 
   private ObjectNode json(Page page) {
-    var body = ProducerJson.object().put("source", fetching.producer().source().value());
+    var body = ProducerJson.object().put("source", fetchHandler.producer().source().value());
     body.put("cursor", page.cursor()).put("lag", page.lag()).put("forgotten", page.hasForgotten());
     var definitions = body.putArray("definitions");
     page.definitions()

@@ -3,8 +3,8 @@ package dev.inorder.producer.feed;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.producer.feed.Fetch.Page;
-import dev.inorder.producer.model.Cursor;
-import dev.inorder.producer.model.Cursor.Point;
+import dev.inorder.producer.model.FeedCursor;
+import dev.inorder.producer.model.FeedCursor.FeedPoint;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.ReaderTable;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The feed in the producer's database. */
+/** Finds a reader's position in the feed, and reads the page of events after it. */
 public record FeedStore(Database database) {
   private static final String STATE =
       "SELECT cursor_key, (SELECT max(number) FROM epoch), " + FeedRunTable.HEAD + " FROM feed";
@@ -38,15 +38,15 @@ public record FeedStore(Database database) {
   }
 
   /** What the store has of a reader and its cursor. */
-  public Place locate(Fetch request) {
+  public ReaderPosition locate(Fetch request) {
     return database.poll(view -> locate(view, request), ignored -> false);
   }
 
-  private Place locate(Snapshot view, Fetch request) {
+  private ReaderPosition locate(Snapshot view, Fetch request) {
     var digests = digests(view);
     var state = State.find(view);
     var reader = ReaderTable.find(view, request.caller().name());
-    var given = Cursor.parse(request.cursor());
+    var given = FeedCursor.parse(request.cursor());
     var signed = given.filter(cursor -> cursor.text(state.key).equals(request.cursor()));
     var held = signed.filter(cursor -> isHeld(view, state, cursor));
     if (held.isPresent()) {
@@ -66,7 +66,7 @@ public record FeedStore(Database database) {
                 FeedRunTable.lastCommittedBy(
                     view, cursor.start().at(), Math.min(cursor.start().number(), state.head)))
             .orElse(status == Status.NEW ? state.head : 0);
-    return new Place(
+    return new ReaderPosition(
         reader,
         signed,
         status,
@@ -76,13 +76,17 @@ public record FeedStore(Database database) {
         Optional.empty());
   }
 
-  private static Place held(
-      Fetch request, Cursor cursor, State state, Optional<Reader> reader, List<?> missingTypes) {
+  private static ReaderPosition held(
+      Fetch request,
+      FeedCursor cursor,
+      State state,
+      Optional<Reader> reader,
+      List<?> missingTypes) {
     var idle =
         reader
             .filter(known ->
                 cursor.equals(
-                    new Cursor(
+                    new FeedCursor(
                         state.epoch,
                         state.head,
                         cursor.furthest(),
@@ -91,7 +95,7 @@ public record FeedStore(Database database) {
             .filter(ignored -> request.flows().isEmpty() && missingTypes.isEmpty())
             .map(ignored ->
                 new Page(cursor.text(state.key), 0, false, List.of(), List.of(), Map.of()));
-    return new Place(
+    return new ReaderPosition(
         reader,
         Optional.of(cursor),
         Status.HELD,
@@ -101,18 +105,18 @@ public record FeedStore(Database database) {
         idle);
   }
 
-  private static boolean isHeld(Snapshot view, State state, Cursor cursor) {
+  private static boolean isHeld(Snapshot view, State state, FeedCursor cursor) {
     var furthest = cursor.furthest();
     if (furthest.number() > state.head) {
       return false;
     }
     var check = FeedRunTable.point(view, furthest.number(), List.of()).check();
-    return List.of(check, furthest.check()).contains(Point.UNCHECKED)
+    return List.of(check, furthest.check()).contains(FeedPoint.UNCHECKED)
         ? cursor.epoch() == state.epoch || furthest.number() <= sharedWith(view, cursor)
         : check.equals(furthest.check());
   }
 
-  private static long sharedWith(Snapshot view, Cursor cursor) {
+  private static long sharedWith(Snapshot view, FeedCursor cursor) {
     return view.one(SHARED_WITH_EPOCH, row -> row.integer(1), cursor.epoch());
   }
 
@@ -120,7 +124,7 @@ public record FeedStore(Database database) {
    * The events after a number, or those of the request's flows. Events follow only once the reader
    * has every definition.
    */
-  public Read read(Fetch request, Place place, Reader reader, long after) {
+  public Read read(Fetch request, ReaderPosition place, Reader reader, long after) {
     return database.read(view -> {
       view.reusePlans();
       var digests = digests(view);
@@ -145,7 +149,7 @@ public record FeedStore(Database database) {
           place.status() != Status.NEW && place.anchor().number() >= last
               ? place.anchor()
               : FeedRunTable.point(view, last, slots);
-      var cursor = new Cursor(state.epoch, last, furthest, reader.start(), request.filter());
+      var cursor = new FeedCursor(state.epoch, last, furthest, reader.start(), request.filter());
       boolean hasForgotten =
           place.status() != Status.NEW
               && place
@@ -190,7 +194,7 @@ public record FeedStore(Database database) {
   }
 
   /** A page, and where its reader stands once it has stored it. */
-  public record Read(Page page, Place next) {}
+  public record Read(Page page, ReaderPosition next) {}
 
   /**
    * Where a reader stands.
@@ -203,13 +207,13 @@ public record FeedStore(Database database) {
    * @param idle the page to send if nothing follows; empty if the reader needs a new cursor or a
    *     definition
    */
-  public record Place(
+  public record ReaderPosition(
       Optional<Reader> reader,
-      Optional<Cursor> cursor,
+      Optional<FeedCursor> cursor,
       Status status,
       long shared,
       long start,
-      Point anchor,
+      FeedPoint anchor,
       Optional<Page> idle) {
     /** Whether the reader has read events that the feed does not have. */
     boolean isAhead() {

@@ -14,7 +14,7 @@ import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Problem.ProblemCode;
 import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.service.ServiceName;
-import dev.inorder.producer.model.Cursor;
+import dev.inorder.producer.model.FeedCursor;
 import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.model.ReaderReport;
 import dev.inorder.producer.model.ReaderReport.ReportReceipt;
@@ -63,7 +63,7 @@ final class FetchRequests {
             fields,
             "cursor",
             "must be a cursor of this feed",
-            text -> text.length() <= Cursor.LONGEST);
+            text -> text.length() <= FeedCursor.LONGEST);
     var request =
         new Fetch(
             caller,
@@ -76,8 +76,8 @@ final class FetchRequests {
             Set.copyOf(
                 texts("definitions", "must be a digest", text -> text.length() <= LONGEST_DIGEST)),
             report());
-    if (request.filter().toString().length() > Cursor.LONGEST / 2) {
-      fields.fault("types", "must have at most " + Cursor.LONGEST / 2 + " characters in all");
+    if (request.filter().toString().length() > FeedCursor.LONGEST / 2) {
+      fields.fault("types", "must have at most " + FeedCursor.LONGEST / 2 + " characters in all");
     }
     JsonRequests.requireNone(fields.faults());
     if (!allowed.covers(request.filter())) {

@@ -15,7 +15,7 @@ import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.epoch.RestoreDetector;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -29,9 +29,9 @@ import java.util.Optional;
  */
 public record ReaderRoutes(
     ReaderStore readers,
-    Fetching.Producer producer,
+    FetchHandler.Producer producer,
     Entrance entrance,
-    Recovery recovery,
+    RestoreDetector recovery,
     InstantSource clock,
     Runnable deleted) {
   private static final int FLOWS_IN_LIST = 10;

@@ -4,7 +4,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.retention.DeletionTable;
-import dev.inorder.producer.model.Cursor.Point;
+import dev.inorder.producer.model.FeedCursor.FeedPoint;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.Reader.Contact;
 import dev.inorder.producer.model.ReaderReport.ReportReceipt;
@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The readers in the producer's database. */
+/** Stores the feed's readers, and the progress that they report. */
 public record ReaderStore(Database database, FeedHead head) {
 
   public List<Reader> all() {
@@ -44,7 +44,7 @@ public record ReaderStore(Database database, FeedHead head) {
   }
 
   /** Returns the reader of that name, which may be an earlier one; empty if there are too many. */
-  public Optional<Reader> create(Reader reader, Point anchor) {
+  public Optional<Reader> create(Reader reader, FeedPoint anchor) {
     return database.write(tx -> {
       FeedRunTable.require(tx, anchor);
       var known = ReaderTable.find(tx, reader.name());

@@ -4,12 +4,12 @@ import dev.inorder.event.Base;
 import dev.inorder.event.Deletion;
 import dev.inorder.event.Holder;
 import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.producer.model.Changes.Stall;
-import dev.inorder.producer.model.Changes.Unhandled;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
+import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
 import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.Situation;
-import dev.inorder.producer.model.Situation.Delivery;
+import dev.inorder.producer.model.FlowSituation;
+import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ final class DeletionExplanation {
   }
 
   /** If the relay's consumer needs an event that is deleted, and nothing else stalls the flow. */
-  static Optional<Explanation> ofBase(Situation situation, Delivery delivery) {
+  static Optional<Explanation> ofBase(FlowSituation situation, DeliveryStatus delivery) {
     var report = situation.report();
     long seq = report.applied() + 1;
     if (report.stall().orElse(null) instanceof Stall.Blocked blocked
@@ -67,7 +67,7 @@ final class DeletionExplanation {
         Optional.empty());
   }
 
-  private static Explanation baseUnderWay(FlowReport report, Delivery delivery) {
+  private static Explanation baseUnderWay(FlowReport report, DeliveryStatus delivery) {
     boolean isAccepted = report.accepted() >= baseSeq(report);
     return new Explanation(
         isAccepted ? Holder.CONSUMER : Holder.RELAY,
@@ -88,7 +88,7 @@ final class DeletionExplanation {
   }
 
   /** Adds the flow's erasure, if it has one, to the explanation of its delivery. */
-  static Explanation withErasure(Explanation usual, Situation situation) {
+  static Explanation withErasure(Explanation usual, FlowSituation situation) {
     var report = situation.report();
     // The holds are there for as long as an erasure is unfinished, and it is the last event.
     long seq = report.flow().seq();
@@ -119,7 +119,7 @@ final class DeletionExplanation {
         "The erasure is delivered automatically.");
   }
 
-  private static Explanation accepted(Explanation usual, Situation situation) {
+  private static Explanation accepted(Explanation usual, FlowSituation situation) {
     var unhandled = situation.unhandled();
     return new Explanation(
         Holder.CONSUMER,
@@ -128,7 +128,7 @@ final class DeletionExplanation {
         accepted("The consumer", usual.seq())
             + unhandled.map(event -> " " + event.why()).orElse(""),
         unhandled
-            .map(Unhandled::advice)
+            .map(UnhandledEvent::advice)
             .orElse(
                 "The consumer finishes it automatically. If this lasts, see ./inorder subscriptions and its log."),
         THEN_ERASED,

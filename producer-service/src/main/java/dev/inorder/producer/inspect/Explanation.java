@@ -5,14 +5,14 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.event.Holder;
 import dev.inorder.event.Kind;
 import dev.inorder.event.ReceiveWord;
-import dev.inorder.producer.model.Changes.Stall;
-import dev.inorder.producer.model.Changes.Unhandled;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
+import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
 import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowReport.Quarantined;
-import dev.inorder.producer.model.Situation;
-import dev.inorder.producer.model.Situation.Delivery;
-import dev.inorder.producer.model.Situation.NextStep;
+import dev.inorder.producer.model.FlowSituation;
+import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
+import dev.inorder.producer.model.FlowSituation.NextStep;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public record Explanation(
     String movedBy,
     String then,
     Optional<Remedy> remedy,
-    Optional<Unhandled> unhandled,
+    Optional<UnhandledEvent> unhandled,
     Optional<String> reader) {
 
   private static final String OTHER_EVENT =
@@ -87,7 +87,7 @@ public record Explanation(
    * @param restored that the producer was restored and has not gone on yet, if so
    */
   public static Explanation of(
-      Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
+      FlowSituation situation, DeliveryStatus delivery, Optional<Epoch.Restored> restored) {
     return DeletionExplanation.withErasure(ofDelivery(situation, delivery, restored), situation);
   }
 
@@ -98,7 +98,7 @@ public record Explanation(
   }
 
   private static Explanation ofDelivery(
-      Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
+      FlowSituation situation, DeliveryStatus delivery, Optional<Epoch.Restored> restored) {
     var report = situation.report();
     if (!report.isOfRelay()) {
       return report.readers().isEmpty() && report.deleted().erasure().isEmpty()
@@ -115,7 +115,7 @@ public record Explanation(
   }
 
   /** If a later event is waiting too, its explanation comes first. */
-  private Explanation with(Unhandled event) {
+  private Explanation with(UnhandledEvent event) {
     return switch (holder) {
       case CALLER, NOBODY ->
           new Explanation(
@@ -143,7 +143,7 @@ public record Explanation(
   }
 
   private static Explanation upToApplied(
-      Situation situation, Delivery delivery, Optional<Epoch.Restored> restored) {
+      FlowSituation situation, DeliveryStatus delivery, Optional<Epoch.Restored> restored) {
     var report = situation.report();
     long seq = report.applied() + 1;
     if (situation.hasForeignSteps() && report.quarantined().isEmpty()) {
@@ -177,7 +177,7 @@ public record Explanation(
   }
 
   private static Explanation ofCaller(
-      Situation situation, long seq, Optional<Epoch.Restored> restored) {
+      FlowSituation situation, long seq, Optional<Epoch.Restored> restored) {
     if (situation.report().deleted().erasure().isPresent()) {
       return DeletionExplanation.ofEnded(situation.report(), restored);
     }
@@ -243,13 +243,13 @@ public record Explanation(
         "The held events are delivered automatically.");
   }
 
-  private static Explanation toDeliver(NextStep next, long seq, Delivery delivery) {
+  private static Explanation toDeliver(NextStep next, long seq, DeliveryStatus delivery) {
     var why = new StringBuilder("Seq %d (%s) is committed".formatted(seq, next.eventId()));
     why.append(" but not accepted yet.");
     if (delivery.attempts() > 1) {
       why.append(" Delivery has been attempted %d times.".formatted(delivery.attempts()));
     }
-    if (delivery.onTheRoad()) {
+    if (delivery.inFlight()) {
       why.append(" It is in flight on a durable transport.");
     }
     delivery
@@ -271,7 +271,7 @@ public record Explanation(
         Holder.RELAY, seq, next.committedAt(), why.toString(), movedBy, THEN_APPLIED);
   }
 
-  static Explanation blocked(Stall.Blocked blocked, Situation situation) {
+  static Explanation blocked(Stall.Blocked blocked, FlowSituation situation) {
     return stalled(
         blocked.seq(),
         Optional.of(blocked.since()),

@@ -14,14 +14,14 @@ import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.HttpAdvanceFields.HttpSeqTag;
-import dev.inorder.producer.epoch.Recovery;
-import dev.inorder.producer.model.Changes.Unhandled;
+import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
 import dev.inorder.producer.model.Flow;
+import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.Situation.Delivery;
 import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.watch.FlowWatches;
 import dev.inorder.producer.watch.HttpWait;
-import dev.inorder.producer.watch.Watches;
 import dev.inorder.types.FlowTypes;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -34,8 +34,8 @@ public record FlowRoutes(
     Flows flows,
     FlowTypes types,
     Dispatch dispatch,
-    Recovery recovery,
-    Watches watches,
+    RestoreDetector recovery,
+    FlowWatches watches,
     Supplier<List<Reader>> readers,
     InstantSource sharedClock) {
   private static final Set<String> LIST_PARAMETERS =
@@ -56,14 +56,14 @@ public record FlowRoutes(
     if (target.isPresent()) {
       return await(
           flow,
-          new Watches.Awaited(target.get().ledger(), target.get().seq(), view),
+          new FlowWatches.Awaited(target.get().ledger(), target.get().seq(), view),
           HttpWait.longest(request));
     }
     var report = flows.find(flow).map(view).orElseThrow(() -> notFound(flow));
     return HttpSeqTag.on(Response.json(200, ProducerJson.report(report)), report.flow().seq());
   }
 
-  private Response await(FlowId flow, Watches.Awaited target, Duration longest)
+  private Response await(FlowId flow, FlowWatches.Awaited target, Duration longest)
       throws InterruptedException {
     var report = watches.await(flow, target, longest);
     int status = report.has(target.ledger(), target.seq()) ? 200 : 202;
@@ -108,7 +108,7 @@ public record FlowRoutes(
   }
 
   /** Whose move it is in a flow. */
-  static ObjectNode explanationJson(Explanation explanation, Delivery delivery) {
+  static ObjectNode explanationJson(Explanation explanation, DeliveryStatus delivery) {
     var body =
         ProducerJson.object()
             .put("holder", explanation.holder().word())
@@ -130,7 +130,7 @@ public record FlowRoutes(
         .put("then", explanation.then());
   }
 
-  private static ObjectNode unhandledJson(Unhandled event) {
+  private static ObjectNode unhandledJson(UnhandledEvent event) {
     var body =
         ProducerJson.object()
             .put("seq", event.seq())

@@ -7,7 +7,7 @@ import dev.inorder.kit.http.Response.EventStream;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowReport.Ledgers;
-import dev.inorder.producer.watch.Watches;
+import dev.inorder.producer.watch.FlowWatches;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class HttpFlowStream implements EventStream.Source {
   private static final Pattern ID =
       Pattern.compile("([0-9]{1,16})\\.([0-9]{1,16})\\.([0-9]{1,16})");
 
-  private final Watches watches;
+  private final FlowWatches watches;
   private final FlowId flow;
   private Optional<Ledgers> told;
   private Optional<FlowReport> shown = Optional.empty();
@@ -35,7 +35,7 @@ final class HttpFlowStream implements EventStream.Source {
    *
    * @param lastId the last id that the client has
    */
-  HttpFlowStream(Watches watches, FlowId flow, Optional<String> lastId) {
+  HttpFlowStream(FlowWatches watches, FlowId flow, Optional<String> lastId) {
     this.watches = watches;
     this.flow = flow;
     this.told = lastId.map(HttpFlowStream::ledgers);

@@ -2,7 +2,7 @@ package dev.inorder.producer.inspect;
 
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public interface Overview {
    *
    * @param hasMore whether there are more such flows than are shown
    */
-  record Seen(Totals totals, List<Situation> flows, boolean hasMore) {}
+  record Seen(Totals totals, List<FlowSituation> flows, boolean hasMore) {}
 
   /**
    * Events and flows, counted. All but {@code committed} are counted up to {@link #COUNTED_UP_TO}.

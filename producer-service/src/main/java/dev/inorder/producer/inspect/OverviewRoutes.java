@@ -10,11 +10,11 @@ import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.epoch.EpochRoutes;
-import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.inspect.Overview.Selection;
 import dev.inorder.producer.inspect.Overview.Show;
 import dev.inorder.producer.inspect.Overview.Totals;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.producer.relay.Dispatch;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.Set;
 public record OverviewRoutes(
     Overview overview,
     Dispatch dispatch,
-    Recovery recovery,
+    RestoreDetector recovery,
     InstantSource clock,
     boolean hasRelay) {
   private static final Set<String> PARAMETERS = Set.of("show", "starts_with", "limit", "type");
@@ -71,7 +71,7 @@ public record OverviewRoutes(
     body.put("counted_up_to", Overview.COUNTED_UP_TO);
   }
 
-  private ObjectNode item(Situation situation) {
+  private ObjectNode item(FlowSituation situation) {
     var delivery = dispatch.delivery(situation.report().flow().id());
     var item = ProducerJson.report(situation.report());
     var explanation = Explanation.of(situation, delivery, recovery.epoch().restored());

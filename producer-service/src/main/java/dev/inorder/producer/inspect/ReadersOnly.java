@@ -10,7 +10,7 @@ import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.Flow.Filter;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,7 +34,7 @@ public record ReadersOnly(
   }
 
   @Override
-  public Optional<Situation> situation(FlowId flow) {
+  public Optional<FlowSituation> situation(FlowId flow) {
     return flows.situation(flow).map(ReadersOnly::atAll);
   }
 
@@ -94,8 +94,8 @@ public record ReadersOnly(
     return report.atReaders(ignored -> true).with(report.deleted().withoutRelay());
   }
 
-  private static Situation atAll(Situation situation) {
-    return new Situation(
+  private static FlowSituation atAll(FlowSituation situation) {
+    return new FlowSituation(
         atAll(situation.report()),
         situation.shape(),
         situation.timeout(),

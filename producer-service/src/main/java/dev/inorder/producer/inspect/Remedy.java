@@ -8,9 +8,9 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
 import dev.inorder.producer.model.BuiltInFlow;
-import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import java.util.Optional;
 
 /**
@@ -94,7 +94,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
         "Restore a backup of the consumer that has the deleted events. To continue without them instead");
   }
 
-  static Remedy ofBlocked(Stall.Blocked blocked, Situation situation) {
+  static Remedy ofBlocked(Stall.Blocked blocked, FlowSituation situation) {
     if (blocked.reason().equals(Damage.DAMAGED.word())) {
       return on(Action.EVICT, blocked.eventId(), "Replace it with the producer's copy");
     }

@@ -4,8 +4,8 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
-import dev.inorder.producer.model.Changes;
-import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.ConsumerChanges;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.Outbox;
@@ -58,7 +58,7 @@ public record TimelineEntry(
     REPAIRED
   }
 
-  public static TimelineEntry intervened(Changes.Intervened act) {
+  public static TimelineEntry intervened(ConsumerChanges.Intervened act) {
     var what =
         switch (act.action()) {
           case VOID -> What.VOIDED;
@@ -92,7 +92,7 @@ public record TimelineEntry(
     return of(what, entry.flowId(), entry.seq(), entry.eventId()).because(released.by().reason());
   }
 
-  public static TimelineEntry applied(Map.Entry<FlowId, Changes.Applied> flow) {
+  public static TimelineEntry applied(Map.Entry<FlowId, ConsumerChanges.AppliedPrefix> flow) {
     return of(What.APPLIED, flow.getKey(), flow.getValue().seq());
   }
 

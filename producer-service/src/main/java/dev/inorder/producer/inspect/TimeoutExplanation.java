@@ -1,7 +1,7 @@
 package dev.inorder.producer.inspect;
 
 import dev.inorder.producer.model.Epoch;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.types.internal.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ final class TimeoutExplanation {
    *
    * @param now the database's time
    */
-  static Optional<String> of(Situation situation, Instant now, Epoch epoch) {
+  static Optional<String> of(FlowSituation situation, Instant now, Epoch epoch) {
     var flow = situation.report().flow();
     return situation
         .timeout()

@@ -11,9 +11,7 @@ import dev.inorder.event.Word;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * How an advance is answered, in the order in which the answers are tried (protocol.md, Producer).
- */
+/** The result of an advance, in the order of the checks (protocol.md, Producer). */
 public sealed interface AdvanceOutcome {
   default Word word() {
     return switch (this) {
@@ -41,7 +39,7 @@ public sealed interface AdvanceOutcome {
   /** Nothing is written. */
   sealed interface Refusal extends AdvanceOutcome {}
 
-  /** This very event was committed before; {@code flow} is where its flow stands now. */
+  /** The same event was committed before; {@code flow} is the flow's current state. */
   record Existing(Event event, Flow flow) implements AdvanceOutcome {}
 
   /** The id belongs to another event. */

@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A time in which each place of the outbox, and each number of a flow, is given to one event alone.
+ * A period between restores. Within it, each position of the outbox and each seq of a flow belongs
+ * to one event.
  *
  * @param restored that the outbox was found to be older than what was handed out, if it was
  */

@@ -72,7 +72,7 @@ public record Flow(
     };
   }
 
-  /** The same under the definition that is stored now, which may not be the request's. */
+  /** Decides under the definition that is stored now, which may not be the request's. */
   public AdvanceOutcome decide(
       Advance request, Optional<FlowType> stored, Optional<Event> recorded, int room) {
     var faults =

@@ -9,7 +9,7 @@ import dev.inorder.event.Ledger;
 import dev.inorder.event.Progress;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.Reader.ReaderProgress;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A flow and how far its steps have come.
+ * A flow with how far its events are committed, accepted and applied.
  *
  * @param accepted up to which seq, without a hole, the consumer has accepted its events
  * @param applied up to which seq the consumer has applied them, as far as it has told
@@ -44,7 +44,7 @@ public record FlowReport(
     Exceptions exceptions,
     List<ReaderProgress> readers,
     boolean isOfRelay,
-    Deleted deleted) {
+    DeletedHistory deleted) {
   /**
    * The steps that did not take effect as committed.
    *
@@ -58,7 +58,7 @@ public record FlowReport(
   public record Diverged(long seq, Instant since) {}
 
   /**
-   * An event that the consumer refused for good.
+   * An event that the consumer rejected permanently.
    *
    * @param reason the word of the last refusal
    * @param since when it was refused first
@@ -82,10 +82,10 @@ public record FlowReport(
         new Exceptions(List.of(), List.of(), 0),
         List.of(),
         true,
-        Deleted.NOTHING);
+        DeletedHistory.NOTHING);
   }
 
-  public FlowReport with(Deleted gone) {
+  public FlowReport with(DeletedHistory gone) {
     return new FlowReport(
         flow,
         accepted,
@@ -194,7 +194,7 @@ public record FlowReport(
     return seq <= accepted ? Ledger.ACCEPTED : Ledger.COMMITTED;
   }
 
-  /** How the consumer stands with what it has accepted. */
+  /** The consumer's progress with the events that it has accepted. */
   public Progress progress() {
     return stall
         .map(what ->
@@ -219,10 +219,12 @@ public record FlowReport(
     return gap.isLost() ? GapCause.LOST : GapCause.IN_FLIGHT;
   }
 
-  /** How far a flow has come in each ledger; each is at most as far as the one before. */
+  /**
+   * The seqs up to which a flow is committed, accepted and applied. None exceeds the one before.
+   */
   public record Ledgers(long committed, long accepted, long applied) {
 
-    /** One step that came one ledger further, and how the ledgers stand then. */
+    /** An event that has reached its next stage, with the flow's seqs afterwards. */
     public record Change(Ledger ledger, long seq, Ledgers after) {}
 
     /**
@@ -253,18 +255,18 @@ public record FlowReport(
   }
 
   /**
-   * What is gone of a flow.
+   * The flow's base and erasure, if any of its events are deleted.
    *
    * @param erasure the seq of its erasure
    * @param holds who has yet to erase it
    */
-  public record Deleted(Optional<Base> base, Optional<Long> erasure, List<Hold> holds) {
-    public static final Deleted NOTHING =
-        new Deleted(Optional.empty(), Optional.empty(), List.of());
+  public record DeletedHistory(Optional<Base> base, Optional<Long> erasure, List<Hold> holds) {
+    public static final DeletedHistory NOTHING =
+        new DeletedHistory(Optional.empty(), Optional.empty(), List.of());
 
     /** For a producer that has no relay. */
-    public Deleted withoutRelay() {
-      return new Deleted(
+    public DeletedHistory withoutRelay() {
+      return new DeletedHistory(
           base,
           erasure,
           holds.stream()

@@ -71,23 +71,28 @@ public record OutboxEntry(
         acknowledgedPositions.contains(position));
   }
 
-  /** What became of one claimed event, as a relay reports it. */
+  /** The result of delivering one claimed event, as a relay reports it. */
   public sealed interface Receipt {
     EventId eventId();
 
-    /** The consumer has it: it answered accepted, or duplicate with this digest. */
+    /**
+     * The consumer has the event: it responded with accepted, or with duplicate and this digest.
+     */
     record Delivered(EventId eventId, Digest digest) implements Receipt {}
 
     /** The consumer refused it in a way that no repetition changes. */
     record Quarantine(EventId eventId, ReceiveWord reason) implements Receipt {}
 
-    /** It could not be delivered now, and its flow should wait. */
+    /** The delivery failed transiently, so the flow backs off. */
     record Deferred(EventId eventId) implements Receipt {}
 
-    /** It was not tried, or nothing can be said of it: it is to be claimed again at once. */
+    /**
+     * The delivery was not tried or its result is unknown, so the event can be claimed again at
+     * once.
+     */
     record Returned(EventId eventId) implements Receipt {}
 
-    /** It is in flight on Kafka. The consumer's answer follows by itself. */
+    /** The event is in flight on Kafka. The consumer's response is reported later. */
     record Sent(EventId eventId) implements Receipt {}
   }
 }

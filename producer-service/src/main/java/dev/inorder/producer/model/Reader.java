@@ -1,7 +1,7 @@
 package dev.inorder.producer.model;
 
 import dev.inorder.flowtypes.BehindFlow;
-import dev.inorder.producer.model.Cursor.Point;
+import dev.inorder.producer.model.FeedCursor.FeedPoint;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -63,7 +63,7 @@ public record Reader(
       Optional<String> url,
       long fetched,
       boolean isContinued,
-      Point anchor,
+      FeedPoint anchor,
       ReaderReport report,
       Instant at) {}
 

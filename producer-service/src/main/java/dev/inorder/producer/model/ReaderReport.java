@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a reader says of itself with each fetch, all from the snapshot in which it read its cursor.
+ * The progress that a reader sends with each fetch, all from the snapshot in which it read its
+ * cursor.
  *
  * @param isComplete whether it has applied everything up to its cursor in all other flows
  * @param part present if the flows that are behind are too many for one report

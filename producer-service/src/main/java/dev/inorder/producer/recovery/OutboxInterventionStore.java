@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Acknowledge, repair and bulk retry in the producer's database.
+ * Acknowledges, repairs and retries committed events for an operator.
  *
  * @param released told of the affected events after the commit
  */

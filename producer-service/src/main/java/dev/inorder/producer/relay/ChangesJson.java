@@ -12,10 +12,10 @@ import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.producer.model.Changes;
-import dev.inorder.producer.model.Changes.Applied;
-import dev.inorder.producer.model.Changes.Stall;
-import dev.inorder.producer.model.Changes.Unhandled;
+import dev.inorder.producer.model.ConsumerChanges;
+import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
+import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -44,11 +44,11 @@ final class ChangesJson {
   /**
    * @throws dev.inorder.kit.http.Problem.Refused if the body is not this, or is another source's
    */
-  static Changes read(byte[] body, SourceId source, List<String> relayCapabilities) {
+  static ConsumerChanges read(byte[] body, SourceId source, List<String> relayCapabilities) {
     return new ChangesJson().changes(JsonRequests.parse(body), source, relayCapabilities);
   }
 
-  private Changes changes(Json value, SourceId source, List<String> relayCapabilities) {
+  private ConsumerChanges changes(Json value, SourceId source, List<String> relayCapabilities) {
     // A newer consumer may say more than is known here.
     var fields = Fields.ofAnswer(value);
     RelayRoutes.requireOwn(fields, source);
@@ -66,20 +66,20 @@ final class ChangesJson {
     var unhandled = optionalList(fields, "unhandled");
     note(fields, "");
     JsonRequests.requireNone(faults);
-    Map<FlowId, Applied> appliedFlows = new HashMap<>();
+    Map<FlowId, AppliedPrefix> appliedFlows = new HashMap<>();
     Map<FlowId, Stall> stalledFlows = new HashMap<>();
     each(applied.orElseThrow(), "/applied/", each -> applied(each, appliedFlows));
     each(stalls.orElseThrow(), "/stalls/", each -> stall(each, stalledFlows));
-    Map<FlowId, Unhandled> unhandledFlows = new HashMap<>();
+    Map<FlowId, UnhandledEvent> unhandledFlows = new HashMap<>();
     each(unhandled.orElse(List.of()), "/unhandled/", each -> unhandled(each, unhandledFlows));
-    List<Changes.Intervened> intervened = new ArrayList<>();
+    List<ConsumerChanges.Intervened> intervened = new ArrayList<>();
     each(
         interventions.orElse(List.of()),
         "/interventions/",
         each ->
             action(each).flatMap(action -> intervened(action, each)).ifPresent(intervened::add));
     JsonRequests.requireNone(faults);
-    return new Changes(
+    return new ConsumerChanges(
         appliedFlows,
         stalledFlows,
         hasMore,
@@ -93,13 +93,14 @@ final class ChangesJson {
   }
 
   /** Empty for an action that only a newer consumer knows. */
-  private static Optional<Changes.Action> action(Fields fields) {
+  private static Optional<ConsumerChanges.Action> action(Fields fields) {
     return fields
         .spelled("act", "must be an action", Optional::of)
-        .flatMap(word -> Word.parse(Changes.Action.class, word));
+        .flatMap(word -> Word.parse(ConsumerChanges.Action.class, word));
   }
 
-  private static Optional<Changes.Intervened> intervened(Changes.Action action, Fields fields) {
+  private static Optional<ConsumerChanges.Intervened> intervened(
+      ConsumerChanges.Action action, Fields fields) {
     var flow = fields.flowId("flow_id");
     var seq = fields.seq("seq");
     var event = fields.eventId("event_id");
@@ -109,7 +110,7 @@ final class ChangesJson {
         .flag("stalled")
         .filter(ignored -> fields.faults().isEmpty())
         .map(isStalled ->
-            new Changes.Intervened(
+            new ConsumerChanges.Intervened(
                 action,
                 flow.orElseThrow(),
                 seq.orElseThrow(),
@@ -132,7 +133,7 @@ final class ChangesJson {
     }
   }
 
-  private static void applied(Fields fields, Map<FlowId, Applied> into) {
+  private static void applied(Fields fields, Map<FlowId, AppliedPrefix> into) {
     var flow = fields.flowId("flow_id");
     var seq = fields.seq("seq");
     var history =
@@ -140,7 +141,7 @@ final class ChangesJson {
             ? fields.digest("history").map(Digest::value)
             : Optional.<String>empty();
     if (fields.faults().isEmpty()) {
-      into.put(flow.orElseThrow(), new Applied(seq.orElseThrow(), History.of(history)));
+      into.put(flow.orElseThrow(), new AppliedPrefix(seq.orElseThrow(), History.of(history)));
     }
   }
 
@@ -162,17 +163,17 @@ final class ChangesJson {
     }
   }
 
-  private static void unhandled(Fields fields, Map<FlowId, Unhandled> into) {
+  private static void unhandled(Fields fields, Map<FlowId, UnhandledEvent> into) {
     var flow = fields.flowId("flow_id");
     var seq = fields.seq("seq");
     var subscription = text(fields, "subscription");
-    var cause = text(fields, "cause").map(Unhandled.Cause::of);
+    var cause = text(fields, "cause").map(UnhandledEvent.Cause::of);
     var since = since(fields);
     var reason = fields.has("reason") ? text(fields, "reason") : Optional.<String>empty();
     if (fields.faults().isEmpty()) {
       into.put(
           flow.orElseThrow(),
-          new Unhandled(
+          new UnhandledEvent(
               seq.orElseThrow(),
               subscription.orElseThrow(),
               cause.orElseThrow(),

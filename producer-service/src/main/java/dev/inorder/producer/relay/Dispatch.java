@@ -4,9 +4,9 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Mark;
+import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
-import dev.inorder.producer.model.Situation.Delivery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -15,14 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Hands the outbox out to relays and takes their receipts. The events of a claim are leased: no
- * other claim gets them, or what is behind them in their flows, until they are reported, or the
- * lease is over.
- *
- * <p>Events that are reported as sent are in flight on Kafka. Their flows stay leased until the
- * consumer has accepted all of them, has not taken one of them, or {@link
- * DispatchPolicy#IN_FLIGHT_TIMEOUT} is over. The receipts come without a claim, and may be faster
- * than the report that the events were sent.
+ * Leases committed events to relays, and takes their receipts. No other claim gets a leased event,
+ * or a later one of its flow, until it is reported or the lease expires.
  */
 public interface Dispatch extends AutoCloseable {
   /** Events of one flow in one claim. */
@@ -51,13 +45,12 @@ public interface Dispatch extends AutoCloseable {
   Claim claim(int most, Duration patience) throws InterruptedException;
 
   /** Keeps what a report says and ends its claim's lease. */
-  Reported report(Report report);
+  ReportResult report(Report report);
 
   /** Gives flows their next turn at once, since events of them are to be sent again. */
   void sendAgain(Set<FlowId> flows);
 
-  /** What is known of the delivery of a flow. */
-  Delivery delivery(FlowId flow);
+  DeliveryStatus delivery(FlowId flow);
 
   /** Why the consumer failed when a relay last came to it, if it did. */
   Optional<String> failure();
@@ -65,10 +58,10 @@ public interface Dispatch extends AutoCloseable {
   /** Since when no relay has asked for events, where that is long ago. */
   Optional<Instant> silentSince();
 
-  /** How many flows are held back by an event that was refused for good. */
+  /** Counts the flows that a quarantined event holds back. */
   int quarantinedFlows();
 
-  /** Lets waiting relays go with nothing. */
+  /** Ends waiting claims with an empty result. */
   @Override
   void close();
 
@@ -104,7 +97,7 @@ public interface Dispatch extends AutoCloseable {
   }
 
   /**
-   * What a relay reports.
+   * A relay's receipts for a claim.
    *
    * @param claim the claim that the events were handed out by; nothing where they were sent without
    *     one
@@ -122,9 +115,9 @@ public interface Dispatch extends AutoCloseable {
   }
 
   /**
-   * What came of a report. What it says is kept in any case.
+   * The result of a report. Its receipts are stored in any case.
    *
    * @param isStale whether its lease was over before, so that the events may be with another relay
    */
-  record Reported(boolean isStale, Outbox.Kept kept) {}
+  record ReportResult(boolean isStale, Outbox.StoredReceipts kept) {}
 }

@@ -23,24 +23,24 @@ public record DispatchPolicy(Instant now, RandomGenerator random) {
   /** What happens to a flow next. */
   public sealed interface Outcome {
     /** Replaces what the engine has stored for the flow. */
-    Retries retries();
+    RetryCounts retries();
   }
 
   /** The flow keeps its lease, its wait or its place in the queue. */
-  public record Unchanged(Retries retries) implements Outcome {}
+  public record Unchanged(RetryCounts retries) implements Outcome {}
 
   /** All leased events are accepted. The flow is ready if it has more. */
-  public record Accepted(Retries retries) implements Outcome {}
+  public record Accepted(RetryCounts retries) implements Outcome {}
 
   /** The flow waits until these events are accepted. None is after the seq {@code sentThrough}. */
-  public record InFlight(Retries retries, Instant until, Set<EventId> events, long sentThrough)
+  public record InFlight(RetryCounts retries, Instant until, Set<EventId> events, long sentThrough)
       implements Outcome {}
 
   /** The flow is ready now or, if it is leased, when the lease ends. */
-  public record Ready(Retries retries) implements Outcome {}
+  public record Ready(RetryCounts retries) implements Outcome {}
 
   /** The flow failed, and is ready after its backoff. */
-  public record BackingOff(Retries retries, Instant until) implements Outcome {}
+  public record BackingOff(RetryCounts retries, Instant until) implements Outcome {}
 
   /**
    * A relay or a Kafka reader reported. If that ends the flow's lease, the worst result counts.
@@ -48,17 +48,17 @@ public record DispatchPolicy(Instant now, RandomGenerator random) {
    * @param isInFlight whether the flow is waiting for the consumer's response to an event
    */
   public Outcome afterReport(
-      Retries before, FlowReceipts receipts, Predicate<OutboxEntry> isInFlight) {
+      RetryCounts before, FlowReceipts receipts, Predicate<OutboxEntry> isInFlight) {
     if (receipts.leased().isEmpty()) {
-      var retries = receipts.hasProgress() ? Retries.NONE : before;
+      var retries = receipts.hasProgress() ? RetryCounts.NONE : before;
       return receipts.deferred().stream().anyMatch(isInFlight)
           ? backOff(retries)
           : new Unchanged(retries);
     }
     var retries =
         receipts.hasProgress()
-            ? Retries.NONE
-            : new Retries(before.attempts() + 1, before.failures(), 0);
+            ? RetryCounts.NONE
+            : new RetryCounts(before.attempts() + 1, before.failures(), 0);
     return switch (receipts.worst()) {
       case DELIVERED -> new Accepted(retries);
       case SENT ->
@@ -69,22 +69,23 @@ public record DispatchPolicy(Instant now, RandomGenerator random) {
   }
 
   /** The flow's lease expired. If it was claimed alone, it is probably what stops the relays. */
-  public Outcome afterExpiry(Retries before) {
-    var retries = new Retries(before.attempts() + 1, before.failures(), before.lostRelays() + 1);
-    return before.queue() == Retries.Queue.ALONE ? backOff(retries) : new Ready(retries);
+  public Outcome afterExpiry(RetryCounts before) {
+    var retries =
+        new RetryCounts(before.attempts() + 1, before.failures(), before.lostRelays() + 1);
+    return before.queue() == RetryCounts.Queue.ALONE ? backOff(retries) : new Ready(retries);
   }
 
   /** Events of the flow are to be sent again, which ends its backoff and its wait for Kafka. */
-  public Outcome afterRelease(Retries before) {
+  public Outcome afterRelease(RetryCounts before) {
     return new Ready(before);
   }
 
   /** Doubles with each failure, up to a cap. The jitter keeps flows from returning together. */
-  private Outcome backOff(Retries before) {
+  private Outcome backOff(RetryCounts before) {
     double doubled = Math.scalb((double) FIRST_BACKOFF.toMillis(), before.failures());
     long full = (long) Math.min(doubled, (double) MAX_BACKOFF.toMillis());
     return new BackingOff(
-        new Retries(before.attempts(), before.failures() + 1, before.lostRelays()),
+        new RetryCounts(before.attempts(), before.failures() + 1, before.lostRelays()),
         now.plusMillis(random.nextLong(full / 2, full + 1)));
   }
 
@@ -96,8 +97,8 @@ public record DispatchPolicy(Instant now, RandomGenerator random) {
    * @param failures how often it was deferred
    * @param lostRelays how many of its leases expired in a row
    */
-  public record Retries(int attempts, int failures, int lostRelays) {
-    public static final Retries NONE = new Retries(0, 0, 0);
+  public record RetryCounts(int attempts, int failures, int lostRelays) {
+    public static final RetryCounts NONE = new RetryCounts(0, 0, 0);
 
     /** A relay may die of anything once; what it was carrying is suspected from the second time. */
     private static final int SUSPICIOUS = 2;

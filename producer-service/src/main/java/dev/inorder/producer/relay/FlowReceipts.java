@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one report says about one flow.
+ * The receipts of one flow in a relay's report.
  *
  * @param leased the events whose lease the report ends, each with its result
  * @param accepted the events that the consumer has, leased or not
@@ -27,7 +27,8 @@ public record FlowReceipts(
     List<Leased> leased, List<OutboxEntry> accepted, List<OutboxEntry> deferred) {
 
   /** Groups a report, given the events of its lease. A missing receipt counts as returned. */
-  public static Map<FlowId, FlowReceipts> of(Report report, Outbox.Kept kept, List<Leased> leased) {
+  public static Map<FlowId, FlowReceipts> of(
+      Report report, Outbox.StoredReceipts kept, List<Leased> leased) {
     var ends = ends(report, kept);
     Map<FlowId, FlowReceipts> flows = new LinkedHashMap<>();
     for (var event : leased) {
@@ -45,7 +46,7 @@ public record FlowReceipts(
   }
 
   /** A receipt that does not fit what was committed counts as deferred. */
-  private static Map<EventId, DeliveryOutcome> ends(Report report, Outbox.Kept kept) {
+  private static Map<EventId, DeliveryOutcome> ends(Report report, Outbox.StoredReceipts kept) {
     Map<EventId, DeliveryOutcome> ends = new HashMap<>();
     for (var receipt : report.receipts()) {
       ends.put(

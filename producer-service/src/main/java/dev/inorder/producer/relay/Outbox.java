@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The outbox, as one store keeps it. Each method is one whole transaction. */
+/** Reads committed events and records their delivery. Each method is one whole transaction. */
 public interface Outbox {
 
   Optional<OutboxEntry> find(EventId event);
@@ -42,25 +42,24 @@ public interface Outbox {
   /** Those of the flows that have a user-defined type. */
   Set<FlowId> typedFlows(Set<FlowId> flows);
 
-  /** How many events are still to send. */
   long countToSend();
 
   /** The flows that a quarantined event holds back. */
   List<FlowId> quarantinedFlows();
 
   /** Keeps what the receipts say: delivered events become accepted, refused ones quarantined. */
-  Kept keep(List<Receipt> receipts, Instant now);
+  StoredReceipts keep(List<Receipt> receipts, Instant now);
 
   /**
-   * Has an event sent again, whatever is known of it: it is not accepted until the consumer says so
-   * anew, and holds its flow no more if it was quarantined. Who asked for it is kept.
+   * Schedules an event for redelivery, and records who requested it. The event is not accepted
+   * until the consumer says so again, and no longer holds its flow if it was quarantined.
    *
    * @return nothing where there is no such event
    */
   Optional<Released> redeliver(EventId event, Signature by, Instant now);
 
   /**
-   * What was sent again by hand, the newest first.
+   * Lists the operator actions, the newest first.
    *
    * @param flow the events of one flow, or of all where empty
    * @param before only what was asked for before this position
@@ -79,12 +78,12 @@ public interface Outbox {
     ALL,
     ACCEPTED,
     TO_SEND,
-    /** Refused for good and holding their flows. */
+    /** The events that were permanently rejected, and hold their flows. */
     QUARANTINED
   }
 
   /**
-   * What came of receipts.
+   * The result of storing receipts.
    *
    * @param leftOut those that do not fit what was committed: an unknown id, the digest of another
    *     body, or the refusal of what is accepted
@@ -94,7 +93,7 @@ public interface Outbox {
    * @param refused those that it refuses for good
    * @param named every committed event that a receipt names, like {@code delivered}
    */
-  record Kept(
+  record StoredReceipts(
       List<Receipt> leftOut,
       int accepted,
       List<OutboxEntry> delivered,
@@ -109,6 +108,6 @@ public interface Outbox {
     }
   }
 
-  /** An event that the consumer refuses for good, and its word for why. */
+  /** An event that the consumer rejects permanently, with its result code. */
   record Refused(OutboxEntry entry, ReceiveWord reason) {}
 }

@@ -16,7 +16,7 @@ import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.Outbox.Which;
-import dev.inorder.producer.watch.Watches;
+import dev.inorder.producer.watch.FlowWatches;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,13 +25,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The outbox: to look at, to have an event sent again, and who did that.
+ * Lists the outbox and the operator actions on it, and redelivers an event.
  *
  * @param released told of each event that may go again, once that is on disk
  */
 public record OutboxRoutes(
     Outbox outbox,
-    Watches watches,
+    FlowWatches watches,
     InstantSource clock,
     Consumer<List<OperatorAction.Released>> released) {
   private static final Set<String> LIST_PARAMETERS =

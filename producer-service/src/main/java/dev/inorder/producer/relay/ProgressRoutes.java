@@ -6,24 +6,24 @@ import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.epoch.RestoreDetector;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What relays bring back from the consumer: how far it has applied what was sent.
+ * Receives the consumer's progress from relays.
  *
  * @param source what this producer is called by the consumer
  * @param changes told of what changed, once it is on disk
  */
 public record ProgressRoutes(
     ProgressStore ledger,
-    Recovery recovery,
+    RestoreDetector recovery,
     SourceId source,
     InstantSource clock,
-    Consumer<ProgressStore.Kept> changes) {
+    Consumer<ProgressStore.StoredProgress> changes) {
   private static final int CHANGES_BYTES = 2 * 1024 * 1024;
 
   public List<Route> routes(PairingRoutes pairing) {

@@ -2,8 +2,8 @@ package dev.inorder.producer.relay;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.retention.DeletionTable;
-import dev.inorder.producer.model.Changes;
-import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.ConsumerChanges;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.store.AheadTable;
 import dev.inorder.producer.store.ConsumerPositionTable;
 import dev.inorder.producer.store.DivergedTable;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the consumer has told, in producer.db. */
+/** Stores the progress that relays bring back from the consumer. */
 public record ProgressStore(Database database) {
   /**
    * Takes back all that the consumer ever told. Voids stay, in doubt: a restored consumer may apply
@@ -61,20 +61,20 @@ public record ProgressStore(Database database) {
   }
 
   /**
-   * Keeps changes that were asked for from {@link #position()}; any others are left out, since
-   * somebody else was faster or slower.
+   * Stores the changes after {@link #position()}. Changes after another position are ignored,
+   * because another relay was faster or slower.
    *
-   * <p>Where the consumer waits for a step that it had accepted, it has lost it: that step, and
-   * some behind it, are no longer accepted and are to be sent again. One that began anew, since it
-   * was emptied or restored, first tells everything; then the same becomes of all that it has not
-   * applied, some flows at a time.
+   * <p>A consumer that waits for an event that it had accepted has lost it, so that event and some
+   * later ones are sent again. A consumer that was emptied or restored first reports all its
+   * progress. Everything that it has not applied is then sent again, some flows at a time.
    */
-  public Kept keep(String after, Changes changes, Instant now) {
+  public StoredProgress keep(String after, ConsumerChanges changes, Instant now) {
     return database.write(tx -> {
       var position = position(tx);
       return position.text().equals(after)
           ? keep(tx, changes, now)
-          : new Kept(position, Changes.none(position.text()), Set.of(), 0, Set.of(), false, false);
+          : new StoredProgress(
+              position, ConsumerChanges.none(position.text()), Set.of(), 0, Set.of(), false, false);
     });
   }
 
@@ -83,7 +83,7 @@ public record ProgressStore(Database database) {
         ConsumerPositionTable.position(view), ConsumerPositionTable.refillAfter(view).isPresent());
   }
 
-  private static Kept keep(Transaction tx, Changes changes, Instant now) {
+  private static StoredProgress keep(Transaction tx, ConsumerChanges changes, Instant now) {
     // First, so that another relay with the same changes waits here, and not for half of the flows.
     ConsumerPositionTable.move(tx, changes.next());
     if (changes.fromStart()) {
@@ -94,8 +94,8 @@ public record ProgressStore(Database database) {
       FORGET.forEach(tx::change);
       ConsumerPositionTable.beginAnew(tx);
     }
-    boolean areRetold = ConsumerPositionTable.isRetelling(tx);
-    if (areRetold && !changes.hasMore()) {
+    boolean isResendingProgress = ConsumerPositionTable.isResendingProgress(tx);
+    if (isResendingProgress && !changes.hasMore()) {
       ConsumerPositionTable.endRetelling(tx);
     }
     apply(tx, changes.lastApplied(), now);
@@ -110,17 +110,18 @@ public record ProgressStore(Database database) {
     changes.unhandled().ifPresent(flows -> UnhandledTable.replace(tx, flows));
     changes.interventions().forEach(each -> follow(tx, each, refill));
     ConsumerPositionTable.refillAfter(tx).ifPresent(refill::continueAfter);
-    return new Kept(
+    return new StoredProgress(
         position(tx),
         changes,
         refill.flows(),
         refill.events(),
         diverged,
-        areRetold,
+        isResendingProgress,
         SqlTypedEventHold.update(tx, changes));
   }
 
-  private static void follow(Transaction tx, Changes.Intervened intervened, SqlRefill refill) {
+  private static void follow(
+      Transaction tx, ConsumerChanges.Intervened intervened, SqlRefill refill) {
     switch (intervened.action()) {
       case VOID -> VoidedTable.add(tx, intervened);
       case EVICT -> refill.replace(intervened);
@@ -147,7 +148,7 @@ public record ProgressStore(Database database) {
   }
 
   /**
-   * Up to where the consumer's changes are kept.
+   * The position up to which the consumer's changes are stored.
    *
    * @param text the consumer's own word for it; empty before the first
    * @param isRefilling whether {@link #keep} has more to do, also where nothing changed
@@ -155,22 +156,23 @@ public record ProgressStore(Database database) {
   public record Position(String text, boolean isRefilling) {}
 
   /**
-   * What came of it.
+   * The result of storing a page of progress.
    *
    * @param position where it stands now
    * @param changes those that are kept now; none where they were left out
    * @param lost the flows of which something is to be sent again
    * @param lostEvents how many events that are
    * @param diverged flows of which the consumer is found to have applied other steps
-   * @param areRetold whether the consumer began anew, and has told nothing new yet
+   * @param isResendingProgress whether the consumer has restarted its progress feed, and has only
+   *     repeated itself so far
    * @param isCapabilityChanged whether it began or ceased to accept typed events
    */
-  public record Kept(
+  public record StoredProgress(
       Position position,
-      Changes changes,
+      ConsumerChanges changes,
       Set<FlowId> lost,
       int lostEvents,
       Set<FlowId> diverged,
-      boolean areRetold,
+      boolean isResendingProgress,
       boolean isCapabilityChanged) {}
 }

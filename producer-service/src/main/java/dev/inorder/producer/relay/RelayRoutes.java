@@ -20,12 +20,12 @@ import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.Recovery;
+import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;
-import dev.inorder.producer.relay.Dispatch.Reported;
+import dev.inorder.producer.relay.Dispatch.ReportResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What relays ask: a claim on events to deliver, and the keeping of what became of them.
+ * Lets relays claim events and report their receipts.
  *
  * @param source what this producer is called by the consumer
  * @param reports told of each report, once it is on disk
@@ -45,9 +45,9 @@ public record RelayRoutes(
     Dispatch dispatch,
     UpgradeHold hold,
     Function<List<OutboxEntry>, Map<Digest, Signature>> voidedBy,
-    Recovery recovery,
+    RestoreDetector recovery,
     SourceId source,
-    Consumer<Reported> reports) {
+    Consumer<ReportResult> reports) {
   private static final int LONGEST_WAIT_MS = 30_000;
   private static final int LONGEST_NAME = 100;
 

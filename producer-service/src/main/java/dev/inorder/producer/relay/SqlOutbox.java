@@ -10,6 +10,7 @@ import dev.inorder.producer.model.OperatorAction.Action;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.relay.Outbox.StoredReceipts;
 import dev.inorder.producer.store.AcknowledgedTable;
 import dev.inorder.producer.store.OutboxTable;
 import dev.inorder.producer.store.QuarantineTable;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The outbox in producer.db. */
+/** The outbox in the producer's database, on both engines. */
 public record SqlOutbox(Database database) implements Outbox {
   /** Omits the columns after a large body too: SQLite would read the body to reach them. */
   private static final String TO_SEND =
@@ -112,7 +113,7 @@ public record SqlOutbox(Database database) implements Outbox {
   }
 
   @Override
-  public Kept keep(List<Receipt> receipts, Instant now) {
+  public StoredReceipts keep(List<Receipt> receipts, Instant now) {
     return database.write(tx -> keep(tx, receipts, now));
   }
 
@@ -135,7 +136,7 @@ public record SqlOutbox(Database database) implements Outbox {
     return database.read(view -> RedeliveryTable.list(view, flow, before, limit));
   }
 
-  public static Kept keep(Transaction tx, List<Receipt> receipts, Instant now) {
+  public static StoredReceipts keep(Transaction tx, List<Receipt> receipts, Instant now) {
     var committed = OutboxTable.findAll(tx, receipts.stream().map(Receipt::eventId).toList());
     List<Receipt> leftOut = new ArrayList<>();
     List<OutboxEntry> delivered = new ArrayList<>();
@@ -164,7 +165,8 @@ public record SqlOutbox(Database database) implements Outbox {
     }
     QuarantineTable.remove(tx, delivered.stream().map(OutboxEntry::eventId).toList());
     int accepted = OutboxTable.accept(tx, delivered, now);
-    return new Kept(leftOut, accepted, delivered, refused, List.copyOf(committed.values()));
+    return new StoredReceipts(
+        leftOut, accepted, delivered, refused, List.copyOf(committed.values()));
   }
 
   /** Locks first, so that a concurrent acknowledgement is either seen or has to run again. */

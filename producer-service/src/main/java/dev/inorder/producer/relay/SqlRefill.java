@@ -2,7 +2,7 @@ package dev.inorder.producer.relay;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.ByteBudget;
-import dev.inorder.producer.model.Changes;
+import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.store.AcknowledgedTable;
 import dev.inorder.producer.store.ConsumerPositionTable;
 import dev.inorder.producer.store.FlowBaseTable;
@@ -64,7 +64,7 @@ public final class SqlRefill {
   }
 
   /** Delivers the events whose place or id an eviction has freed. */
-  public void replace(Changes.Intervened evicted) {
+  public void replace(ConsumerChanges.Intervened evicted) {
     events += OutboxTable.sendAgain(tx, evicted.flow(), evicted.seq(), evicted.seq());
     var rivals =
         Stream.of(

@@ -17,7 +17,7 @@ import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.FlowReport.Deleted;
+import dev.inorder.producer.model.FlowReport.DeletedHistory;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -64,7 +64,7 @@ public record ErasureRoutes(
   }
 
   private ObjectNode json(FlowId flow, Intervention request, ErasureStore.Ordered ordered) {
-    var deleted = flows.find(flow).map(FlowReport::deleted).orElse(Deleted.NOTHING);
+    var deleted = flows.find(flow).map(FlowReport::deleted).orElse(DeletedHistory.NOTHING);
     boolean isErased = deleted.erasure().isPresent() && deleted.holds().isEmpty();
     var detail =
         isErased

@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
- * The erasures in the producer's database.
+ * Appends a flow's erasure event, and records it in the audit log.
  *
  * @param isRestored whether the producer may commit nothing
  */

@@ -64,7 +64,7 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
   /**
    * The readers, the slowest first, and by flow and reader the seq that one is known to be held at.
    */
-  private record Reading(List<Reader> readers, Map<List<String>, Long> behind) {
+  private record ReaderHolds(List<Reader> readers, Map<List<String>, Long> behind) {
     /** An event without a number waits for one, which its base needs. */
     Optional<Hold> hold(String type, StoredStep step, long number) {
       return readers.stream()
@@ -93,7 +93,7 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
             ? Map.of()
             : view.map(
                 BEHIND, row -> List.of(row.text(1), row.text(2)), row -> row.integer(3), ids);
-    var reading = new Reading(readers, behind);
+    var reading = new ReaderHolds(readers, behind);
     Map<FlowId, Prefix> prefixes = new HashMap<>();
     for (var flow : view.list(FLOWS, Found::read, ids)) {
       var base = Optional.ofNullable(bases.get(flow.now.flowId()));

@@ -4,7 +4,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.retention.Cut;
 import dev.inorder.flowtypes.retention.Cut.Prefix;
 import dev.inorder.flowtypes.retention.Cut.StoredStep;
-import dev.inorder.flowtypes.retention.DeletionStore.Place;
+import dev.inorder.flowtypes.retention.DeletionStore.ScanPosition;
 import dev.inorder.flowtypes.retention.DeletionStore.SqlLedger;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.flowtypes.retention.SqlCuts;
@@ -133,7 +133,7 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   }
 
   @Override
-  public List<StoredStep> after(Snapshot view, Place place, int limit) {
+  public List<StoredStep> after(Snapshot view, ScanPosition place, int limit) {
     return view.list(
         (place.scan() == 0 ? BUILT_IN_AFTER : AFTER).in(view), SqlCuts::step, place.after(), limit);
   }

@@ -7,7 +7,7 @@ import dev.inorder.storage.Transaction;
 import java.util.List;
 import java.util.Set;
 
-/** The table {@code acknowledged}. */
+/** The table {@code acknowledged} lists events whose delivery an operator has given up. */
 public final class AcknowledgedTable {
   private static final String ADD =
       "INSERT INTO acknowledged (position, flow_id, seq) VALUES (?, ?, ?)";

@@ -5,7 +5,8 @@ import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 
 /**
- * The table {@code ahead}: what the consumer has applied of flows beyond what is committed here.
+ * The table {@code ahead} lists flows of which the consumer has applied more than is committed
+ * here.
  */
 public final class AheadTable {
   private static final String FIND = "SELECT applied FROM ahead WHERE flow_id = ?";

@@ -6,8 +6,8 @@ import dev.inorder.storage.Transaction;
 import java.util.Optional;
 
 /**
- * The table {@code consumer_position}: up to where the consumer's changes are kept, and how far one
- * that began anew was refilled.
+ * The table {@code consumer_position} says up to where the consumer's progress is recorded, and how
+ * far a restored consumer has been refilled.
  */
 public final class ConsumerPositionTable {
   private static final String POSITION = "SELECT position FROM consumer_position";
@@ -45,7 +45,7 @@ public final class ConsumerPositionTable {
     tx.changeOne(BEGIN_ANEW);
   }
 
-  public static boolean isRetelling(Snapshot view) {
+  public static boolean isResendingProgress(Snapshot view) {
     return view.exists(IS_RETELLING);
   }
 

@@ -1,7 +1,7 @@
 package dev.inorder.producer.store;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.model.Changes.Applied;
+import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
 import dev.inorder.producer.model.FlowReport.Diverged;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The table {@code diverged}. */
+/**
+ * The table {@code diverged} lists flows whose history at the consumer differs from the committed
+ * one.
+ */
 public final class DivergedTable {
   private static final String FIND = "SELECT seq, since FROM diverged WHERE flow_id = ?";
 
@@ -60,7 +63,7 @@ public final class DivergedTable {
   }
 
   /** Compares what the consumer has applied with what is committed; the flows that differ anew. */
-  public static Set<FlowId> compare(Transaction tx, Map<FlowId, Applied> told, Instant now) {
+  public static Set<FlowId> compare(Transaction tx, Map<FlowId, AppliedPrefix> told, Instant now) {
     List<List<?>> rows = new ArrayList<>();
     // A flow is left out if it is not known what its steps were.
     told.forEach((flow, far) ->

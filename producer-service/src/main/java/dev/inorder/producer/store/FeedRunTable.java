@@ -2,8 +2,8 @@ package dev.inorder.producer.store;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.producer.model.Cursor;
-import dev.inorder.producer.model.Cursor.Point;
+import dev.inorder.producer.model.FeedCursor;
+import dev.inorder.producer.model.FeedCursor.FeedPoint;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -115,7 +115,7 @@ public final class FeedRunTable {
   }
 
   /** The time of a commit identifies it where the run has no token, as on SQLite. */
-  public static Point point(Snapshot view, long number, List<Slot> known) {
+  public static FeedPoint point(Snapshot view, long number, List<Slot> known) {
     var check =
         known.stream()
             .filter(slot -> slot.number == number)
@@ -127,7 +127,7 @@ public final class FeedRunTable {
                         .flatMap(time -> time)
                         .map(time -> "at " + time.toEpochMilli())
                     : Optional.of(slot.token));
-    return new Point(number, check.map(Cursor::hash).orElse(Point.UNCHECKED));
+    return new FeedPoint(number, check.map(FeedCursor::hash).orElse(FeedPoint.UNCHECKED));
   }
 
   /**
@@ -135,14 +135,14 @@ public final class FeedRunTable {
    *
    * @throws StorageUnavailable if it has
    */
-  public static void require(Snapshot view, Point point) {
+  public static void require(Snapshot view, FeedPoint point) {
     require(view, point, List.of());
   }
 
   /** The same, without a query if the point is among some slots of this snapshot. */
-  public static void require(Snapshot view, Point point, List<Slot> known) {
+  public static void require(Snapshot view, FeedPoint point, List<Slot> known) {
     var found = point(view, point.number(), known);
-    boolean isUnchecked = List.of(found.check(), point.check()).contains(Point.UNCHECKED);
+    boolean isUnchecked = List.of(found.check(), point.check()).contains(FeedPoint.UNCHECKED);
     if (isUnchecked ? point.number() > head(view) : !found.equals(point)) {
       throw new StorageUnavailable("the database was replaced during the request");
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The table {@code flow_base}. */
+/** The table {@code flow_base} holds each flow's state after its last deleted event. */
 public final class FlowBaseTable {
   private static final String SELECT =
       """

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The table {@code flow}. */
+/** The table {@code flow} holds each flow's current state and seq. */
 public final class FlowTable {
   private static final String SELECT =
       "SELECT flow_id, seq, state, amount, history, type, due_at FROM flow";
@@ -99,8 +99,8 @@ public final class FlowTable {
   /** A flow of which not every step is applied. */
   public record Unfinished(FlowId id, long applied, long committed) {}
 
-  /** Up to which step a flow is applied, and when that was heard. */
-  public record Applied(long seq, Optional<Instant> at) {}
+  /** The seq up to which a flow is applied, and when that was reported. */
+  public record AppliedSeq(long seq, Optional<Instant> at) {}
 
   public static Optional<Flow> find(Snapshot view, FlowId flow) {
     return view.find(FIND, FlowTable::flow, flow.value());
@@ -137,9 +137,9 @@ public final class FlowTable {
     tx.defer(LOCK, TextArray.of(flows, FlowId::value));
   }
 
-  public static Applied applied(Snapshot view, FlowId flow) {
-    return view.find(FIND_APPLIED, row -> new Applied(row.integer(1), row.time(2)), flow.value())
-        .orElse(new Applied(0, Optional.empty()));
+  public static AppliedSeq applied(Snapshot view, FlowId flow) {
+    return view.find(FIND_APPLIED, row -> new AppliedSeq(row.integer(1), row.time(2)), flow.value())
+        .orElse(new AppliedSeq(0, Optional.empty()));
   }
 
   /**

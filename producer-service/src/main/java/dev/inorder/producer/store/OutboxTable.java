@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The table {@code outbox}. */
+/**
+ * The table {@code outbox} holds the committed events, and whether the consumer has accepted each.
+ */
 public final class OutboxTable {
   private static final Sql APPEND =
       new Sql(
@@ -142,8 +144,8 @@ public final class OutboxTable {
   }
 
   /**
-   * Has the accepted events of a part of a flow sent again, with the base for deleted ones; how
-   * many those are.
+   * Schedules a range of a flow's accepted events for redelivery, with the base for deleted ones,
+   * and returns their number.
    */
   public static int sendAgain(Transaction tx, FlowId flow, long fromSeq, long toSeq) {
     var base = FlowBaseTable.covering(tx, flow, fromSeq);

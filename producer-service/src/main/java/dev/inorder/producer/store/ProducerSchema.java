@@ -4,7 +4,7 @@ import dev.inorder.storage.Schema;
 import java.util.List;
 import java.util.Map;
 
-/** What producer.db contains. */
+/** The producer's migrations and SQL functions, for each engine. */
 public final class ProducerSchema {
   /** "INOP" in the header of the file: an Inorder producer's. */
   private static final int APPLICATION_ID = 0x494E4F50;

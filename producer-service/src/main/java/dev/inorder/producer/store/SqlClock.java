@@ -31,18 +31,18 @@ public final class SqlClock {
     private static final Duration TRUSTED = Duration.ofSeconds(10);
 
     private final Database database;
-    private volatile Reading reading =
-        new Reading(Instant.EPOCH, System.nanoTime() - TRUSTED.toNanos());
+    private volatile TimeSample reading =
+        new TimeSample(Instant.EPOCH, System.nanoTime() - TRUSTED.toNanos());
 
     public ServerClock(Database database) {
       this.database = database;
       // After a failover it is another server's clock.
-      database.onReconnect(
-          tx -> reading = new Reading(SqlClock.now(tx, InstantSource.system()), System.nanoTime()));
+      database.onReconnect(tx ->
+          reading = new TimeSample(SqlClock.now(tx, InstantSource.system()), System.nanoTime()));
     }
 
     /** What time it was at the server, and when that was asked here. */
-    private record Reading(Instant server, long at) {}
+    private record TimeSample(Instant server, long at) {}
 
     @Override
     public Instant instant() {
@@ -52,9 +52,9 @@ public final class SqlClock {
       return reading.server.plusNanos(System.nanoTime() - reading.at);
     }
 
-    private Reading read() {
+    private TimeSample read() {
       var now = database.read(view -> SqlClock.now(view, InstantSource.system()));
-      return new Reading(now, System.nanoTime());
+      return new TimeSample(now, System.nanoTime());
     }
   }
 }

@@ -12,11 +12,11 @@ import dev.inorder.flowtypes.retention.DeletionStore.Erasure;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.FlowReport.Deleted;
+import dev.inorder.producer.model.FlowReport.DeletedHistory;
+import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.Reader.ReaderProgress;
-import dev.inorder.producer.model.Situation;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.types.FlowType;
 import java.util.ArrayList;
@@ -41,21 +41,21 @@ public final class SqlFlowReports {
     return report.isKnown() ? Optional.of(report) : Optional.empty();
   }
 
-  public static Optional<Situation> situation(Snapshot view, FlowTypeTable types, FlowId id) {
+  public static Optional<FlowSituation> situation(Snapshot view, FlowTypeTable types, FlowId id) {
     return find(view, types, id).map(report -> situation(view, types, report));
   }
 
-  private static Situation situation(Snapshot view, FlowTypeTable types, FlowReport report) {
+  private static FlowSituation situation(Snapshot view, FlowTypeTable types, FlowReport report) {
     var type = types.find(view, report.flow().type());
     var next =
         report.applied() == report.flow().seq()
             ? Optional.<OutboxEntry>empty()
             : OutboxTable.findStep(view, report.flow().id(), report.applied() + 1);
-    return new Situation(
+    return new FlowSituation(
         report,
         type.map(FlowType::shape).orElse(FlowShape.STREAM),
         type.flatMap(report.flow()::timeoutIn),
-        next.map(Situation.NextStep::of),
+        next.map(FlowSituation.NextStep::of),
         next.filter(ignored -> report.progress() == Progress.BLOCKED)
             .flatMap(OutboxEntry::intact)
             .flatMap(event -> type.flatMap(rules -> Violations.of(event, rules))),
@@ -92,18 +92,18 @@ public final class SqlFlowReports {
                 consumerSeq),
             SqlReaderProgress.of(view, flow),
             true,
-            Deleted.NOTHING);
+            DeletedHistory.NOTHING);
     return report.with(deleted(view, report));
   }
 
   /** What is gone of a flow, given how far its consumers have come. */
-  private static Deleted deleted(Snapshot view, FlowReport report) {
+  private static DeletedHistory deleted(Snapshot view, FlowReport report) {
     var flow = report.flow().id();
     if (!view.exists(HAS_BASE_OR_ERASURE, flow.value())) {
-      return Deleted.NOTHING;
+      return DeletedHistory.NOTHING;
     }
     var erasure = ErasureTable.find(view, flow);
-    return new Deleted(
+    return new DeletedHistory(
         FlowBaseTable.find(view, flow).map(FlowBaseTable.Stored::base),
         erasure.map(Erasure::seq),
         erasure.map(own -> holds(view, report, own)).orElse(List.of()));

@@ -1,7 +1,7 @@
 package dev.inorder.producer.store;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.model.Changes;
+import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.util.Collection;
@@ -61,7 +61,7 @@ public final class SqlTypedEventHold {
   }
 
   /** Follows the consumer's announcement, also after a downgrade; returns whether it changed. */
-  public static boolean update(Transaction tx, Changes changes) {
+  public static boolean update(Transaction tx, ConsumerChanges changes) {
     return tx.change(UPDATE, changes.acceptsTypedEvents(), changes.acceptsDeletions()) > 0;
   }
 }

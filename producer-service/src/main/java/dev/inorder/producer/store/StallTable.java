@@ -3,7 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.StoredTime;
-import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The table {@code stall}. */
+/** The table {@code stall} holds the gaps and blocks that the consumer has reported. */
 public final class StallTable {
   private static final String FIND =
       "SELECT seq, since, lost, event_id, reason FROM stall WHERE flow_id = ?";

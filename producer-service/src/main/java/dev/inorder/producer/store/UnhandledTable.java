@@ -3,7 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.flowtypes.retention.ErasureTable;
-import dev.inorder.producer.model.Changes.Unhandled;
+import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The table {@code unhandled}. */
+/**
+ * The table {@code unhandled} holds the events that the consumer has reported as applied and not
+ * being handled.
+ */
 public final class UnhandledTable {
   private static final String FIND =
       "SELECT seq, subscription, cause, since, reason FROM unhandled WHERE flow_id = ?";
@@ -26,12 +29,12 @@ public final class UnhandledTable {
 
   private UnhandledTable() {}
 
-  public static Optional<Unhandled> find(Snapshot view, FlowId flow) {
+  public static Optional<UnhandledEvent> find(Snapshot view, FlowId flow) {
     return view.find(FIND, UnhandledTable::unhandled, flow.value());
   }
 
   /** A handler's error may quote personal data, so it is not stored for an erased flow. */
-  public static void replace(Transaction tx, Map<FlowId, Unhandled> flows) {
+  public static void replace(Transaction tx, Map<FlowId, UnhandledEvent> flows) {
     tx.change(CLEAR);
     var erasures = ErasureTable.findAll(tx, List.copyOf(flows.keySet()));
     flows.forEach((flow, event) ->
@@ -45,11 +48,11 @@ public final class UnhandledTable {
             event.reason().filter(ignored -> !erasures.containsKey(flow))));
   }
 
-  private static Unhandled unhandled(Row row) {
-    return new Unhandled(
+  private static UnhandledEvent unhandled(Row row) {
+    return new UnhandledEvent(
         row.integer(1),
         row.text(2),
-        Unhandled.Cause.of(row.text(3)),
+        UnhandledEvent.Cause.of(row.text(3)),
         StoredTime.parse(row.text(4)),
         row.optionalText(5));
   }

@@ -3,7 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
-import dev.inorder.producer.model.Changes;
+import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -29,7 +29,7 @@ public final class VoidedTable {
   private VoidedTable() {}
 
   /** Also for a step that is not committed here: a restored producer may get it back. */
-  public static void add(Transaction tx, Changes.Intervened voided) {
+  public static void add(Transaction tx, ConsumerChanges.Intervened voided) {
     tx.change(
         ADD,
         voided.digest().value(),

@@ -8,7 +8,7 @@ import dev.inorder.producer.model.AdvanceOutcome.Committed;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.store.FlowTable;
 import dev.inorder.producer.store.SqlClock;
-import dev.inorder.producer.timeout.Firing.Timeouts;
+import dev.inorder.producer.timeout.TimeoutScheduler.Timeouts;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** What a query says of waiting: for which ledger, and how long. */
+/** Reads the query parameters that make a request wait: for which stage, and how long. */
 public final class HttpWait {
   public static final String WAIT = "wait";
   public static final String TIMEOUT_MS = "timeout_ms";

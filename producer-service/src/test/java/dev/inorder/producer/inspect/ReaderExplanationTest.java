@@ -6,7 +6,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.FlowReport.Deleted;
+import dev.inorder.producer.model.FlowReport.DeletedHistory;
 import dev.inorder.producer.model.Reader.ReaderProgress;
 import dev.inorder.types.FlowType;
 import java.util.List;
@@ -39,7 +39,7 @@ class ReaderExplanationTest {
             new FlowReport.Exceptions(List.of(), List.of(), applied),
             List.of(reader),
             false,
-            new Deleted(Optional.empty(), Optional.of(3L), List.of()));
+            new DeletedHistory(Optional.empty(), Optional.of(3L), List.of()));
 
     assertThat(ReaderExplanation.of(report, Optional.empty()).orElseThrow().why()).startsWith(why);
   }

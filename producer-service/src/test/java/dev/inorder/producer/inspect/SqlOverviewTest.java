@@ -16,11 +16,11 @@ import dev.inorder.producer.inspect.Overview.Selection;
 import dev.inorder.producer.inspect.Overview.Show;
 import dev.inorder.producer.inspect.Overview.Totals;
 import dev.inorder.producer.model.AdvanceOutcome.Committed;
-import dev.inorder.producer.model.Changes;
-import dev.inorder.producer.model.Changes.Applied;
-import dev.inorder.producer.model.Changes.Stall;
+import dev.inorder.producer.model.ConsumerChanges;
+import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
+import dev.inorder.producer.model.ConsumerChanges.Stall;
+import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
-import dev.inorder.producer.model.Situation;
 import dev.inorder.producer.relay.ProgressStore;
 import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.storage.Database;
@@ -185,10 +185,10 @@ class SqlOverviewTest {
     new ProgressStore(database).keep("", changes(applied, stalls), clock.instant());
   }
 
-  private static Changes changes(Map<FlowId, Long> applied, Map<FlowId, Stall> stalls) {
-    Map<FlowId, Applied> far = new HashMap<>();
-    applied.forEach((flow, seq) -> far.put(flow, new Applied(seq, History.UNKNOWN)));
-    return new Changes(
+  private static ConsumerChanges changes(Map<FlowId, Long> applied, Map<FlowId, Stall> stalls) {
+    Map<FlowId, AppliedPrefix> far = new HashMap<>();
+    applied.forEach((flow, seq) -> far.put(flow, new AppliedPrefix(seq, History.UNKNOWN)));
+    return new ConsumerChanges(
         far, stalls, false, "1", false, Optional.empty(), true, List.of(), Optional.empty());
   }
 
@@ -226,7 +226,7 @@ class SqlOverviewTest {
 
   private static List<String> ids(Seen seen) {
     return seen.flows().stream()
-        .map(Situation::report)
+        .map(FlowSituation::report)
         .map(report -> report.flow().id().value())
         .toList();
   }

@@ -3,7 +3,7 @@ package dev.inorder.producer.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.model.Cursor.Point;
+import dev.inorder.producer.model.FeedCursor.FeedPoint;
 import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.model.ReaderReport.ReportReceipt;
 import java.time.Instant;
@@ -79,7 +79,7 @@ class ReportReceiptTest {
             Optional.empty(),
             cursor,
             true,
-            new Point(cursor, ""),
+            new FeedPoint(cursor, ""),
             report,
             NOW);
     return ReportReceipt.of(stored, contact, part);

@@ -115,7 +115,7 @@ public abstract class BacklogDispatchContract {
     report(claim(500), entry -> new Receipt.Returned(entry.eventId()));
     var sent = claim(500);
     report(sent, entry -> new Receipt.Sent(entry.eventId()));
-    assertThat(dispatch.delivery(flow).onTheRoad()).isTrue();
+    assertThat(dispatch.delivery(flow).inFlight()).isTrue();
     assertThat(ids(claim(500))).isEmpty();
     var first = sent.entries().getFirst();
     List<Receipt> heard =

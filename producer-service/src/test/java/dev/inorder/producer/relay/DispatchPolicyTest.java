@@ -17,7 +17,7 @@ import dev.inorder.producer.relay.DispatchPolicy.BackingOff;
 import dev.inorder.producer.relay.DispatchPolicy.InFlight;
 import dev.inorder.producer.relay.DispatchPolicy.Outcome;
 import dev.inorder.producer.relay.DispatchPolicy.Ready;
-import dev.inorder.producer.relay.DispatchPolicy.Retries;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts;
 import dev.inorder.producer.relay.DispatchPolicy.Unchanged;
 import dev.inorder.producer.relay.FlowReceipts.DeliveryOutcome;
 import dev.inorder.producer.relay.Leases.Leased;
@@ -37,7 +37,7 @@ class DispatchPolicyTest {
   private static final DispatchPolicy LONGEST = drawing((ignored, bound) -> bound - 1);
 
   /** Three attempts, of which one failed and the last expired. */
-  private static final Retries BEFORE = new Retries(3, 1, 1);
+  private static final RetryCounts BEFORE = new RetryCounts(3, 1, 1);
 
   private final MemoryOutbox outbox = new MemoryOutbox();
   private final OutboxEntry first = commit(1);
@@ -45,47 +45,50 @@ class DispatchPolicyTest {
 
   @Test
   void aFullyAcceptedLeaseResetsTheRetries() {
-    assertThat(endLease(delivered(first), delivered(second))).isEqualTo(new Accepted(Retries.NONE));
+    assertThat(endLease(delivered(first), delivered(second)))
+        .isEqualTo(new Accepted(RetryCounts.NONE));
   }
 
   @Test
   void sentEventsAreInFlightForFiveMinutes() {
     assertThat(endLease(sent(first), delivered(second)))
-        .isEqualTo(new InFlight(Retries.NONE, NOW.plusSeconds(300), Set.of(first.eventId()), 2));
+        .isEqualTo(
+            new InFlight(RetryCounts.NONE, NOW.plusSeconds(300), Set.of(first.eventId()), 2));
   }
 
   @Test
   void aReturnedEventOutranksASentOneAndEndsTheRowOfExpiries() {
-    assertThat(endLease(sent(first), returned(second))).isEqualTo(new Ready(new Retries(4, 1, 0)));
+    assertThat(endLease(sent(first), returned(second)))
+        .isEqualTo(new Ready(new RetryCounts(4, 1, 0)));
   }
 
   @Test
   void aMissingReceiptCountsAsReturned() {
-    assertThat(endLease(delivered(first))).isEqualTo(new Ready(Retries.NONE));
+    assertThat(endLease(delivered(first))).isEqualTo(new Ready(RetryCounts.NONE));
   }
 
   @Test
   void aRejectionCountsNoFailure() {
     assertThat(endLease(conflict(first), returned(second)))
-        .isEqualTo(new Ready(new Retries(4, 1, 0)));
+        .isEqualTo(new Ready(new RetryCounts(4, 1, 0)));
   }
 
   @Test
   void aDeferredEventOutranksAllOthers() {
     assertThat(endLease(returned(first), deferred(second)))
-        .isEqualTo(new BackingOff(new Retries(4, 2, 0), NOW.plusMillis(400)));
+        .isEqualTo(new BackingOff(new RetryCounts(4, 2, 0), NOW.plusMillis(400)));
   }
 
   @Test
   void aReceiptWithAnotherDigestCountsAsDeferred() {
     assertThat(endLease(new Receipt.Delivered(first.eventId(), Digest.of("another body"))))
-        .isEqualTo(new BackingOff(new Retries(4, 2, 0), NOW.plusMillis(400)));
+        .isEqualTo(new BackingOff(new RetryCounts(4, 2, 0), NOW.plusMillis(400)));
   }
 
   @Test
   void progressBeforeAFailureRestartsTheBackoff() {
     assertThat(endLease(delivered(first), deferred(second)))
-        .isEqualTo(new BackingOff(new Retries(0, 1, 0), NOW.plusMillis(200)));
+        .isEqualTo(new BackingOff(new RetryCounts(0, 1, 0), NOW.plusMillis(200)));
   }
 
   @Test
@@ -95,19 +98,19 @@ class DispatchPolicyTest {
                 Optional.of("claim"),
                 List.of(leased(first, DeliveryOutcome.DEFERRED)),
                 sent(first)))
-        .isEqualTo(new BackingOff(new Retries(4, 2, 0), NOW.plusMillis(400)));
+        .isEqualTo(new BackingOff(new RetryCounts(4, 2, 0), NOW.plusMillis(400)));
     assertThat(
             decide(
                 Optional.of("claim"),
                 List.of(leased(first, DeliveryOutcome.DELIVERED)),
                 sent(first)))
-        .isEqualTo(new Accepted(Retries.NONE));
+        .isEqualTo(new Accepted(RetryCounts.NONE));
   }
 
   @Test
   void aKafkaReaderStartsABackoffOnlyForAnEventInFlight() {
     assertThat(decide(Optional.empty(), List.of(), deferred(first)))
-        .isEqualTo(new BackingOff(new Retries(3, 2, 1), NOW.plusMillis(400)));
+        .isEqualTo(new BackingOff(new RetryCounts(3, 2, 1), NOW.plusMillis(400)));
     assertThat(decide(Optional.empty(), List.of(), deferred(second)))
         .isEqualTo(new Unchanged(BEFORE));
   }
@@ -115,7 +118,7 @@ class DispatchPolicyTest {
   @Test
   void anAcceptanceWithoutALeaseOnlyResetsTheRetries() {
     assertThat(decide(Optional.empty(), List.of(), delivered(first)))
-        .isEqualTo(new Unchanged(Retries.NONE));
+        .isEqualTo(new Unchanged(RetryCounts.NONE));
   }
 
   @Test
@@ -126,15 +129,15 @@ class DispatchPolicyTest {
 
   @Test
   void theSecondExpiryIsolatesAFlowAndTheThirdBacksItOff() {
-    var once = LONGEST.afterExpiry(Retries.NONE);
+    var once = LONGEST.afterExpiry(RetryCounts.NONE);
     var twice = LONGEST.afterExpiry(once.retries());
 
-    assertThat(once).isEqualTo(new Ready(new Retries(1, 0, 1)));
-    assertThat(once.retries().queue()).isEqualTo(Retries.Queue.ORDINARY);
-    assertThat(twice).isEqualTo(new Ready(new Retries(2, 0, 2)));
-    assertThat(twice.retries().queue()).isEqualTo(Retries.Queue.ALONE);
+    assertThat(once).isEqualTo(new Ready(new RetryCounts(1, 0, 1)));
+    assertThat(once.retries().queue()).isEqualTo(RetryCounts.Queue.ORDINARY);
+    assertThat(twice).isEqualTo(new Ready(new RetryCounts(2, 0, 2)));
+    assertThat(twice.retries().queue()).isEqualTo(RetryCounts.Queue.ALONE);
     assertThat(LONGEST.afterExpiry(twice.retries()))
-        .isEqualTo(new BackingOff(new Retries(3, 1, 3), NOW.plusMillis(200)));
+        .isEqualTo(new BackingOff(new RetryCounts(3, 1, 3), NOW.plusMillis(200)));
   }
 
   @Test
@@ -145,8 +148,8 @@ class DispatchPolicyTest {
   @ParameterizedTest
   @CsvSource({"0, 200", "1, 400", "7, 25600", "8, 30000", "64, 30000", "1000000, 30000"})
   void theBackoffDoublesUpToItsCapWithAJitterOfHalf(int failures, long millis) {
-    var before = new Retries(0, failures, 2);
-    var after = new Retries(1, failures + 1, 3);
+    var before = new RetryCounts(0, failures, 2);
+    var after = new RetryCounts(1, failures + 1, 3);
 
     assertThat(LONGEST.afterExpiry(before))
         .isEqualTo(new BackingOff(after, NOW.plusMillis(millis)));

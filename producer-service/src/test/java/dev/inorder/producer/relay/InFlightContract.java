@@ -26,12 +26,12 @@ public abstract class InFlightContract extends DispatchTestBase {
     commit("A", 3, "B", 1);
     clock.pass(DispatchPolicy.IN_FLIGHT_TIMEOUT.minusMillis(1));
     assertThat(claimed(MANY)).containsExactly("B-1");
-    assertThat(dispatch.delivery(new FlowId("A")).onTheRoad()).isTrue();
+    assertThat(dispatch.delivery(new FlowId("A")).inFlight()).isTrue();
     hear(delivered(sent.entries().get(0)));
     assertThat(claimed(MANY)).isEmpty();
     hear(delivered(sent.entries().get(1)));
     assertThat(claimed(MANY)).containsExactly("A-3");
-    assertThat(dispatch.delivery(new FlowId("A")).onTheRoad()).isFalse();
+    assertThat(dispatch.delivery(new FlowId("A")).inFlight()).isFalse();
   }
 
   @Test
@@ -52,7 +52,7 @@ public abstract class InFlightContract extends DispatchTestBase {
     report(sent, DispatchTestBase::sent);
     hear(returned(sent.entries().getFirst()));
     assertThat(claimed(MANY)).isEmpty();
-    assertThat(dispatch.delivery(new FlowId("A")).onTheRoad()).isTrue();
+    assertThat(dispatch.delivery(new FlowId("A")).inFlight()).isTrue();
   }
 
   @Test
@@ -137,6 +137,6 @@ public abstract class InFlightContract extends DispatchTestBase {
     hear(deferred(sent.entries().getFirst()));
     clock.pass(DispatchPolicy.MAX_BACKOFF);
     assertThat(claimed(MANY)).isEmpty();
-    assertThat(dispatch.delivery(new FlowId("A")).onTheRoad()).isTrue();
+    assertThat(dispatch.delivery(new FlowId("A")).inFlight()).isTrue();
   }
 }

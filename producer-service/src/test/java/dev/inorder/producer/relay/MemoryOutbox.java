@@ -12,6 +12,7 @@ import dev.inorder.producer.model.OperatorAction.Action;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.relay.Outbox.StoredReceipts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,7 +124,7 @@ public final class MemoryOutbox implements Outbox {
   }
 
   @Override
-  public synchronized Kept keep(List<Receipt> receipts, Instant now) {
+  public synchronized StoredReceipts keep(List<Receipt> receipts, Instant now) {
     long before = countToSend();
     var named =
         receipts.stream()
@@ -144,7 +145,8 @@ public final class MemoryOutbox implements Outbox {
         refused.add(new Refused(entry.orElseThrow(), reason));
       }
     }
-    return new Kept(leftOut, Math.toIntExact(before - countToSend()), delivered, refused, named);
+    return new StoredReceipts(
+        leftOut, Math.toIntExact(before - countToSend()), delivered, refused, named);
   }
 
   @Override

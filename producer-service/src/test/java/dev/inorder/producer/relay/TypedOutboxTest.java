@@ -22,7 +22,7 @@ import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome.Committed;
 import dev.inorder.producer.model.AdvanceOutcome.Conflict;
 import dev.inorder.producer.model.AdvanceOutcome.Existing;
-import dev.inorder.producer.model.Changes;
+import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.store.SqlOutboxArchive;
@@ -159,10 +159,11 @@ class TypedOutboxTest {
     deliver(events(FLOW, 3, EXACT), 3);
     assertThat(archive(1)).isEqualTo(2);
     assertThat(refill()).containsExactly(3);
-    var other = new Changes.Applied(1, History.START.then(event("other", FLOW, 1, "{}")));
+    var other =
+        new ConsumerChanges.AppliedPrefix(1, History.START.then(event("other", FLOW, 1, "{}")));
     var kept =
         report(
-            new Changes(
+            new ConsumerChanges(
                 Map.of(FLOW, other),
                 Map.of(),
                 false,
@@ -179,7 +180,7 @@ class TypedOutboxTest {
   private List<Integer> refill() {
     var kept =
         report(
-            new Changes(
+            new ConsumerChanges(
                 Map.of(),
                 Map.of(),
                 false,
@@ -191,7 +192,7 @@ class TypedOutboxTest {
                 Optional.empty()));
     List<Integer> resent = new ArrayList<>(List.of(kept.lostEvents()));
     while (kept.position().isRefilling()) {
-      kept = report(Changes.none("new"));
+      kept = report(ConsumerChanges.none("new"));
       resent.add(kept.lostEvents());
     }
     return resent;
@@ -202,9 +203,11 @@ class TypedOutboxTest {
         .hasOnlyElementsOfType(Committed.class);
     accept(events);
     var progress =
-        Map.of(events.getFirst().flowId(), new Changes.Applied(applied, History.UNKNOWN));
+        Map.of(
+            events.getFirst().flowId(),
+            new ConsumerChanges.AppliedPrefix(applied, History.UNKNOWN));
     report(
-        new Changes(
+        new ConsumerChanges(
             progress,
             Map.of(),
             false,
@@ -223,7 +226,7 @@ class TypedOutboxTest {
     outbox.keep(receipts.toList(), CLOCK.instant());
   }
 
-  private ProgressStore.Kept report(Changes changes) {
+  private ProgressStore.StoredProgress report(ConsumerChanges changes) {
     var ledger = new ProgressStore(database);
     return ledger.keep(ledger.position().text(), changes, CLOCK.instant());
   }

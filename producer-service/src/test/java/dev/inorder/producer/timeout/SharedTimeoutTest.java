@@ -95,7 +95,9 @@ class SharedTimeoutTest {
       own.pass(Duration.ofHours(1));
 
       await().until(() -> own.running.get("/flows/after").status() == 200);
-      await().during(Firing.POLL.multipliedBy(6)).until(() -> own.dueAt("after").isPresent());
+      await()
+          .during(TimeoutScheduler.POLL.multipliedBy(6))
+          .until(() -> own.dueAt("after").isPresent());
       assertThat(own.running.post("/readers/billing/fetch", fetch).status()).isEqualTo(200);
       own.awaitEvents("after", "placed", "expired");
     }

@@ -3,7 +3,7 @@ package dev.inorder.relay.delivery;
 import static java.util.Collections.max;
 
 import dev.inorder.peer.PeerFailed;
-import dev.inorder.relay.delivery.Deliverer.OneByOne;
+import dev.inorder.relay.delivery.BatchDeliverer.SingleDeliverer;
 import dev.inorder.relay.delivery.Inbox.Delivery;
 import dev.inorder.relay.delivery.Outbox.Claim;
 import dev.inorder.relay.delivery.Outbox.Report;
@@ -37,18 +37,21 @@ public final class Relay {
   private static final int EMPTY_CLAIMS_UNTIL_IDLE = 2;
 
   private final Outbox outbox;
-  private final Deliverer deliverer;
+  private final BatchDeliverer deliverer;
   private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize();
   private final PeerBackoffs sides;
-  private final Reporter reporter;
+  private final ReceiptReporter reporter;
   private int emptyClaims;
 
   public Relay(
-      Outbox outbox, Deliverer deliverer, RandomGenerator random, Consumer<RelayEvent> events) {
+      Outbox outbox,
+      BatchDeliverer deliverer,
+      RandomGenerator random,
+      Consumer<RelayEvent> events) {
     this.outbox = outbox;
     this.deliverer = deliverer;
     this.sides = new PeerBackoffs(random, events);
-    this.reporter = new Reporter(outbox, sides, batchSize::slowDown);
+    this.reporter = new ReceiptReporter(outbox, sides, batchSize::slowDown);
   }
 
   /** How many events the next claim asks for. */
@@ -136,7 +139,7 @@ public final class Relay {
       boolean wasQuick = delivery.left().multipliedBy(2).compareTo(longest) > 0;
       if (delivery.failure().isPresent()) {
         // Where it may be the events, as many are tried as it takes to get past some bad ones.
-        most = delivery.failure().get().kind().mayBeTheEvents() ? OneByOne.MOST_BROKEN : 1;
+        most = delivery.failure().get().kind().mayBeTheEvents() ? SingleDeliverer.MOST_BROKEN : 1;
       } else if (wasQuick) {
         most = Math.min(2 * most, MOST);
       }

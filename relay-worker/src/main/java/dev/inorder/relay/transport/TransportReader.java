@@ -8,16 +8,16 @@ import dev.inorder.event.Limits;
 import dev.inorder.event.Mark;
 import dev.inorder.event.RelayWord;
 import dev.inorder.peer.PeerFailed;
+import dev.inorder.relay.delivery.BatchDeliverer;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Origin;
 import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
-import dev.inorder.relay.delivery.Deliverer;
 import dev.inorder.relay.delivery.Outbox;
 import dev.inorder.relay.delivery.Outbox.Report;
 import dev.inorder.relay.delivery.PeerBackoffs;
+import dev.inorder.relay.delivery.ReceiptReporter;
 import dev.inorder.relay.delivery.Relay.AdaptiveBatchSize;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
-import dev.inorder.relay.delivery.Reporter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +42,8 @@ public final class TransportReader {
   private static final Duration LONGEST_HOLD = Duration.ofSeconds(30);
 
   private final Transport transport;
-  private final Deliverer deliverer;
-  private final Reporter reporter;
+  private final BatchDeliverer deliverer;
+  private final ReceiptReporter reporter;
   private final PeerBackoffs sides;
   private final LongSupplier nanoTime;
   private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize();
@@ -58,13 +58,13 @@ public final class TransportReader {
    */
   public TransportReader(
       Transport transport,
-      Deliverer deliverer,
+      BatchDeliverer deliverer,
       Outbox outbox,
       PeerBackoffs sides,
       LongSupplier nanoTime) {
     this.transport = transport;
     this.deliverer = deliverer;
-    this.reporter = new Reporter(outbox, sides, () -> {});
+    this.reporter = new ReceiptReporter(outbox, sides, () -> {});
     this.sides = sides;
     this.nanoTime = nanoTime;
   }

@@ -3,7 +3,7 @@ package dev.inorder.relay.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.peer.PeerFailed;
-import dev.inorder.relay.delivery.Deliverer.OneByOne;
+import dev.inorder.relay.delivery.BatchDeliverer.SingleDeliverer;
 import dev.inorder.relay.delivery.Inbox.Delivery;
 import dev.inorder.relay.delivery.Relay.AdaptiveBatchSize;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class AdaptiveBatchSizeTest {
   void whereItMayBeTheEventsThatBreakTheConsumerMoreThanOneIsTried() {
     var broken = new PeerFailed("status 500", PeerFailed.Kind.BROKEN, Optional.empty());
     batchSize.learn(new Delivery(List.of(), Optional.of(broken), LONGEST), LONGEST);
-    assertThat(batchSize.most()).isEqualTo(OneByOne.MOST_BROKEN);
+    assertThat(batchSize.most()).isEqualTo(SingleDeliverer.MOST_BROKEN);
   }
 
   @Test

@@ -79,7 +79,7 @@ class RelayTest {
       };
 
   private final Relay relay =
-      new Relay(outbox, new Deliverer(inbox, now::get), new Random(1), events::add);
+      new Relay(outbox, new BatchDeliverer(inbox, now::get), new Random(1), events::add);
 
   @Test
   void whatIsClaimedIsDeliveredAndReportedAndThenMoreGathers() {

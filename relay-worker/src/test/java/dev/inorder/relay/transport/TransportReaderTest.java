@@ -9,10 +9,10 @@ import dev.inorder.event.SourceId;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
 import dev.inorder.relay.Events;
+import dev.inorder.relay.delivery.BatchDeliverer;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Origin;
 import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
-import dev.inorder.relay.delivery.Deliverer;
 import dev.inorder.relay.delivery.Inbox;
 import dev.inorder.relay.delivery.Outbox;
 import dev.inorder.relay.delivery.Outbox.Claim;
@@ -114,7 +114,7 @@ class TransportReaderTest {
   private final TransportReader reader =
       new TransportReader(
           transport,
-          new Deliverer(inbox, () -> 0),
+          new BatchDeliverer(inbox, () -> 0),
           outbox,
           new PeerBackoffs(new Random(1), ignored -> {}),
           () -> nanoTime);

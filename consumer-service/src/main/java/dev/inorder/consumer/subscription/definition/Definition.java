@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 
 /**
- * What a user has asked for.
+ * A subscription as its user defined it.
  *
  * @param kinds exact kinds, or prefixes that end in {@code *}
  * @param webhook empty if workers take the events in SQL

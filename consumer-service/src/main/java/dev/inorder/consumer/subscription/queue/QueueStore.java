@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.InboxEntry.Step;
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.source.OriginStore;
@@ -24,7 +24,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The subscriptions' queues in one source's database. */
+/**
+ * Queues one source's applied events for each subscription, and records which are handled. Webhooks
+ * read the queue here, and workers through the SQL function {@code take}.
+ */
 public final class QueueStore {
   private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
 
@@ -241,7 +244,7 @@ public final class QueueStore {
       if (!change.test(tx, failure.get())) {
         return Optional.empty();
       }
-      var step = Optional.of(new Step(action.flow(), failure.get().seq()));
+      var step = Optional.of(new FlowSeq(action.flow(), failure.get().seq()));
       OperatorActionTable.add(
           tx,
           new OperatorActionTable.OnSubscription(

@@ -1,7 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.Runners.WebhookLeases;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.WebhookLeases;
 import dev.inorder.storage.Database;
 import java.util.UUID;
 

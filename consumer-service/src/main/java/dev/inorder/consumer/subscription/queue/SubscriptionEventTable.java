@@ -2,7 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
-import dev.inorder.consumer.subscription.queue.SubscriptionFeedTable.Applied;
+import dev.inorder.consumer.subscription.queue.SubscriptionFeedTable.AppliedEvent;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
@@ -124,7 +124,7 @@ final class SubscriptionEventTable {
 
   private SubscriptionEventTable() {}
 
-  static void add(Transaction tx, long id, List<Applied> events) {
+  static void add(Transaction tx, long id, List<AppliedEvent> events) {
     tx.changeEach(
         ADD,
         events.stream()

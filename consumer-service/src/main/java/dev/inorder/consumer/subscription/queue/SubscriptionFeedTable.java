@@ -101,7 +101,7 @@ final class SubscriptionFeedTable {
   }
 
   /** An applied event; one that reaches no subscription has no kind. */
-  record Applied(String flow, long seq, long position, Optional<String> kind) {}
+  record AppliedEvent(String flow, long seq, long position, Optional<String> kind) {}
 
   static Optional<Feed> peek(Database database, long id) {
     return database.peek(FIND, Feed::read, id);
@@ -128,11 +128,12 @@ final class SubscriptionFeedTable {
   }
 
   /** Reads the next page of effects and moves past it. Their positions are in commit order. */
-  static List<Applied> next(Transaction tx, long id, long after, long last) {
+  static List<AppliedEvent> next(Transaction tx, long id, long after, long last) {
     var page =
         tx.list(
             EFFECTS,
-            row -> new Applied(row.text(1), row.integer(2), row.integer(3), row.optionalText(4)),
+            row ->
+                new AppliedEvent(row.text(1), row.integer(2), row.integer(3), row.optionalText(4)),
             after,
             last,
             PAGE);
@@ -175,7 +176,7 @@ final class SubscriptionFeedTable {
     tx.exists(LOCK.in(tx), id);
   }
 
-  static boolean isFull(List<Applied> page) {
+  static boolean isFull(List<AppliedEvent> page) {
     return page.size() == PAGE;
   }
 

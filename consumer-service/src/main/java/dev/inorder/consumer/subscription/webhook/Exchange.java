@@ -35,7 +35,7 @@ final class Exchange extends EventListener {
   private boolean isWritten;
 
   /** What the requests to one endpoint share. */
-  record Endpoint(Webhook webhook, RateLimit limit, Reuse reuse, ResponseReader reader) {}
+  record Endpoint(Webhook webhook, RateLimit limit, ConnectionReuse reuse, ResponseReader reader) {}
 
   Exchange(Endpoint endpoint, OkHttpClient client, Request.Builder request) {
     this.endpoint = endpoint;
@@ -105,7 +105,7 @@ final class Exchange extends EventListener {
   }
 
   /** These waits are not the receiver's doing, so they do not count towards the timeout. */
-  private void awaitTurn(Reuse.Wire wire) throws IOException {
+  private void awaitTurn(ConnectionReuse.Wire wire) throws IOException {
     var left = timer.stop();
     // Under a rate limit, a request on a closed connection would waste a turn.
     var glance = endpoint.limit.isSet() ? GLANCE : Duration.ZERO;

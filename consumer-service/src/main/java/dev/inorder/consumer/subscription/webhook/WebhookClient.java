@@ -78,7 +78,10 @@ final class WebhookClient implements AutoCloseable {
     this.unpooled = pooled.newBuilder().connectionPool(pool(0)).build();
     this.endpoint =
         new Endpoint(
-            webhook, limit, new Reuse(pooled), new ResponseReader(webhook, network.route, clock));
+            webhook,
+            limit,
+            new ConnectionReuse(pooled),
+            new ResponseReader(webhook, network.route, clock));
   }
 
   private static ConnectionPool pool(int size) {

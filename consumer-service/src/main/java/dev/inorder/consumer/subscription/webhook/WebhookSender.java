@@ -7,12 +7,12 @@ import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
-import dev.inorder.consumer.subscription.queue.Runner;
-import dev.inorder.consumer.subscription.queue.Runner.Sender;
-import dev.inorder.consumer.subscription.queue.Runners.SubscriptionEvent;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunner.Sender;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.webhook.SendWindow.OutgoingEvent;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
-import dev.inorder.consumer.subscription.webhook.Window.Outgoing;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Mutex;
 import dev.inorder.peer.ProxyRoute;
@@ -46,12 +46,12 @@ final class WebhookSender implements Sender {
   private static final Duration IDLE_POLL = Duration.ofSeconds(1);
   private static final Duration GRACE = Duration.ofSeconds(2);
 
-  private final Runner runner;
+  private final SubscriptionRunner runner;
   private final Mutex lock = new Mutex();
   private final Webhooks webhooks;
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final Window window = new Window();
+  private final SendWindow window = new SendWindow();
   private RateLimit limit = new RateLimit(System.nanoTime());
   private volatile WebhookClient client;
   private volatile long stopAt = System.nanoTime();
@@ -65,9 +65,9 @@ final class WebhookSender implements Sender {
   private int generation;
 
   /** An event in flight, and the endpoint that it was started for. */
-  private record Started(Outgoing outgoing, WebhookClient client, int generation) {}
+  private record Started(OutgoingEvent outgoing, WebhookClient client, int generation) {}
 
-  WebhookSender(Runner runner, Webhooks webhooks) {
+  WebhookSender(SubscriptionRunner runner, Webhooks webhooks) {
     this.runner = runner;
     this.webhooks = webhooks;
     this.client = newClient();
@@ -145,7 +145,7 @@ final class WebhookSender implements Sender {
           breaker.trialStarted(webhooks.clock().instant());
         }
       }
-      events.forEach(event -> window.add(new Outgoing(queue, source, event, Via.POOL)));
+      events.forEach(event -> window.add(new OutgoingEvent(queue, source, event, Via.POOL)));
       addWorkers();
     }
   }
@@ -231,7 +231,7 @@ final class WebhookSender implements Sender {
     }
   }
 
-  private Optional<Attempt> finish(Outgoing outgoing, Response response) {
+  private Optional<Attempt> finish(OutgoingEvent outgoing, Response response) {
     var event = outgoing.event();
     var now = webhooks.clock().instant();
     var attempt = response.attempt(event, now, random);

@@ -3,12 +3,12 @@ package dev.inorder.consumer.subscription.webhook;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
-import dev.inorder.consumer.subscription.queue.Runner;
-import dev.inorder.consumer.subscription.queue.Runner.Sender;
-import dev.inorder.consumer.subscription.queue.Runners.SubscriptionEvent;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunner.Sender;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.webhook.SendWindow.OutgoingEvent;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Message;
-import dev.inorder.consumer.subscription.webhook.Window.Outgoing;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.proxy.ForwardProxy;
 import dev.inorder.kit.tracing.Tracing;
@@ -25,12 +25,12 @@ public record Webhooks(
     Optional<Tracing> tracing,
     Consumer<SubscriptionEvent> events) {
 
-  public Sender senderFor(Runner runner) {
+  public Sender senderFor(SubscriptionRunner runner) {
     return new WebhookSender(runner, this);
   }
 
   /** Makes one attempt, in a span of the event's trace. */
-  Response deliver(WebhookClient client, Subscription subscription, Outgoing outgoing) {
+  Response deliver(WebhookClient client, Subscription subscription, OutgoingEvent outgoing) {
     var queued = outgoing.event();
     var refusal = targets.refusal(subscription, client.webhook().url());
     if (refusal.isPresent()) {

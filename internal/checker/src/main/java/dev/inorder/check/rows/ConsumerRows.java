@@ -1,6 +1,6 @@
 package dev.inorder.check.rows;
 
-import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.Ledger.FlowSeq;
 import dev.inorder.event.Digest;
 import dev.inorder.storage.FrozenDatabase;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class ConsumerRows {
   private ConsumerRows() {}
 
   /** A row of {@code inbox}. */
-  public record InboxRow(Place place, String event, String body, String state) {
+  public record InboxRow(FlowSeq place, String event, String body, String state) {
     public boolean isApplied() {
       return state.equals("applied");
     }
@@ -44,7 +44,12 @@ public final class ConsumerRows {
 
   /** A row of {@code effect}. */
   public record EffectRow(
-      Place place, String event, String kind, long held, long position, Optional<String> voidedTo) {
+      FlowSeq place,
+      String event,
+      String kind,
+      long held,
+      long position,
+      Optional<String> voidedTo) {
     @Override
     public String toString() {
       return "%s, %s, held %d".formatted(event, kind, held);
@@ -85,7 +90,7 @@ public final class ConsumerRows {
         database,
         database.withArchive("inbox", "flow_id, seq, event_id, body, state")
             + " ORDER BY flow_id, seq",
-        row -> new InboxRow(Place.of(row), row.text(3), row.text(4), row.text(5)),
+        row -> new InboxRow(FlowSeq.of(row), row.text(3), row.text(4), row.text(5)),
         InboxRow::place);
   }
 
@@ -95,7 +100,7 @@ public final class ConsumerRows {
         EFFECT.formatted(database.columnOrNull("effect", "voided_to")),
         row ->
             new EffectRow(
-                Place.of(row),
+                FlowSeq.of(row),
                 row.text(3),
                 row.text(4),
                 row.integer(5),
@@ -119,6 +124,6 @@ public final class ConsumerRows {
                 row.optionalText(5),
                 row.optionalText(6),
                 row.optionalText(7).map(ConsumerRows::dataDigest)),
-        projection -> new Place(projection.flow(), 0));
+        projection -> new FlowSeq(projection.flow(), 0));
   }
 }

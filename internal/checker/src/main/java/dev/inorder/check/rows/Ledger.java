@@ -1,6 +1,5 @@
 package dev.inorder.check.rows;
 
-import dev.inorder.check.rows.Ledger.Place;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
 import dev.inorder.storage.FrozenDatabase;
@@ -15,17 +14,17 @@ import java.util.function.Function;
  *
  * @param place where a row belongs
  */
-public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
+public record Ledger<T>(Optional<Rows<T>> rows, Function<T, FlowSeq> place) {
 
   /**
    * A place in a flow.
    *
    * @param seq 0 for what is about the flow as a whole
    */
-  public record Place(String flow, long seq) {
+  public record FlowSeq(String flow, long seq) {
     /** Of a row whose first two columns say it. */
-    public static Place of(Row row) {
-      return new Place(row.text(1), row.integer(2));
+    public static FlowSeq of(Row row) {
+      return new FlowSeq(row.text(1), row.integer(2));
     }
 
     @Override
@@ -36,7 +35,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
 
   /** Runs a query whose rows are in that order. */
   public Ledger(
-      FrozenDatabase database, String sql, Row.Reader<T> reader, Function<T, Place> place) {
+      FrozenDatabase database, String sql, Row.Reader<T> reader, Function<T, FlowSeq> place) {
     this(Optional.of(database.rows(sql, reader)), place);
   }
 
@@ -45,7 +44,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
       Optional<FrozenDatabase> database, Function<FrozenDatabase, Ledger<T>> table) {
     return database
         .map(table)
-        .orElseGet(() -> new Ledger<>(Optional.empty(), ignored -> new Place("", 0)));
+        .orElseGet(() -> new Ledger<>(Optional.empty(), ignored -> new FlowSeq("", 0)));
   }
 
   /** Reads all remaining rows of a query, which closes it. */
@@ -57,7 +56,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
   }
 
   /** Where the next row belongs. */
-  public Optional<Place> next() {
+  public Optional<FlowSeq> next() {
     return rows.flatMap(Rows::present).map(place);
   }
 
@@ -67,7 +66,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
   }
 
   /** Takes the next row if it belongs there. */
-  public Optional<T> take(Place there) {
+  public Optional<T> take(FlowSeq there) {
     var row = rows.flatMap(Rows::present).filter(present -> place.apply(present).equals(there));
     if (row.isPresent()) {
       rows.orElseThrow().next();
@@ -81,7 +80,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
    * @param position of that event at the producer, and of its effect at the consumer
    */
   public record BaseRow(
-      Place place, long position, Standing standing, History history, Optional<String> type) {
+      FlowSeq place, long position, Standing standing, History history, Optional<String> type) {
     private static final String OF_PRODUCER =
         """
         SELECT base.flow_id, base.seq, base.position, base.state, coalesce(flow.amount, 0),
@@ -111,12 +110,13 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, Place> place) {
     private static Ledger<BaseRow> all(FrozenDatabase database, String sql) {
       return Ledger.of(
           Optional.of(database).filter(BaseRow::isSupported),
-          each -> new Ledger<>(each, sql, BaseRow::read, base -> new Place(base.place.flow(), 0)));
+          each ->
+              new Ledger<>(each, sql, BaseRow::read, base -> new FlowSeq(base.place.flow(), 0)));
     }
 
     private static BaseRow read(Row row) {
       return new BaseRow(
-          Place.of(row),
+          FlowSeq.of(row),
           row.integer(3),
           new Standing(row.text(4), row.integer(5)),
           History.of(row.optionalText(6)),

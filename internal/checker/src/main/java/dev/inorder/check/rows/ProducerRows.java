@@ -1,6 +1,6 @@
 package dev.inorder.check.rows;
 
-import dev.inorder.check.rows.Ledger.Place;
+import dev.inorder.check.rows.Ledger.FlowSeq;
 import dev.inorder.storage.FrozenDatabase;
 import dev.inorder.storage.Row;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class ProducerRows {
   public record Told(String flow, long applied) {}
 
   /** A row of {@code outbox}. */
-  public record OutboxRow(Place place, String event, String body, boolean accepted) {}
+  public record OutboxRow(FlowSeq place, String event, String body, boolean accepted) {}
 
   public static Ledger<FlowRow> flows(FrozenDatabase database) {
     return new Ledger<>(
@@ -66,12 +66,12 @@ public final class ProducerRows {
                 row.integer(4),
                 row.optionalText(5),
                 row.optionalText(6)),
-        flow -> new Place(flow.flow(), 0));
+        flow -> new FlowSeq(flow.flow(), 0));
   }
 
-  public static Ledger<Place> acknowledged(FrozenDatabase database) {
+  public static Ledger<FlowSeq> acknowledged(FrozenDatabase database) {
     var sql = database.hasColumn("acknowledged", "seq") ? ACKNOWLEDGED : NO_STEPS;
-    return new Ledger<>(database, sql, Place::of, place -> place);
+    return new Ledger<>(database, sql, FlowSeq::of, place -> place);
   }
 
   public static Ledger<Told> told(FrozenDatabase database) {
@@ -79,7 +79,7 @@ public final class ProducerRows {
         database,
         TOLD,
         row -> new Told(row.text(1), row.integer(2)),
-        told -> new Place(told.flow(), 0));
+        told -> new FlowSeq(told.flow(), 0));
   }
 
   public static Ledger<OutboxRow> outbox(FrozenDatabase database) {
@@ -98,7 +98,7 @@ public final class ProducerRows {
 
   private static Ledger<OutboxRow> outboxRows(FrozenDatabase database, String sql) {
     Row.Reader<OutboxRow> reader =
-        row -> new OutboxRow(Place.of(row), row.text(3), row.text(4), row.flag(5));
+        row -> new OutboxRow(FlowSeq.of(row), row.text(3), row.text(4), row.flag(5));
     return new Ledger<>(database, sql, reader, OutboxRow::place);
   }
 }

@@ -9,7 +9,6 @@ import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.flowtypes.retention.Cut.Hold;
 import dev.inorder.flowtypes.retention.Cut.Prefix;
 import dev.inorder.flowtypes.retention.Cut.StoredStep;
-import dev.inorder.flowtypes.retention.DeletionStore.Place;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
 import dev.inorder.storage.Database;
@@ -70,14 +69,14 @@ public final class DeletionStore {
   private record Judged(Window window, Map<FlowId, Prefix> prefixes) {}
 
   /** Judges the next events that are older than a time, and deletes nothing. */
-  public Window look(Place from, Instant before, int limit) {
+  public Window look(ScanPosition from, Instant before, int limit) {
     var ledger = ledgers.get();
     return database.read(
         view -> judge(view, ledger, from, ledger.after(view, from, limit), before).window);
   }
 
   /** Deletes those of the next events that are older than a time, and that nothing holds. */
-  public Window delete(Place from, Instant before) {
+  public Window delete(ScanPosition from, Instant before) {
     var ledger = ledgers.get();
     if (!isBusy) {
       var seen =
@@ -164,7 +163,7 @@ public final class DeletionStore {
     return Optional.of(free).filter(ignored -> left.isEmpty() || !free.isEmpty());
   }
 
-  private static List<StoredStep> next(Snapshot view, SqlLedger ledger, Place from) {
+  private static List<StoredStep> next(Snapshot view, SqlLedger ledger, ScanPosition from) {
     return withinBudget(ledger.after(view, from, atOnce(view)));
   }
 
@@ -179,11 +178,12 @@ public final class DeletionStore {
 
   /** A list ends with the first window that has no old event, so one wrong time does not end it. */
   private static Judged judge(
-      Snapshot view, SqlLedger ledger, Place from, List<StoredStep> steps, Instant before) {
+      Snapshot view, SqlLedger ledger, ScanPosition from, List<StoredStep> steps, Instant before) {
     var old = steps.stream().filter(step -> step.at().isBefore(before)).toList();
     if (old.isEmpty()) {
       var next =
-          Optional.of(new Place(from.scan() + 1, 0)).filter(place -> place.scan() < ledger.scans());
+          Optional.of(new ScanPosition(from.scan() + 1, 0))
+              .filter(place -> place.scan() < ledger.scans());
       return new Judged(new Window(List.of(), Map.of(), 0, next, 0), Map.of());
     }
     var prefixes = ledger.prefixes(view, old.stream().map(StoredStep::flow).distinct().toList());
@@ -208,7 +208,8 @@ public final class DeletionStore {
     }
     long top = newest.stream().mapToLong(StoredStep::position).max().orElse(0);
     return new Judged(
-        new Window(due, held, 0, Optional.of(new Place(from.scan(), steps.getLast().key())), top),
+        new Window(
+            due, held, 0, Optional.of(new ScanPosition(from.scan(), steps.getLast().key())), top),
         prefixes);
   }
 
@@ -300,7 +301,7 @@ public final class DeletionStore {
       List<StoredStep> due,
       Map<StoredStep, Hold> held,
       int deleted,
-      Optional<Place> next,
+      Optional<ScanPosition> next,
       long newest) {}
 
   /** How many events one transaction deleted, and whether it found none left to delete. */
@@ -324,15 +325,16 @@ public final class DeletionStore {
    * @param scan which of the service's ordered lists it is in
    * @param after the last key that was seen there
    */
-  public record Place(int scan, long after) {
-    public static final Place START = new Place(0, 0);
+  public record ScanPosition(int scan, long after) {
+    public static final ScanPosition START = new ScanPosition(0, 0);
 
     private static final Pattern TEXT = Pattern.compile("(\\d)\\.(\\d{1,18})");
 
-    static Optional<Place> parse(String text) {
+    static Optional<ScanPosition> parse(String text) {
       var parts = TEXT.matcher(text);
       return parts.matches()
-          ? Optional.of(new Place(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2))))
+          ? Optional.of(
+              new ScanPosition(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2))))
           : Optional.empty();
     }
 
@@ -356,7 +358,7 @@ public final class DeletionStore {
     <T> T write(Function<Transaction, T> work);
 
     /** The next events of one list. In each flow they are in seq order. */
-    List<StoredStep> after(Snapshot view, Place place, int limit);
+    List<StoredStep> after(Snapshot view, ScanPosition place, int limit);
 
     /** The first stored events of a flow. */
     List<StoredStep> first(Snapshot view, FlowId flow, int limit);

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Turns what deletion does in a service's databases into log lines and metrics. */
-public final class DeletionTelemetry implements Deleting.Listener {
+public final class DeletionTelemetry implements EventDeleter.Listener {
   private final KitTelemetry kit;
   private final Counter deleted;
 
@@ -28,16 +28,16 @@ public final class DeletionTelemetry implements Deleting.Listener {
 
   /** Registers the gauges that both services have, and returns those over the totals. */
   public Gauges<List<DeletionStore.Totals>> show(
-      Supplier<List<Deleting>> loops, InstantSource clock) {
+      Supplier<List<EventDeleter>> loops, InstantSource clock) {
     new Gauges<>(kit.registry(), loops)
         .show(
             "inorder.retention.held.seconds",
             "How long the oldest held event has outlived the retention period",
-            all -> oldest(clock, all.stream().map(Deleting::heldSince)))
+            all -> oldest(clock, all.stream().map(EventDeleter::heldSince)))
         .show(
             "inorder.deletion.failing",
             "1 while deletion fails, otherwise 0",
-            all -> all.stream().anyMatch(Deleting::isFailing) ? 1 : 0);
+            all -> all.stream().anyMatch(EventDeleter::isFailing) ? 1 : 0);
     return new Gauges<>(
             kit.registry(),
             () -> loops.get().stream().map(loop -> loop.deletions().totals()).toList())

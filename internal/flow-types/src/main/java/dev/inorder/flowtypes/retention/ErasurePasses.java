@@ -20,7 +20,7 @@ final class ErasurePasses implements DeletionLoop.Work {
   private static final Duration IDLE_POLL = Duration.ofSeconds(30);
 
   private final DeletionStore deletions;
-  private final Deleting.Listener listener;
+  private final EventDeleter.Listener listener;
   private final IdleBackoff polling =
       new IdleBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private final Deque<FlowId> left = new ArrayDeque<>();
@@ -30,7 +30,7 @@ final class ErasurePasses implements DeletionLoop.Work {
   private Optional<Thread> finishing = Optional.empty();
   private boolean isCancelled;
 
-  ErasurePasses(DeletionStore deletions, Deleting.Listener listener) {
+  ErasurePasses(DeletionStore deletions, EventDeleter.Listener listener) {
     this.deletions = deletions;
     this.listener = listener;
   }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Base;
 import dev.inorder.flowtypes.retention.Cut.Hold;
 import dev.inorder.flowtypes.retention.Cut.StoredStep;
-import dev.inorder.flowtypes.retention.DeletionStore.Place;
+import dev.inorder.flowtypes.retention.DeletionStore.ScanPosition;
 import dev.inorder.kit.http.Paging;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Shows what retention would delete now, and what holds the rest. */
-public record RetentionRoutes(Deleting deleting, InstantSource clock) {
+public record RetentionRoutes(EventDeleter deleting, InstantSource clock) {
   private static final String RETENTION = "retention";
   private static final int EVENTS_PER_READ = 2_000;
   private static final int READS_PER_REQUEST = 10;
@@ -60,11 +60,11 @@ public record RetentionRoutes(Deleting deleting, InstantSource clock) {
     var from =
         Optional.ofNullable(request.query().get(Paging.CURSOR))
             .map(text ->
-                Place.parse(text)
+                ScanPosition.parse(text)
                     .orElseThrow(() ->
                         Request.invalid(
                             Paging.CURSOR, "must be the member next of an earlier response")))
-            .orElse(Place.START);
+            .orElse(ScanPosition.START);
     var body = JsonNodeFactory.instance.objectNode();
     period.ifPresent(duration -> body.put("retention_seconds", duration.toSeconds()));
     var totals = deleting.deletions().totals();
@@ -78,7 +78,7 @@ public record RetentionRoutes(Deleting deleting, InstantSource clock) {
     return Response.json(200, body);
   }
 
-  private List<DeletionStore.Window> look(Place from, Instant before) {
+  private List<DeletionStore.Window> look(ScanPosition from, Instant before) {
     List<DeletionStore.Window> windows = new ArrayList<>();
     for (var place = Optional.of(from);
         place.isPresent() && windows.size() < READS_PER_REQUEST;

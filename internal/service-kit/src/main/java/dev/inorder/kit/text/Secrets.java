@@ -53,8 +53,8 @@ public final class Secrets {
 
   public Secrets(Collection<String> secrets) {
     secrets.stream()
-        .flatMap(secret -> Reading.all(secret).stream())
-        .map(Reading::folded)
+        .flatMap(secret -> DecodedText.all(secret).stream())
+        .map(DecodedText::folded)
         .filter(secret -> secret.length() >= SHORTEST)
         .forEach(secret -> {
           int length = Math.min(PART, secret.length());
@@ -74,7 +74,7 @@ public final class Secrets {
   public String hide(String text, int characters) {
     var hidden = new BitSet();
     if (!parts.isEmpty()) {
-      Reading.all(text).forEach(reading -> find(reading, hidden));
+      DecodedText.all(text).forEach(reading -> find(reading, hidden));
     }
     var shown = new StringBuilder();
     for (int at = 0; at < Math.min(characters, text.length()); at++) {
@@ -87,7 +87,7 @@ public final class Secrets {
     return shown.toString();
   }
 
-  private void find(Reading reading, BitSet hidden) {
+  private void find(DecodedText reading, BitSet hidden) {
     var text = reading.folded();
     var cuts = new BitSet();
     CUT.matcher(text).results().forEach(cut -> cuts.set(cut.start()));
@@ -106,10 +106,10 @@ public final class Secrets {
    *
    * @param origins for each character, and for the end, its index in the original text
    */
-  private record Reading(String text, List<Integer> origins) {
-    static List<Reading> all(String text) {
-      List<Reading> all = new ArrayList<>();
-      all.add(new Reading(text, IntStream.rangeClosed(0, text.length()).boxed().toList()));
+  private record DecodedText(String text, List<Integer> origins) {
+    static List<DecodedText> all(String text) {
+      List<DecodedText> all = new ArrayList<>();
+      all.add(new DecodedText(text, IntStream.rangeClosed(0, text.length()).boxed().toList()));
       while (all.size() <= NESTED_ESCAPES && ESCAPE.matcher(all.getLast().text).find()) {
         all.add(all.getLast().decoded());
       }
@@ -123,7 +123,7 @@ public final class Secrets {
       return folded.toString();
     }
 
-    private Reading decoded() {
+    private DecodedText decoded() {
       var plain = new StringBuilder();
       List<Integer> indexes = new ArrayList<>();
       int done = 0;
@@ -135,7 +135,7 @@ public final class Secrets {
         }
       }
       indexes.addAll(origins.subList(done, origins.size()));
-      return new Reading(plain.append(text, done, text.length()).toString(), indexes);
+      return new DecodedText(plain.append(text, done, text.length()).toString(), indexes);
     }
 
     private static String meaning(Matcher escape) {

@@ -39,12 +39,12 @@ public record Archive(String last, List<Rule> rules, List<String> endStates) {
   private record Unit(String id, long bytes) {}
 
   /** The position of a row, and when it came. */
-  public record Place(long position, Instant at) {}
+  public record RowPosition(long position, Instant at) {}
 
   /** Of the next so many rows behind a position the last; nothing where there are fewer. */
-  public Optional<Place> last(Snapshot view, long after, int rows) {
+  public Optional<RowPosition> last(Snapshot view, long after, int rows) {
     return view.find(
-        last, row -> new Place(row.integer(1), row.time(2).orElseThrow()), after, rows - 1);
+        last, row -> new RowPosition(row.integer(1), row.time(2).orElseThrow()), after, rows - 1);
   }
 
   public boolean hasDue(Snapshot view, Window window) {

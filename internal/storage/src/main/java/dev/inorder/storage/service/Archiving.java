@@ -3,7 +3,7 @@ package dev.inorder.storage.service;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.service.Archive.Place;
+import dev.inorder.storage.service.Archive.RowPosition;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -74,14 +74,16 @@ public final class Archiving implements AutoCloseable {
     var before = now.minus(age);
     var last = database.read(view -> archive.last(view, looked, ROWS));
     boolean isDone =
-        move(new Archive.Window(looked, last.map(Place::position).orElse(Long.MAX_VALUE), before));
+        move(
+            new Archive.Window(
+                looked, last.map(RowPosition::position).orElse(Long.MAX_VALUE), before));
     database.shrink();
     // Rows from the future were written while the clock was ahead, so older ones may follow them.
     var next =
         isDone
             ? last.filter(
                     place -> place.at().isBefore(before) || place.at().isAfter(now.plus(ROUND)))
-                .map(Place::position)
+                .map(RowPosition::position)
             : Optional.of(looked);
     looked = next.orElse(0L);
     return next.isPresent() ? Duration.ofNanos((System.nanoTime() - start) * REST) : ROUND;

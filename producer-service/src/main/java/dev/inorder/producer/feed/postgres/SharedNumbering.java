@@ -116,7 +116,7 @@ public final class SharedNumbering implements Numbering {
   /** The last state in which there was nothing to number. */
   private volatile String searched = "";
 
-  private final Sweep sweep = new Sweep();
+  private final HoleSweep sweep = new HoleSweep();
 
   public SharedNumbering(Database database) {
     this.database = database;
@@ -283,7 +283,7 @@ public final class SharedNumbering implements Numbering {
    * if the outbox's sequence is cached or was set back. The search runs in parts, from the start of
    * the process on, and rests longer the more parts it had.
    */
-  static final class Sweep {
+  static final class HoleSweep {
     private static final Duration REST_PER_PART = Duration.ofMinutes(1);
 
     private long from = 1;

@@ -1,6 +1,6 @@
 package dev.inorder.producer.relay.postgres;
 
-import dev.inorder.producer.relay.DispatchPolicy.Retries.Queue;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts.Queue;
 import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;

@@ -6,12 +6,12 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.relay.ClaimOrder;
+import dev.inorder.producer.relay.ClaimOrder.Batch;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Dispatch.Claim.LateMark;
-import dev.inorder.producer.relay.DispatchPolicy.Retries;
-import dev.inorder.producer.relay.DispatchPolicy.Retries.Queue;
-import dev.inorder.producer.relay.Fairness;
-import dev.inorder.producer.relay.Fairness.Batch;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts.Queue;
 import dev.inorder.producer.relay.postgres.LeaseTable.LeaseId;
 import dev.inorder.producer.relay.postgres.TurnTable.Turn;
 import dev.inorder.producer.store.OutboxTable;
@@ -68,11 +68,11 @@ final class SharedClaim extends Batch {
       """
           .formatted(TurnTable.IS_NOT_QUARANTINED, Dispatch.SHARE);
 
-  private final Schedule schedule;
+  private final DispatchTables schedule;
   private final LeaseId lease;
   private long latePosition;
 
-  SharedClaim(Schedule schedule, LeaseId lease, int limit) {
+  SharedClaim(DispatchTables schedule, LeaseId lease, int limit) {
     super(schedule.leases, lease.text(), lease.until(), limit);
     this.schedule = schedule;
     this.lease = lease;
@@ -99,7 +99,7 @@ final class SharedClaim extends Batch {
       List<FlowId> done = new ArrayList<>();
       for (var turn : ready) {
         var how = taken.get(turn.flow());
-        if (how == Taken.NOTHING || (how == Taken.ALL && turn.retries().equals(Retries.NONE))) {
+        if (how == Taken.NOTHING || (how == Taken.ALL && turn.retries().equals(RetryCounts.NONE))) {
           done.add(turn.flow());
         } else if (how != null) {
           kept.add(schedule.next(turn.flow(), turn.retries()));
@@ -117,7 +117,7 @@ final class SharedClaim extends Batch {
   protected void takeForward() {
     Set<FlowId> skipped = new HashSet<>();
     for (int reads = 0; mayRead(reads, limit); reads++) {
-      int size = reads == 0 ? capacity(limit) : Fairness.READ_AHEAD;
+      int size = reads == 0 ? capacity(limit) : ClaimOrder.READ_AHEAD;
       var page = read(size, skipped);
       var passed = page.events.subList(0, offer(page.events, skipped));
       var cursor = schedule.cursor();
@@ -152,7 +152,7 @@ final class SharedClaim extends Batch {
   }
 
   private boolean mayRead(int reads, int upTo) {
-    return capacity(upTo) > 0 && reads < (isEmpty() ? READS_IF_EMPTY : Fairness.READS);
+    return capacity(upTo) > 0 && reads < (isEmpty() ? READS_IF_EMPTY : ClaimOrder.READS);
   }
 
   private Page read(int size, Set<FlowId> skipped) {

@@ -5,22 +5,22 @@ import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.Loop.IdleBackoff;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.producer.model.FlowReport;
+import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Situation.Delivery;
+import dev.inorder.producer.relay.ClaimOrder;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;
-import dev.inorder.producer.relay.Dispatch.Reported;
+import dev.inorder.producer.relay.Dispatch.ReportResult;
 import dev.inorder.producer.relay.DispatchPolicy;
 import dev.inorder.producer.relay.DispatchPolicy.Outcome;
-import dev.inorder.producer.relay.DispatchPolicy.Retries;
-import dev.inorder.producer.relay.Fairness;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts;
 import dev.inorder.producer.relay.FlowReceipts;
 import dev.inorder.producer.relay.Leases.Leased;
 import dev.inorder.producer.relay.Outbox;
 import dev.inorder.producer.relay.SqlOutbox;
+import dev.inorder.producer.relay.postgres.DispatchTables.Seen;
 import dev.inorder.producer.relay.postgres.LeaseTable.LeaseId;
-import dev.inorder.producer.relay.postgres.Schedule.Seen;
 import dev.inorder.producer.relay.postgres.TurnTable.Turn;
 import dev.inorder.producer.store.QuarantineTable;
 import dev.inorder.producer.store.SqlTypedEventHold;
@@ -40,7 +40,7 @@ import java.util.function.Function;
 
 /**
  * Dispatch on PostgreSQL. Any replica may serve any claim or report: each is one transaction on the
- * {@link Schedule}.
+ * {@link DispatchTables}.
  */
 public final class SharedDispatch implements Dispatch {
   private static final String QUARANTINED_FLOWS =
@@ -56,7 +56,7 @@ public final class SharedDispatch implements Dispatch {
       new IdleBackoff(Duration.ofMillis(20), Duration.ofMillis(500));
 
   /** Used only under the schedule's lock. */
-  private final Fairness fairness = new Fairness();
+  private final ClaimOrder fairness = new ClaimOrder();
 
   private volatile boolean closed;
 
@@ -101,7 +101,7 @@ public final class SharedDispatch implements Dispatch {
     return new Claim(claimed.id.text(), lease, claimed.entries, !closed, claimed.late);
   }
 
-  private Claimed claim(Schedule schedule, int limit) {
+  private Claimed claim(DispatchTables schedule, int limit) {
     var id = LeaseId.until(schedule.now.plus(lease));
     var claim = new SharedClaim(schedule, id, limit);
     settlement(schedule).expireLeases();
@@ -114,7 +114,7 @@ public final class SharedDispatch implements Dispatch {
   }
 
   @Override
-  public Reported report(Report report) {
+  public ReportResult report(Report report) {
     var reported =
         change(schedule -> {
           var kept = SqlOutbox.keep(schedule.tx, report.receipts(), schedule.now);
@@ -123,7 +123,7 @@ public final class SharedDispatch implements Dispatch {
           schedule.noteReport(report);
           schedule.close();
           var claim = report.claim().flatMap(LeaseId::parse);
-          return new Reported(claim.filter(id -> id.isOver(schedule.now)).isPresent(), kept);
+          return new ReportResult(claim.filter(id -> id.isOver(schedule.now)).isPresent(), kept);
         });
     happened.raise();
     return reported;
@@ -139,17 +139,17 @@ public final class SharedDispatch implements Dispatch {
   }
 
   @Override
-  public Delivery delivery(FlowId flow) {
+  public DeliveryStatus delivery(FlowId flow) {
     var now = clock.instant();
     return database.read(view -> {
       var state = DispatchState.find(view);
-      var turn = TurnTable.find(view, flow).orElseGet(() -> new Turn(flow, now, Retries.NONE));
+      var turn = TurnTable.find(view, flow).orElseGet(() -> new Turn(flow, now, RetryCounts.NONE));
       int attempts =
           turn.retries().attempts() + (LeaseTable.hasFlow(view, state.leases(), flow) ? 1 : 0);
       // A quarantined flow has no turn.
       long refusals =
           QuarantineTable.findFirst(view, flow).map(FlowReport.Quarantined::refusals).orElse(0L);
-      return new Delivery(
+      return new DeliveryStatus(
           Math.toIntExact(Math.max(attempts, refusals)),
           turn.inFlight() > 0 && turn.readyAt().isAfter(now),
           silentSince(state, now),
@@ -185,13 +185,13 @@ public final class SharedDispatch implements Dispatch {
     return Optional.of(state.askedAt()).filter(asked -> Elapsed.exceeds(SILENCE, asked, now));
   }
 
-  private static Settlement settlement(Schedule schedule) {
+  private static Settlement settlement(DispatchTables schedule) {
     return new Settlement(schedule, new DispatchPolicy(schedule.now, ThreadLocalRandom.current()));
   }
 
-  private <T> T change(Function<Schedule, T> work) {
+  private <T> T change(Function<DispatchTables, T> work) {
     var now = clock.instant();
-    return database.writeReadCommitted(tx -> work.apply(new Schedule(tx, now, lease)));
+    return database.writeReadCommitted(tx -> work.apply(new DispatchTables(tx, now, lease)));
   }
 
   /** Waits until something happens here or in another process, or a lease or a backoff ends. */
@@ -216,7 +216,7 @@ public final class SharedDispatch implements Dispatch {
   /**
    * Reads the turns of flows on PostgreSQL, asks {@link DispatchPolicy}, and writes its outcomes.
    */
-  record Settlement(Schedule schedule, DispatchPolicy policy) {
+  record Settlement(DispatchTables schedule, DispatchPolicy policy) {
     void expireLeases() {
       for (var claim :
           schedule.leases.expired(schedule.isClockSetBack() ? Instant.MAX : schedule.now)) {
@@ -225,7 +225,7 @@ public final class SharedDispatch implements Dispatch {
       }
     }
 
-    void report(Report report, Outbox.Kept kept) {
+    void report(Report report, Outbox.StoredReceipts kept) {
       var leased = report.claim().map(schedule.leases::end).orElseGet(List::of);
       var flows = FlowReceipts.of(report, kept, leased);
       schedule.leases.markDeferred(
@@ -251,7 +251,7 @@ public final class SharedDispatch implements Dispatch {
       var stored = schedule.turns.findAll(flows);
       List<Turn> next = new ArrayList<>();
       for (var flow : flows) {
-        var turn = stored.getOrDefault(flow, new Turn(flow, schedule.now, Retries.NONE));
+        var turn = stored.getOrDefault(flow, new Turn(flow, schedule.now, RetryCounts.NONE));
         var outcome = decision.apply(turn);
         var retries = outcome.retries();
         switch (outcome) {

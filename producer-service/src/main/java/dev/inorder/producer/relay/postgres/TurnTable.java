@@ -3,8 +3,8 @@ package dev.inorder.producer.relay.postgres;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.relay.DispatchPolicy.Retries;
-import dev.inorder.producer.relay.DispatchPolicy.Retries.Queue;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts.Queue;
 import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -77,8 +77,8 @@ final class TurnTable {
    *
    * @param inFlight how many of its events up to {@code sentThrough} are in Kafka
    */
-  record Turn(FlowId flow, Instant readyAt, Retries retries, long inFlight, long sentThrough) {
-    Turn(FlowId flow, Instant readyAt, Retries retries) {
+  record Turn(FlowId flow, Instant readyAt, RetryCounts retries, long inFlight, long sentThrough) {
+    Turn(FlowId flow, Instant readyAt, RetryCounts retries) {
       this(flow, readyAt, retries, 0, 0);
     }
   }
@@ -199,7 +199,7 @@ final class TurnTable {
     return new Turn(
         new FlowId(row.text(1)),
         row.time(2).orElseThrow(),
-        new Retries(
+        new RetryCounts(
             Math.toIntExact(row.integer(3)),
             Math.toIntExact(row.integer(4)),
             Math.toIntExact(row.integer(5))),

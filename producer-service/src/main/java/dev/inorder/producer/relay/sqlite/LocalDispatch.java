@@ -5,13 +5,13 @@ import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.kit.service.SteadyClock;
+import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
-import dev.inorder.producer.model.Situation.Delivery;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;
-import dev.inorder.producer.relay.Dispatch.Reported;
+import dev.inorder.producer.relay.Dispatch.ReportResult;
 import dev.inorder.producer.relay.DispatchPolicy;
 import dev.inorder.producer.relay.Outbox;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** The dispatch of an outbox that this process alone has. Whose turn it is it keeps in memory. */
+/** Dispatch on SQLite. One process owns the file, so leases and backoffs stay in memory. */
 public final class LocalDispatch implements Dispatch {
   private final Outbox outbox;
   private final Mutex lock = new Mutex();
@@ -34,7 +34,7 @@ public final class LocalDispatch implements Dispatch {
 
   private final Duration lease;
   private final RandomGenerator random;
-  private final Turns turns = new Turns();
+  private final FlowTurns turns = new FlowTurns();
   private final OutboxScan scan;
   private final Signal happened = new Signal();
   private int asking;
@@ -88,7 +88,7 @@ public final class LocalDispatch implements Dispatch {
   }
 
   @Override
-  public Reported report(Report report) {
+  public ReportResult report(Report report) {
     var policy = policy();
     var kept = outbox.keep(report.receipts(), clock.instant());
     try {
@@ -109,10 +109,10 @@ public final class LocalDispatch implements Dispatch {
   }
 
   @Override
-  public Delivery delivery(FlowId flow) {
+  public DeliveryStatus delivery(FlowId flow) {
     boolean isHeld = outbox.holdsTypedEvents() && outbox.typedFlows(Set.of(flow)).contains(flow);
     try (var held = lock.hold()) {
-      return new Delivery(
+      return new DeliveryStatus(
           turns.attempts(flow), turns.waits.hasInFlight(flow), silentSince(), failure, isHeld);
     }
   }
@@ -168,14 +168,14 @@ public final class LocalDispatch implements Dispatch {
         return scan.fill(claim, policy.now().plus(lease), limit);
       } catch (RuntimeException e) {
         // A report without receipts returns what was leased so far.
-        var nothing = new Outbox.Kept(List.of(), 0, List.of(), List.of(), List.of());
+        var nothing = new Outbox.StoredReceipts(List.of(), 0, List.of(), List.of(), List.of());
         turns.report(new Report(Optional.of(claim), List.of(), Optional.empty()), nothing, policy);
         throw e;
       }
     }
   }
 
-  private Reported settle(Report report, Outbox.Kept kept, DispatchPolicy policy) {
+  private ReportResult settle(Report report, Outbox.StoredReceipts kept, DispatchPolicy policy) {
     try (var held = lock.hold()) {
       turns.passTo(policy);
       // Where the lease holds, only a refusal changes which flows are kept back.
@@ -185,7 +185,7 @@ public final class LocalDispatch implements Dispatch {
       }
       turns.report(report, kept, policy);
       failure = report.failureAfter(failure);
-      return new Reported(report.claim().filter(turns::isExpired).isPresent(), kept);
+      return new ReportResult(report.claim().filter(turns::isExpired).isPresent(), kept);
     }
   }
 

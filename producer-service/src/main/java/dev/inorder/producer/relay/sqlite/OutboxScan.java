@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.relay.ClaimOrder;
+import dev.inorder.producer.relay.ClaimOrder.Batch;
 import dev.inorder.producer.relay.Dispatch;
-import dev.inorder.producer.relay.DispatchPolicy.Retries.Queue;
-import dev.inorder.producer.relay.Fairness;
-import dev.inorder.producer.relay.Fairness.Batch;
+import dev.inorder.producer.relay.DispatchPolicy.RetryCounts.Queue;
 import dev.inorder.producer.relay.Outbox;
 import java.time.Instant;
 import java.util.HashSet;
@@ -24,14 +24,14 @@ final class OutboxScan {
   private static final int SHORT_FLOW_EVENTS = 3;
 
   private final Outbox outbox;
-  private final Turns turns;
-  private final Fairness fairness = new Fairness();
+  private final FlowTurns turns;
+  private final ClaimOrder fairness = new ClaimOrder();
   private long position;
 
   /** Once false, the hold on typed events costs a claim nothing. */
   private boolean mayHold = true;
 
-  OutboxScan(Outbox outbox, Turns turns) {
+  OutboxScan(Outbox outbox, FlowTurns turns) {
     this.outbox = outbox;
     this.turns = turns;
   }
@@ -93,9 +93,9 @@ final class OutboxScan {
 
     @Override
     protected void takeForward() {
-      for (int reads = 0; !isFull() && (reads < Fairness.READS || isEmpty()); reads++) {
+      for (int reads = 0; !isFull() && (reads < ClaimOrder.READS || isEmpty()); reads++) {
         // Mostly nothing has to be passed over, and no more is needed than there is room for.
-        int size = reads == 0 ? capacity(limit) : Fairness.READ_AHEAD;
+        int size = reads == 0 ? capacity(limit) : ClaimOrder.READ_AHEAD;
         var ahead = outbox.toSend(position, size);
         var passed = offerAll(ahead);
         if (ahead.size() < size || isFull()) {

@@ -13,7 +13,7 @@ import dev.inorder.peer.ServiceClient.Contact;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import dev.inorder.relay.delivery.Inbox;
-import dev.inorder.relay.delivery.Verdict;
+import dev.inorder.relay.delivery.ReceiptRule;
 import dev.inorder.relay.transport.http.HttpOutbox.Fence;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
       }
       return receipts;
     }
-    return Verdict.ofBatch(events, reply.requireOk("the consumer").json())
+    return ReceiptRule.ofBatch(events, reply.requireOk("the consumer").json())
         .orElseThrow(() -> reply.failed("the response does not match the events sent"));
   }
 
@@ -70,7 +70,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
       return new Receipt(event, RelayWord.INVALID_EVENT);
     }
     return switch (reply.status()) {
-      case 200, 202 -> Verdict.ofSingle(event, "result", reply.json());
+      case 200, 202 -> ReceiptRule.ofSingle(event, "result", reply.json());
       case 400 -> refusal(event, reply, Set.of(RelayWord.INVALID_EVENT));
       case 409 ->
           refusal(
@@ -126,7 +126,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   private static Receipt refusal(ClaimedEvent event, Reply reply, Set<RelayWord> fitting) {
     return reply
         .body()
-        .map(answer -> Verdict.ofSingle(event, "code", answer))
+        .map(answer -> ReceiptRule.ofSingle(event, "code", answer))
         .filter(receipt -> fitting.contains(receipt.result()))
         .orElseThrow(() -> reply.failed("from the consumer"));
   }

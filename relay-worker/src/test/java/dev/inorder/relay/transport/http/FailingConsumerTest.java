@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.event.RelayWord;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.relay.Events;
+import dev.inorder.relay.delivery.BatchDeliverer;
 import dev.inorder.relay.delivery.ClaimedEvent;
-import dev.inorder.relay.delivery.Deliverer;
 import dev.inorder.relay.delivery.Relay;
 import dev.inorder.relay.transport.http.ScriptedServer.Answer;
 import dev.inorder.relay.transport.http.ScriptedServer.Asked;
@@ -113,7 +113,7 @@ class FailingConsumerTest {
             Answer.problem(status, "{\"code\":\"invalid_request\"}"))) {
       try (var consumer = new ScriptedServer(ignored -> error)) {
         var delivery =
-            new Deliverer(new HttpInbox(contact(consumer.url()), Optional::empty), () -> 0)
+            new BatchDeliverer(new HttpInbox(contact(consumer.url()), Optional::empty), () -> 0)
                 .deliver(List.of(A1), Duration.ofSeconds(8));
         assertThat(delivery.receipts().getFirst().result())
             .isIn(RelayWord.DEFERRED, RelayWord.RETURNED);
@@ -137,7 +137,8 @@ class FailingConsumerTest {
   }
 
   private static Relay relay(ScriptedServer producer, ScriptedServer consumer) {
-    var deliverer = new Deliverer(new HttpInbox(contact(consumer.url()), Optional::empty), () -> 0);
+    var deliverer =
+        new BatchDeliverer(new HttpInbox(contact(consumer.url()), Optional::empty), () -> 0);
     return new Relay(
         new HttpOutbox(contact(producer.url()), Optional::empty),
         deliverer,

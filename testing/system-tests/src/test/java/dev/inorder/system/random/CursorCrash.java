@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Byteman rules that halt a reader at the transaction that stores a page with its cursor. */
 enum CursorCrash {
-  BEFORE_COMMIT(halt("SqlIntake", "store")),
+  BEFORE_COMMIT(halt("SqlPageIntake", "store")),
   AFTER_COMMIT(halt("UpstreamStore", "keep")),
 
   /** The control: the same crash, in a reader that first commits the cursor by itself. */
@@ -30,7 +30,7 @@ enum CursorCrash {
       DO return true
       ENDRULE
       """
-          + halt("SqlIntake", "store"));
+          + halt("SqlPageIntake", "store"));
 
   private final String rules;
 

@@ -7,7 +7,7 @@ import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.Flow.Filter;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.Situation;
+import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.storage.Database;
 import java.time.InstantSource;
 import java.util.List;
@@ -32,7 +32,7 @@ record AlteredFlows(
   }
 
   @Override
-  public Optional<Situation> situation(FlowId flow) {
+  public Optional<FlowSituation> situation(FlowId flow) {
     return real().situation(flow);
   }
 

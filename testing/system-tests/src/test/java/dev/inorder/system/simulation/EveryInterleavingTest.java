@@ -3,8 +3,8 @@ package dev.inorder.system.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
-import dev.inorder.consumer.inbox.Receiving;
-import dev.inorder.consumer.inbox.Receiving.Capacity;
+import dev.inorder.consumer.inbox.ReceiveRule;
+import dev.inorder.consumer.inbox.ReceiveRule.Capacity;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.Projection;
@@ -193,7 +193,7 @@ class EveryInterleavingTest {
           var room =
               new Capacity(
                   InboxLimits.DEFAULT, 0, () -> 0, () -> Projection.unknown(event.flowId()));
-          assertThat(Receiving.decide(event, recorded, holder, room))
+          assertThat(ReceiveRule.decide(event, recorded, holder, room))
               .isInstanceOf(isKnown ? Duplicate.class : Accepted.class);
           return true;
         });

@@ -13,7 +13,7 @@ import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.producer.relay.sqlite.LocalDispatch;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
-import dev.inorder.relay.delivery.Verdict;
+import dev.inorder.relay.delivery.ReceiptRule;
 import dev.inorder.storage.Database;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -49,7 +49,7 @@ interface Parts {
 
   /** What a relay makes of the consumer's answer. */
   default Optional<List<Receipt>> verdict(List<ClaimedEvent> events, Json answer) {
-    return Verdict.ofBatch(events, answer);
+    return ReceiptRule.ofBatch(events, answer);
   }
 
   /** Whether the consumer applies, and is looked at again, when a schema comes to be supported. */

@@ -23,7 +23,7 @@ import dev.inorder.producer.relay.Outbox;
 import dev.inorder.producer.relay.sqlite.LocalDispatch;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
-import dev.inorder.relay.delivery.Verdict;
+import dev.inorder.relay.delivery.ReceiptRule;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Transaction;
 import java.time.InstantSource;
@@ -128,7 +128,7 @@ enum SeededBug implements Parts {
   ONE_RECEIPT_FOR_A_WHOLE_CLAIM {
     @Override
     public Optional<List<Receipt>> verdict(List<ClaimedEvent> events, Json answer) {
-      return Verdict.ofBatch(events, answer)
+      return ReceiptRule.ofBatch(events, answer)
           .map(receipts ->
               receipts.stream().anyMatch(receipt -> receipt.result().isDelivered())
                   ? all(events, RelayWord.ACCEPTED)
@@ -146,7 +146,7 @@ enum SeededBug implements Parts {
   A_CONFLICT_IS_AN_ACKNOWLEDGEMENT {
     @Override
     public Optional<List<Receipt>> verdict(List<ClaimedEvent> events, Json answer) {
-      return Verdict.ofBatch(events, answer)
+      return ReceiptRule.ofBatch(events, answer)
           .map(receipts ->
               receipts.stream()
                   .map(receipt ->

@@ -1,7 +1,7 @@
 package dev.inorder.system.simulation;
 
 import dev.inorder.producer.model.Advance.Placement;
-import dev.inorder.relay.delivery.Deliverer;
+import dev.inorder.relay.delivery.BatchDeliverer;
 import dev.inorder.relay.delivery.Relay;
 import dev.inorder.system.AdvanceRequest;
 import dev.inorder.system.SampleFlow.Script;
@@ -56,7 +56,7 @@ final class Simulation {
     }
 
     private Relay start() {
-      return new Relay(wire, new Deliverer(wire, () -> 0), random, ignored -> {});
+      return new Relay(wire, new BatchDeliverer(wire, () -> 0), random, ignored -> {});
     }
   }
 

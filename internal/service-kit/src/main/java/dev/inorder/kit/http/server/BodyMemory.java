@@ -59,12 +59,12 @@ final class BodyMemory {
   }
 
   /** The place of a body, of which nothing has arrived. */
-  Place place() {
-    return new Place();
+  Reservation place() {
+    return new Reservation();
   }
 
   /** What one body takes, until it is closed. */
-  final class Place implements AutoCloseable {
+  final class Reservation implements AutoCloseable {
     private int beginning;
     private int rest;
     private int worked;

@@ -37,7 +37,7 @@ final class BodyReader implements Request.Body, AutoCloseable {
   private final HttpServletRequest request;
   private final BodyFormat format;
   private final Limits limits;
-  private final BodyMemory.Place place;
+  private final BodyMemory.Reservation place;
 
   BodyReader(HttpServletRequest request, Limits limits) {
     this.request = request;

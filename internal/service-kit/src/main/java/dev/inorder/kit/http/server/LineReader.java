@@ -30,7 +30,7 @@ final class LineReader implements AutoCloseable {
 
   private final InputStream in;
   private final BodyMemory memory;
-  private BodyMemory.Place place;
+  private BodyMemory.Reservation place;
   private byte[] buffer = new byte[CHUNK + 1];
   private int filled;
 

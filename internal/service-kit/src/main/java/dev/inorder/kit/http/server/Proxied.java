@@ -27,7 +27,8 @@ final class Proxied {
    * begins.
    */
   static InputStream readAhead(
-      HttpServletRequest request, InputStream body, BodyMemory.Place memory) throws IOException {
+      HttpServletRequest request, InputStream body, BodyMemory.Reservation memory)
+      throws IOException {
     long length = request.getContentLengthLong();
     if (length < 0 || length > READ_AHEAD || !isLikely(request)) {
       return body;

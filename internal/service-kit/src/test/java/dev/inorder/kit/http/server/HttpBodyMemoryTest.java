@@ -157,7 +157,7 @@ class HttpBodyMemoryTest {
     other.work();
   }
 
-  private static BodyMemory.Place place(BodyMemory memory, int bytes) {
+  private static BodyMemory.Reservation place(BodyMemory memory, int bytes) {
     var place = memory.place();
     try {
       place.arrived(bytes);
@@ -175,7 +175,7 @@ class HttpBodyMemoryTest {
   }
 
   /** Waits until somebody waits, so that what comes of it is not a matter of luck. */
-  private static void assertWaitsFor(BodyMemory.Place first, Runnable taking)
+  private static void assertWaitsFor(BodyMemory.Reservation first, Runnable taking)
       throws InterruptedException {
     var failure = new AtomicReference<Throwable>();
     var second = Thread.ofPlatform().unstarted(taking);

@@ -1,0 +1,183 @@
+package dev.inorder.consumer;
+
+import dev.inorder.consumer.registry.SourceRegistry;
+import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.upstream.FeedPuller;
+import dev.inorder.consumer.upstream.FeedPuller.UpstreamEvent;
+import dev.inorder.consumer.upstream.HttpFeed;
+import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
+import dev.inorder.consumer.upstream.Upstream;
+import dev.inorder.consumer.upstream.UpstreamRoutes;
+import dev.inorder.consumer.upstream.UpstreamStore;
+import dev.inorder.event.SourceId;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.operations.Gauges;
+import dev.inorder.kit.operations.KitTelemetry.LogMembers;
+import dev.inorder.peer.PeerFailed;
+import dev.inorder.types.FlowTypes;
+import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The wiring of the upstreams: a puller for each, with its log lines and metrics. */
+final class UpstreamWiring implements AutoCloseable {
+  private final SourceRegistry<SourcePipeline> pipelines;
+  private final Subscriptions subscriptions;
+  private final SourcePipeline.Shared shared;
+  private final List<FeedPuller> pullers = new CopyOnWriteArrayList<>();
+
+  UpstreamWiring(
+      SourceRegistry<SourcePipeline> pipelines,
+      Subscriptions subscriptions,
+      SourcePipeline.Shared shared) {
+    this.pipelines = pipelines;
+    this.subscriptions = subscriptions;
+    this.shared = shared;
+  }
+
+  List<Route> routes() {
+    return new UpstreamRoutes(shared.settings().upstreams().reader(), () -> pullers).routes();
+  }
+
+  /** Starts to read, once it is known where the consumer listens. */
+  void start(int port, HttpOwnFeed own) {
+    var settings = shared.settings();
+    for (var upstream : settings.upstreams().all()) {
+      var caller =
+          new HttpFeed.Caller(
+              settings.upstreams().reader().orElseThrow(),
+              upstream,
+              port,
+              settings.entrance().tls().isPresent());
+      Map<SourcePipeline, FeedPuller.Target> targets = new ConcurrentHashMap<>();
+      var puller =
+          new FeedPuller(
+              upstream,
+              new HttpFeed(caller, own),
+              () -> targets.computeIfAbsent(pipelines.of(upstream), this::target),
+              shared.clock(),
+              event -> log(upstream.name(), event));
+      pullers.add(puller);
+      show(puller);
+    }
+  }
+
+  /** What whoever asks for readiness should know, though the consumer is ready. */
+  Map<String, Integer> details() {
+    // A source that hangs is reported as unusable, and must not hide the other details.
+    var statuses =
+        pullers.stream()
+            .filter(puller -> !pipelines.unusable().containsKey(puller.upstream().name()))
+            .map(FeedPuller::status)
+            .toList();
+    return Map.of(
+        "failing_upstreams",
+        (int) statuses.stream().filter(status -> status.contact().failure().isPresent()).count(),
+        "parked_flows",
+        (int) statuses.stream().mapToLong(UpstreamStore.Status::parkedFlows).sum());
+  }
+
+  /** Why fetching fails, for each upstream where it does. */
+  Map<Upstream, String> failures() {
+    Map<Upstream, String> failures = new HashMap<>();
+    for (var puller : pullers) {
+      puller
+          .status()
+          .contact()
+          .failure()
+          .ifPresent(failure -> failures.put(puller.upstream(), failure.message()));
+    }
+    return failures;
+  }
+
+  @Override
+  public void close() {
+    pullers.forEach(FeedPuller::stop);
+    pullers.forEach(FeedPuller::close);
+  }
+
+  private FeedPuller.Target target(SourcePipeline pipeline) {
+    return new PipelineTarget(pipelines, pipeline, pipeline.upstreamInbox(subscriptions));
+  }
+
+  private record PipelineTarget(
+      SourceRegistry<SourcePipeline> all, SourcePipeline own, UpstreamStore inbox)
+      implements FeedPuller.Target {
+    @Override
+    public FlowTypes types() {
+      return own.types();
+    }
+
+    @Override
+    public void requireOnly(SourceId source) {
+      all.otherWith(source, own)
+          .ifPresent(key -> {
+            throw new PeerFailed(
+                ("this consumer already has the producer's events as the source %s, and would handle them twice. Use %<s as"
+                        + " the upstream's key, and delete this reader at the producer")
+                    .formatted(key));
+          });
+    }
+
+    @Override
+    public void apply(UpstreamStore.StoredPage kept) throws InterruptedException {
+      own.fetched(kept);
+    }
+  }
+
+  private void show(FeedPuller puller) {
+    var tags = Tags.of("source", puller.upstream().name());
+    new Gauges<>(shared.kit().registry(), puller::status)
+        .show(
+            "inorder.upstream.failing",
+            "1 if the last fetch from the upstream failed",
+            tags,
+            status -> status.contact().failure().isPresent() ? 1 : 0)
+        .show(
+            "inorder.upstream.lag",
+            "Events that the upstream had left at the last fetch",
+            tags,
+            status -> status.contact().lag())
+        .show(
+            "inorder.flows.parked",
+            "Flows whose next event the inbox cannot take from the upstream",
+            tags,
+            UpstreamStore.Status::parkedFlows);
+  }
+
+  private void log(String name, UpstreamEvent event) {
+    var log = shared.kit().log();
+    switch (event) {
+      case UpstreamEvent.Connected ignored -> log.info("reading upstream {}", name);
+      case UpstreamEvent.Failing(var message) -> {
+        log.warn("cannot read upstream {}; will retry: {}", name, message);
+        // The probe lists the source as unusable if its database is the cause.
+        pipelines.fault();
+      }
+      case UpstreamEvent.Rewound ignored ->
+          log.warn(
+              "reading upstream {} again from an earlier point, because its types were widened or it was restored",
+              name);
+      case UpstreamEvent.TypeUnknown(var type) ->
+          log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);
+      case UpstreamEvent.FlowParked(var flow) ->
+          LogMembers.of(log.atWarn(), flow.flow().value())
+              .log(
+                  "flow {} of upstream {} is parked at seq {}: {}. {}",
+                  flow.flow(),
+                  name,
+                  flow.seq(),
+                  flow.reason().word(),
+                  flow.detail());
+      case UpstreamEvent.DefinitionRefused(var type, var detail) ->
+          log.error(
+              "cannot use the definition of {} from upstream {}, so its events may be blocked: {}",
+              type,
+              name,
+              detail);
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package dev.inorder.consumer.subscription.queue;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.kit.service.Loop;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Keeps one {@link SubscriptionRunner} for each stored subscription, and removes the rows of
+ * deleted ones.
+ */
+public final class SubscriptionRunners implements AutoCloseable {
+  /** Every change wakes the loop, so it need not poll. */
+  private static final Duration IDLE = Duration.ofHours(1);
+
+  private static final Duration AWAIT_WORKER = Duration.ofSeconds(1);
+
+  private final Map<Long, SubscriptionRunner> runners = new ConcurrentHashMap<>();
+  private volatile Optional<Loop> loop = Optional.empty();
+  private volatile Optional<Sources> started = Optional.empty();
+  private volatile Consumer<String> workers = ignored -> {};
+
+  /**
+   * Starts the background work. Until then, notifications are ignored.
+   *
+   * @param workers wakes the SQL workers of the named subscription
+   */
+  public void start(SubscriptionRunner.Context context, Consumer<String> workers) {
+    this.workers = workers;
+    started = Optional.of(context.sources());
+    loop =
+        Optional.of(
+            Loop.start(
+                "subscriptions",
+                () -> reconcile(context),
+                failure -> context.events().accept(new SubscriptionEvent.LoopFailed(failure))));
+    changed();
+  }
+
+  /** How many sources are open; 0 before the start. */
+  public int sourceCount() {
+    return started.map(all -> all.queues().size()).orElse(0);
+  }
+
+  /** Events were applied, and already queued for some subscriptions. */
+  public void applied(List<QueueStore.CaughtUp> caughtUp) {
+    var waiting = new HashMap<>(runners);
+    for (var each : caughtUp) {
+      if (each.hasNews()) {
+        queued(each.subscription());
+      }
+      if (!each.hasNews() || each.subscription().definition().webhook().isEmpty()) {
+        waiting.remove(each.subscription().id());
+      }
+    }
+    waiting.values().forEach(SubscriptionRunner::wake);
+  }
+
+  /** A subscription has new events to handle. */
+  public void queued(Subscription subscription) {
+    if (subscription.definition().webhook().isEmpty()) {
+      workers.accept(subscription.name());
+    }
+  }
+
+  /** A subscription may have been created, changed or deleted, here or by another consumer. */
+  public void changed() {
+    runners.values().forEach(SubscriptionRunner::reload);
+    loop.ifPresent(Loop::wake);
+  }
+
+  @Override
+  public void close() {
+    loop.ifPresent(Loop::close);
+    runners.values().forEach(SubscriptionRunner::beginStop);
+    runners.values().forEach(SubscriptionRunner::close);
+  }
+
+  private Duration reconcile(SubscriptionRunner.Context context) {
+    // Read before the definitions, so that a new subscription's rows are never taken for garbage.
+    var sources = context.sources();
+    var used = sources.each(sources.queues(), queue -> Map.entry(queue, queue.subscriptionIds()));
+    var stored = context.store().list();
+    var ids = stored.stream().map(Subscription::id).collect(toSet());
+    for (var runner : List.copyOf(runners.values())) {
+      if (stored.stream().noneMatch(runner::canRun)) {
+        runners.remove(runner.subscription().id());
+        runner.close();
+        // It may have written rows since they were read.
+        return Duration.ZERO;
+      }
+    }
+    stored.forEach(each ->
+        runners.computeIfAbsent(each.id(), ignored -> new SubscriptionRunner(each, context)));
+    context.events().accept(new SubscriptionEvent.Loaded(stored));
+    var wait = IDLE;
+    for (var source : used) {
+      for (long id : source.getValue()) {
+        if (!ids.contains(id)) {
+          boolean hasPurged =
+              sources.attempt(source.getKey(), queue -> queue.purge(id)).orElse(false);
+          wait = hasPurged || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
+        }
+      }
+    }
+    return wait;
+  }
+
+  /** The queues of all sources. */
+  public interface Sources {
+    /** Those that this process has opened. */
+    List<QueueStore> queues();
+
+    /** Also opens those that another consumer has added. */
+    List<QueueStore> discoverQueues();
+
+    /**
+     * Does the work on one source. A failure of the first source, which holds the subscriptions, is
+     * thrown. Any other source is reported as {@linkplain #unusable unusable} and gives no result.
+     */
+    <T> Optional<T> attempt(QueueStore queue, Function<QueueStore, T> work);
+
+    /** The additional sources that have failed lately, each with the cause. */
+    Map<String, String> unusable();
+
+    /** The results of {@link #attempt} for these queues. */
+    default <T> List<T> each(List<QueueStore> queues, Function<QueueStore, T> work) {
+      return queues.stream().flatMap(queue -> attempt(queue, work).stream()).toList();
+    }
+  }
+
+  /** Decides which of the consumers on a database sends a subscription's webhooks. */
+  public interface WebhookLeases {
+    /** How long another consumer waits before it takes over a dead one's webhooks. */
+    Duration LEASE = Duration.ofSeconds(5);
+
+    /** For a consumer that has its database to itself. */
+    WebhookLeases UNCONTESTED = ignored -> true;
+
+    /** Takes or renews the right to send for {@link #LEASE}, unless another consumer has it. */
+    boolean take(Subscription subscription);
+
+    default void release(Subscription subscription) {}
+  }
+
+  /** What happens in the background, for logs and metrics. */
+  public sealed interface SubscriptionEvent {
+    /** These subscriptions exist now. */
+    record Loaded(List<Subscription> subscriptions) implements SubscriptionEvent {}
+
+    /** A webhook request has ended. */
+    record Sent(String name, Attempt attempt) implements SubscriptionEvent {}
+
+    /** The consumer has paused a subscription by itself. */
+    record Paused(String name, String reason) implements SubscriptionEvent {}
+
+    /** An endpoint is down for this reason, or is up again. */
+    record OutageChanged(String name, Optional<String> reason) implements SubscriptionEvent {}
+
+    /** A step of background work failed and is retried. */
+    record LoopFailed(Throwable cause) implements SubscriptionEvent {}
+  }
+}
