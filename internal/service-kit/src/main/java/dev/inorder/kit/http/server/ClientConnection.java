@@ -90,7 +90,7 @@ final class ClientConnection extends HttpConnection {
   @Override
   public void onFillable() {
     if (stopWaiting()) {
-      if (isInHead) {
+      if (isInHead && !getConnector().isShutdown()) {
         getEndPoint().setIdleTimeout(idle);
       }
       super.onFillable();

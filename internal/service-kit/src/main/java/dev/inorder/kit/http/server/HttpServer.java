@@ -7,6 +7,7 @@ import dev.inorder.kit.http.PathSuggestions;
 import dev.inorder.kit.http.Problem.ProblemCode;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.Exchange.HttpEvent;
+import dev.inorder.kit.service.Mutex;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
@@ -16,6 +17,7 @@ import io.javalin.http.Header;
 import io.javalin.http.HttpResponseException;
 import io.javalin.util.JavalinBindException;
 import io.javalin.util.JavalinException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -34,7 +36,6 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.AbstractLifeCycle;
@@ -101,11 +102,7 @@ public final class HttpServer implements AutoCloseable {
               .limit()
               .map(most -> new RateLimit(most, exchange.events()))
               .ifPresent(limit -> config.jetty.modifyServer(server -> server.insertHandler(limit)));
-          entrance
-              .tls()
-              .ifPresent(tls ->
-                  config.jetty.addConnector(
-                      (server, http) -> TlsConnector.listen(entrance, tls, server, http)));
+          config.jetty.addConnector((server, http) -> new PortConnector(entrance, server, http));
           config.jetty.modifyServer(server -> server.addBean(new FirstRequest(server)));
         });
     try {
@@ -305,24 +302,44 @@ public final class HttpServer implements AutoCloseable {
     }
   }
 
-  /** Listens for TLS, and for nothing else. */
-  static final class TlsConnector {
-    private TlsConnector() {}
+  /** Listens on the entrance's port. If the entrance has a certificate, it accepts only TLS. */
+  static class PortConnector extends ServerConnector {
+    private final Mutex accepting = new Mutex();
 
-    static ServerConnector listen(
-        Entrance entrance, SSLContext context, Server server, HttpConfiguration http) {
+    PortConnector(Entrance entrance, Server server, HttpConfiguration http) {
+      super(
+          server,
+          entrance.tls().map(context -> tls(context, http)).orElse(null),
+          new HttpConnectionFactory(http));
+      setHost(entrance.host());
+      setPort(entrance.port());
+    }
+
+    private static SslContextFactory.Server tls(SSLContext context, HttpConfiguration http) {
       var tls = new SslContextFactory.Server();
       tls.setSslContext(context);
       // Probes and proxies connect by IP address. There is one certificate, and clients verify it.
       var secure = new SecureRequestCustomizer();
       secure.setSniHostCheck(false);
       http.addCustomizer(secure);
-      var connector =
-          new ServerConnector(
-              server, new SslConnectionFactory(tls, "http/1.1"), new HttpConnectionFactory(http));
-      connector.setHost(entrance.host());
-      connector.setPort(entrance.port());
-      return connector;
+      return tls;
+    }
+
+    @Override
+    public void accept(int acceptor) throws IOException {
+      try (var held = accepting.hold()) {
+        super.accept(acceptor);
+      }
+    }
+
+    /**
+     * Waits for an accept that is under way. The stop would otherwise interrupt it, and nothing
+     * would close a socket that it had just got.
+     */
+    @Override
+    public void close() {
+      super.close();
+      accepting.hold().close();
     }
   }
 }

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.inorder.kit.http.Entrance;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -76,6 +80,36 @@ class HttpStopTest {
       things.held.await();
       things.server.close(Duration.ZERO);
       assertThat(taken.isClosedByServer()).isTrue();
+    }
+  }
+
+  @Test
+  void theStopWaitsForASocketThatIsBeingAcceptedAndClosesIt() throws Exception {
+    var accepted = new CompletableFuture<Boolean>();
+    var mayContinue = new CompletableFuture<Boolean>();
+    var server = new Server();
+    var connector =
+        new HttpServer.PortConnector(
+            Entrance.open("127.0.0.1", 0), server, new HttpConfiguration()) {
+          @Override
+          protected void configure(Socket socket) {
+            accepted.complete(true);
+            mayContinue.join();
+          }
+        };
+    server.addConnector(connector);
+    server.start();
+
+    try (things;
+        var client = RawClient.to(connector.getLocalPort())) {
+      accepted.join();
+      var closing = Thread.ofPlatform().start(connector::close);
+      await().until(() -> closing.getState() == Thread.State.WAITING || !closing.isAlive());
+      assertThat(closing.isAlive()).isTrue();
+      mayContinue.complete(true);
+      closing.join();
+      server.stop();
+      assertThat(client.isClosedByServer()).isTrue();
     }
   }
 
