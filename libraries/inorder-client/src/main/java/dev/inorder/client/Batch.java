@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transaction's events, and how far their handling came. Other threads may ask for its {@link
- * #age} and {@link #progress}, and {@link #abort} it.
+ * Takes a subscription's next events with the SQL function {@code take}, and passes each to the
+ * {@link Handler} in the same transaction. They are handled when it commits. Other threads may ask
+ * for the batch's {@link #age} and {@link #progress}, and {@link #abort} it.
  */
 final class Batch {
   private static final int VALIDATION_SECONDS = 5;

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** One thread of a worker: runs batches, and decides what follows a failed one. */
+/**
+ * One thread of a worker. It runs each {@link Batch} of a subscription in a transaction, and
+ * decides what follows a failed one.
+ */
 final class WorkerLoop implements Runnable {
   private static final long FIRST_WAIT = Duration.ofMillis(2).toNanos();
   private static final long FIRST_OUTAGE_WAIT = Duration.ofMillis(100).toNanos();

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Serves a fetch: admits the reader, decides where it goes on, and waits for events.
+ * Serves a reader's fetch: records its progress, finds its position in the feed, and returns the
+ * next page of events or waits for one.
  *
  * @param clock the same at all replicas
  * @param rewinds told of each reader that is sent back because its cursor is not of this feed

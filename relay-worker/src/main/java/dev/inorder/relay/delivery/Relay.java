@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Carries events: claim, deliver, report. Each step does as much of that as it can and says how
- * long to wait before the next. What is delivered and not yet reported is kept and reported first.
+ * Claims events at the producer, delivers them to the consumer's inbox, and reports the receipts.
+ * Each step does as much of that as it can, and returns how long to wait before the next. Receipts
+ * whose report failed are kept and reported first.
  */
 public final class Relay {
   private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -80,7 +80,7 @@ public record Cut(long fromSeq, List<StoredStep> steps, Base base, boolean isFin
   /**
    * A stored event, without its body.
    *
-   * @param key its {@link Place} in the list that it was found in
+   * @param key its {@link DeletionStore.ScanPosition} in the list that it was found in
    * @param position that of its outbox row, or of its effect
    * @param number its number in the feed; 0 if it has none
    * @param at when it was committed or applied

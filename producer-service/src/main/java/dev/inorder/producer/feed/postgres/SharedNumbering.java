@@ -15,9 +15,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Numbers what one snapshot shows, in the order of the positions. That keeps each flow's order,
- * because a flow's next event is appended only after the one before is committed. Any replica may
- * number: of two that do so at once, one violates the primary key and runs again.
+ * Gives PostgreSQL's committed events consecutive numbers in the feed. It numbers what one snapshot
+ * shows, in the order of the positions. That keeps each flow's order, because a flow's next event
+ * is appended only after the one before is committed. Any replica may number: of two that do so at
+ * once, one violates the primary key and runs again.
  */
 public final class SharedNumbering implements Numbering {
   /** Positions that one statement looks at. */
