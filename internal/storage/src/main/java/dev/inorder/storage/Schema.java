@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What a database must contain.
@@ -33,6 +34,11 @@ public record Schema(
   /** How long to wait for a migration, which may rewrite millions of rows. */
   public static final Duration MIGRATION_TIMEOUT = Duration.ofHours(24);
 
+  /**
+   * Opening a database goes through all scripts several times, and a consumer opens one per source.
+   */
+  private static final Map<Map.Entry<Class<?>, String>, String> TEXTS = new ConcurrentHashMap<>();
+
   public Schema(int applicationId, Class<?> owner, List<String> scripts) {
     this(applicationId, owner, scripts, List.of(), Map.of(), List.of());
   }
@@ -52,6 +58,10 @@ public record Schema(
   }
 
   private String read(String name) {
+    return TEXTS.computeIfAbsent(Map.entry(owner, name), key -> load(name));
+  }
+
+  private String load(String name) {
     var home = owner.getResource(name) == null ? Schema.class : owner;
     try (var in = home.getResourceAsStream(name)) {
       if (in == null) {

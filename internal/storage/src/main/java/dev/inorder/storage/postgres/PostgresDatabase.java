@@ -116,7 +116,7 @@ public final class PostgresDatabase implements Database {
     var name = PostgresUrl.name(url);
     try (var connection = new Connector(new PostgresUrl(url)).connectWithin(START_TIMEOUT)) {
       var ready = setup.run(connection, filledFrom, clock.instant());
-      var tuning = new Tuning(setup.schema());
+      var tuning = Tuning.of(setup.schema());
       Continuity continuity;
       try (var tx = new OpenTransaction(connection, Mode.READ, Optional.of(ready.home()))) {
         tuning

@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.storage.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -27,6 +29,8 @@ public record Ddl(Schema schema) {
   static final Pattern VIEW = Pattern.compile("(?m)^CREATE (?:OR REPLACE )?VIEW (\\w+)");
   private static final Pattern FUNCTION =
       Pattern.compile("(?m)^CREATE (?:OR REPLACE )?FUNCTION (\\w+)");
+
+  private static final Map<Schema, String> FUNCTIONS_BY_SCHEMA = new ConcurrentHashMap<>();
 
   public static final String CREATE_IDENTITY =
       """
@@ -186,7 +190,7 @@ public record Ddl(Schema schema) {
 
   /** The names of the service's functions, as an SQL array. The schema may have users' too. */
   String functions() {
-    return names(FUNCTION, allScripts());
+    return FUNCTIONS_BY_SCHEMA.computeIfAbsent(schema, key -> names(FUNCTION, allScripts()));
   }
 
   /** The same for its tables and views. */

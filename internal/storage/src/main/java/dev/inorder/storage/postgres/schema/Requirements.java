@@ -1,12 +1,16 @@
 package dev.inorder.storage.postgres.schema;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** What a database must offer. Each check throws {@link DatabaseUnusable} with the remedy. */
@@ -30,11 +34,14 @@ public final class Requirements {
   private static final String TABLES =
       """
       SELECT relname, has_table_privilege(oid, 'SELECT') AND has_table_privilege(oid, 'INSERT, UPDATE')
-      FROM pg_class WHERE relnamespace = to_regnamespace(quote_ident(current_schema()))\
+      FROM pg_class WHERE relnamespace = to_regnamespace(quote_ident(current_schema())) AND relname = ANY (?::text[]::name[])\
       """;
   private static final Pattern TABLE_DDL =
       Pattern.compile(
           "(?m)^(?:CREATE TABLE (\\w+) \\(|DROP TABLE (\\w+)|ALTER TABLE (\\w+) RENAME TO (\\w+))");
+
+  private static final Map<Schema, Map<String, String>> TABLES_BY_SCHEMA =
+      new ConcurrentHashMap<>();
 
   private Requirements() {}
 
@@ -54,7 +61,12 @@ public final class Requirements {
   }
 
   public static void requireTables(Snapshot tx, Schema schema) {
-    var isUsable = tx.map(TABLES, row -> row.text(1), row -> row.flag(2));
+    var isUsable =
+        tx.map(
+            TABLES,
+            row -> row.text(1),
+            row -> row.flag(2),
+            new TextArray(List.copyOf(tables(schema))));
     for (var table : tables(schema)) {
       if (!isUsable.containsKey(table)) {
         throw new DatabaseUnusable(
@@ -75,6 +87,10 @@ public final class Requirements {
 
   /** The same, by the name that each was created with. A renamed one has a view of that name. */
   static Map<String, String> tablesByFirstName(Schema schema) {
+    return TABLES_BY_SCHEMA.computeIfAbsent(schema, Requirements::findTables);
+  }
+
+  private static Map<String, String> findTables(Schema schema) {
     var tables = new LinkedHashMap<>(Map.of("identity", "identity"));
     for (int version = 1; version <= schema.version(); version++) {
       for (var ddl = TABLE_DDL.matcher(schema.script(version)); ddl.find(); ) {
@@ -87,6 +103,6 @@ public final class Requirements {
         }
       }
     }
-    return tables;
+    return Collections.unmodifiableMap(tables);
   }
 }

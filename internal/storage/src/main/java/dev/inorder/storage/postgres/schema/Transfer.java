@@ -25,9 +25,9 @@ public record Transfer(Database from, Database to, Beginning beginning, Consumer
 
   private static final String COLUMNS =
       """
-      SELECT column_name FROM information_schema.columns
-      WHERE table_schema = current_schema() AND table_name = ? AND is_generated = 'NEVER'
-      ORDER BY ordinal_position\
+      SELECT attname FROM pg_attribute
+      WHERE attrelid = to_regclass(format('%I.%I', current_schema(), CAST(? AS text)))
+      AND attnum > 0 AND NOT attisdropped AND attgenerated = '' ORDER BY attnum\
       """;
 
   /** A table, or the tables that a view reads. */

@@ -5,8 +5,10 @@ import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -75,9 +77,15 @@ public final class Tuning {
 
   private static final Pattern TRIGGER = Pattern.compile("CREATE TRIGGER (\\w+)");
 
+  private static final Map<Schema, Tuning> BY_SCHEMA = new ConcurrentHashMap<>();
+
   private final Object[] arguments;
 
-  public Tuning(Schema schema) {
+  public static Tuning of(Schema schema) {
+    return BY_SCHEMA.computeIfAbsent(schema, Tuning::new);
+  }
+
+  private Tuning(Schema schema) {
     var scripts = IntStream.rangeClosed(1, schema.version()).mapToObj(schema::script).toList();
     var keys = UniqueKey.after(scripts);
     List<String> triggers =
