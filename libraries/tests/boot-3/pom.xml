@@ -59,6 +59,8 @@
           <excludes>
             <exclude>**/Worker*IT.java</exclude>
           </excludes>
+          <!-- Tests with the tag one-boot are about the node, and not about its wiring. -->
+          <excludedGroups>one-boot,${excludedGroups}</excludedGroups>
         </configuration>
       </plugin>
     </plugins>

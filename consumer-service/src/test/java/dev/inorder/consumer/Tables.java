@@ -42,9 +42,15 @@ public final class Tables {
   /** Every row of every table, but for the one that counts how often the file was opened. */
   public Map<String, List<String>> everything() {
     Map<String, List<String>> everything = new TreeMap<>();
-    for (var table :
-        rows("SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'identity'")) {
-      everything.put(table, rows("SELECT * FROM \"" + table + "\" ORDER BY 1"));
+    try (var connection = connectToRead()) {
+      for (var table :
+          rows(
+              connection,
+              "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'identity'")) {
+        everything.put(table, rows(connection, "SELECT * FROM \"" + table + "\" ORDER BY 1"));
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
     }
     return everything;
   }
@@ -56,10 +62,7 @@ public final class Tables {
 
   /** The rows of a query, the columns of each with a bar between them. */
   public List<String> rows(String sql) {
-    var config = new SQLiteConfig();
-    config.setReadOnly(true);
-    try (var connection =
-        url.startsWith("jdbc:sqlite:") ? config.createConnection(url) : connect()) {
+    try (var connection = connectToRead()) {
       return rows(connection, sql);
     } catch (SQLException e) {
       throw new IllegalStateException(sql, e);
@@ -97,5 +100,11 @@ public final class Tables {
       columns.add(result.getString(i));
     }
     return String.join("|", columns);
+  }
+
+  private Connection connectToRead() throws SQLException {
+    var config = new SQLiteConfig();
+    config.setReadOnly(true);
+    return url.startsWith("jdbc:sqlite:") ? config.createConnection(url) : connect();
   }
 }

@@ -209,8 +209,13 @@ public final class RunningProducer implements AutoCloseable {
   /** How many rows each table has that has any, read without the service. */
   public Map<String, Long> rows() {
     Map<String, Long> rows = new TreeMap<>();
-    for (var table : column(url().startsWith("jdbc:sqlite:") ? TABLES : POSTGRES_TABLES)) {
-      rows.put(table, Long.valueOf(column("SELECT count(*) FROM " + table).getFirst()));
+    var counts =
+        column(url().startsWith("jdbc:sqlite:") ? TABLES : POSTGRES_TABLES).stream()
+            .map("SELECT '%s ' || count(*) FROM %<s"::formatted)
+            .toList();
+    for (var count : column(String.join(" UNION ALL ", counts))) {
+      var parts = count.split(" ", 2);
+      rows.put(parts[0], Long.valueOf(parts[1]));
     }
     rows.values().removeIf(count -> count == 0);
     return rows;

@@ -158,10 +158,6 @@ public abstract class SubscriptionFixture {
   }
 
   public static void eventually(ThrowingRunnable assertion) {
-    Awaitility.await()
-        // A poll opens a connection, so a long wait polls less often.
-        .pollDelay(Duration.ofMillis(20))
-        .pollInterval((polls, previous) -> Duration.ofMillis(Math.min(20 + 4 * polls, 100)))
-        .untilAsserted(assertion);
+    Awaitility.await().untilAsserted(assertion);
   }
 }

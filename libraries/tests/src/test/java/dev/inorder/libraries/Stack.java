@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,8 +127,6 @@ final class Stack {
 
   static void eventually(ThrowingRunnable assertion) {
     Awaitility.await()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(25))
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
         .ignoreExceptionsInstanceOf(UncheckedIOException.class)

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -42,7 +41,7 @@ abstract class Network {
   }
 
   static void eventually(ThrowingRunnable assertion) {
-    await().pollInterval(Duration.ofMillis(50)).untilAsserted(assertion);
+    await().untilAsserted(assertion);
   }
 
   TestNode node(Engine engine, String name) throws IOException, SQLException {

@@ -23,6 +23,11 @@ public record PemFiles(Path certificate, Path key) {
         new ProcessBuilder(
                 List.of(
                     keytool,
+                    "-J-XX:TieredStopAtLevel=1",
+                    "-J-XX:+UseSerialGC",
+                    "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                    "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                    "-J-Dkeystore.pkcs12.macIterationCount=1",
                     "-genkeypair",
                     "-alias",
                     name,

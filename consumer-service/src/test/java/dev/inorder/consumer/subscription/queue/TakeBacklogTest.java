@@ -20,6 +20,8 @@ class TakeBacklogTest extends TakeFixture {
   @Test
   void retriesGoOnAfterRollbacksOfSeveralFullBatches() throws SQLException {
     queueMany(6_000, i -> logged("F" + i / 1_000, i % 1_000 + 1));
+    // The shared server has no autovacuum, and full batches are slow without statistics.
+    consumer.tables().change("ANALYZE subscription_event, inbox_log, effect");
     var worker = worker();
     var leastAttempts = "SELECT min(attempts) >= 3 FROM subscription_event WHERE seq = 1";
 

@@ -1,7 +1,6 @@
 package dev.inorder.libraries.embedded;
 
 import dev.inorder.fixtures.PostgresServer;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.awaitility.Awaitility;
@@ -53,10 +52,6 @@ record Database(String name) {
   }
 
   static void eventually(ThrowingRunnable assertion) {
-    Awaitility.await()
-        .pollInterval(Duration.ofMillis(100))
-        .pollInSameThread()
-        .dontCatchUncaughtExceptions()
-        .untilAsserted(assertion);
+    Awaitility.await().pollInSameThread().dontCatchUncaughtExceptions().untilAsserted(assertion);
   }
 }

@@ -27,6 +27,7 @@ import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -164,6 +165,7 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  @Tag("one-boot")
   void handlersSelectSourceAndSchemaAndNoOtherEventIsDropped() throws IOException {
     var depot =
         start(
@@ -192,6 +194,7 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  @Tag("one-boot")
   void eventOfANewKindThatWaitsAtTheStartIsNotPassedOver() {
     start(database).close();
     database.jdbc().execute("SELECT outbox.append('A', 'parcel.scanned', '{}')");
@@ -202,6 +205,7 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  @Tag("one-boot")
   void oldReplicaHoldsAnEventOfANewKindUntilANewOneTakesIt() {
     start(database, "--release=2").close();
     var old = start(database);
@@ -218,6 +222,7 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  @Tag("one-boot")
   void kindsThatARestoreHasUndoneAreDeclaredAgain() {
     start(database, "--release=2");
     var kinds = "SELECT definition FROM inbox.subscription";
@@ -272,6 +277,7 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  @Tag("one-boot")
   void ownFeedMayHaveItsSourceIdAsKeyAndIsDownUnderAnother() throws Exception {
     start(database, "--inorder.embedded.own-events=false").close();
     var id = database.rows("SELECT id FROM outbox.identity").get(0);
@@ -324,6 +330,7 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  @Tag("one-boot")
   void applicationSwitchesToASeparateNodeAndBack() throws Exception {
     var schemas = "--inorder.schemas.outbox=sent";
     Parcels.append(start(database, schemas), "A", "sent");

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ class WakeupsIT {
 
   /** A worker whose waits double up to an hour would need most of a day for so many polls. */
   @Test
+  @Tag("one-boot")
   void notificationsWakeAWorkerAlsoAfterTheConnectionWasEnded() {
     var polls = new AtomicInteger();
     var connections = new DriverManagerDataSource(database.url(), database.name(), "");

@@ -49,7 +49,7 @@ class CommitCursorTest {
         cursor.ranges().stream()
             .flatMap(range ->
                 rows.stream()
-                    .filter(row -> !seen.open().contains(row.transaction) && isIn(range, row))
+                    .filter(row -> isIn(range, row) && !seen.open().contains(row.transaction))
                     .sorted(comparingLong(Written::transaction)))
             .limit(limit)
             .toList();

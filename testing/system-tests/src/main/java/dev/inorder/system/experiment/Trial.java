@@ -136,7 +136,7 @@ public final class Trial implements Services, AutoCloseable {
     return Awaitility.await()
         .atMost(LONGEST_WAIT)
         .pollDelay(Duration.ofMillis(10))
-        .pollInterval((polls, previous) -> Duration.ofMillis(Math.min(10 + 2 * polls, 100)))
+        .pollInterval((polls, previous) -> Duration.ofMillis(Math.min(10L * polls, 250)))
         .ignoreExceptionsInstanceOf(Exception.class);
   }
 

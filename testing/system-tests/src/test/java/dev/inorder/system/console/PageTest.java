@@ -3,7 +3,6 @@ package dev.inorder.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.system.StackTest;
-import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +34,7 @@ abstract class PageTest {
 
   /** Until it holds; the page may be drawn anew while it is looked at. */
   static void eventually(ThrowingRunnable claim) {
-    Awaitility.await().pollInterval(Duration.ofMillis(50)).ignoreExceptions().untilAsserted(claim);
+    Awaitility.await().ignoreExceptions().untilAsserted(claim);
   }
 
   void awaitText(String css, String... parts) {
