@@ -12,8 +12,14 @@ GRUELBOX := 7.0.707
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
 
-check: ## build and run the everyday tests
+check: ## build, run the everyday tests, and analyse the Java code
 	mvn verify
+	$(MAKE) analyse BUILT=true
+
+analyse: FOLDER = .
+analyse: ## run Error Prone and NullAway; FOLDER=internal/storage
+	mvn -q test-compile dependency:build-classpath -Dmdep.outputFile=target/analysis.classpath $(if $(BUILT),-Dbuilt)
+	mvn -q -N validate -Panalysis -Dbuilt -Danalysis.folder=$(FOLDER)
 
 proof: examples ## run the slow tests: end to end, console, package, images, crashes, network and disk faults
 	time mvn verify -Pproof
@@ -90,7 +96,7 @@ dist: ## write the package, target/inorder-<version>.tar.gz
 	@ls target/inorder-*.tar.gz
 
 libraries: ## install the Java client and the Spring Boot libraries into ~/.m2
-	mvn -q install -Dquick -pl libraries/inorder-spring-boot-embedded,libraries/inorder-test -am
+	mvn -q install -Dquick $(if $(BUILT),-Dbuilt) -pl libraries/inorder-spring-boot-embedded,libraries/inorder-test -am
 
 examples: libraries payments ## build and test the example applications; needs npm
 	mvn -f examples verify
@@ -119,4 +125,4 @@ lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples payments typescript images again licences format
+.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples payments typescript images again licences format

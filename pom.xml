@@ -39,10 +39,9 @@
     <!-- A module that is a program says true, and names its main class. -->
     <program>false</program>
     <program.main />
+    <format.phase>validate</format.phase>
     <format.mode>check</format.mode>
     <api.check.phase>verify</api.check.phase>
-    <classes.folder>classes</classes.folder>
-    <compile.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR</compile.checks>
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</argLine>
     <!-- Seconds; a test that hangs fails, and does not hold the build for ever. -->
@@ -435,7 +434,7 @@
 
   <profiles>
     <profile>
-      <!-- -Dquick builds only what runs: no tests, test fixtures, formatter or static analysis. -->
+      <!-- -Dquick builds only what runs: no tests, test fixtures or formatter. -->
       <id>quick</id>
       <activation>
         <property>
@@ -448,10 +447,91 @@
         <enforcer.skip>true</enforcer.skip>
         <!-- Unlike japicmp.skip, this also saves the plugin's download. -->
         <api.check.phase>none</api.check.phase>
-        <compile.checks>-g</compile.checks>
-        <!-- Apart, so that the next full build does not take unchecked classes as up to date. -->
-        <classes.folder>quick-classes</classes.folder>
       </properties>
+    </profile>
+    <profile>
+      <!-- -Dbuilt reuses what `mvn verify` has compiled and checked. -->
+      <id>built</id>
+      <activation>
+        <property>
+          <name>built</name>
+        </property>
+      </activation>
+      <properties>
+        <format.phase>none</format.phase>
+        <api.check.phase>none</api.check.phase>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.main.skip>true</maven.main.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- `make analyse` runs Error Prone and NullAway with this. -->
+      <id>analysis</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>analyse</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>java</executable>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <arguments>
+                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>-Xms768m</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
+                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                    <argument>--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
+                    <argument>--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</argument>
+                    <argument>--class-path</argument>
+                    <classpath />
+                    <argument>build/Analyse.java</argument>
+                    <argument>${analysis.folder}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>dist</id>
@@ -620,7 +700,6 @@
   </profiles>
 
   <build>
-    <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -824,37 +903,11 @@
           <showWarnings>true</showWarnings>
           <failOnWarning>true</failOnWarning>
           <parameters>true</parameters>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
           <compilerArgs>
             <arg>-Xlint:all,-options,-path,-processing,-serial,-try,-requires-automatic,-classfile</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>${compile.checks}</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms256m</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -873,7 +926,7 @@
           <execution>
             <!-- `make format` runs this with -Dformat.mode=write. -->
             <id>format</id>
-            <phase>validate</phase>
+            <phase>${format.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

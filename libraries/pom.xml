@@ -70,7 +70,6 @@
                   <!-- Links to other modules would be looked up on the network. -->
                   <detectOfflineLinks>false</detectOfflineLinks>
                   <detectJavaApiLink>false</detectJavaApiLink>
-                  <additionalOptions>--no-fonts</additionalOptions>
                   <additionalJOptions>-J-XX:TieredStopAtLevel=1</additionalJOptions>
                 </configuration>
               </execution>
@@ -89,6 +88,9 @@
                 <configuration>
                   <classesDirectory>${project.build.directory}/reports/apidocs</classesDirectory>
                   <classifier>javadoc</classifier>
+                  <excludes>
+                    <exclude>**/fonts/**</exclude>
+                  </excludes>
                   <skipIfEmpty>true</skipIfEmpty>
                 </configuration>
               </execution>

@@ -45,9 +45,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25
+          java-version: ${{ matrix.postgres == 13 && 21 || 25 }}
       - run: mvn verify
-      - run: make typescript
+      - run: make analyse typescript BUILT=true
         if: matrix.postgres == 15
       - name: Keep the tests' output
         if: failure()
