@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.kit.proxy.ForwardProxy;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Authenticator;
@@ -126,7 +127,12 @@ public final class Client {
   public Reply read(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     try (var in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-      return new Reply(status, json(in == null ? "" : new String(in.readAllBytes(), UTF_8)));
+      var body = in == null ? new byte[0] : in.readAllBytes();
+      // Java 21 returns a truncated body as if it were whole.
+      if (in != null && body.length < connection.getContentLengthLong()) {
+        throw new EOFException("the connection closed before the end of the body");
+      }
+      return new Reply(status, json(new String(body, UTF_8)));
     }
   }
 
