@@ -27,7 +27,7 @@ class Analyse {
   public static void main(String[] folders) throws IOException {
     List<Path> targets = new ArrayList<>();
     for (var folder : folders) {
-      try (var files = Files.walk(Path.of(folder), 5)) {
+      try (var files = Files.walk(Path.of(folder))) {
         files
             .filter(file -> file.endsWith("target/analysis.classpath"))
             .sorted()
@@ -54,6 +54,12 @@ class Analyse {
                 .filter(SEEN::add)
                 .toList()
             : List.of();
+    if (!Files.exists(inputs)
+        && Files.exists(
+            target.resolveSibling(goal.equals("compile") ? "src/main/java" : "src/test/java"))
+        && Files.exists(target.resolve(classes))) {
+      throw new IllegalStateException("Maven has not listed its sources in " + inputs);
+    }
     if (sources.isEmpty()) {
       return true;
     }

@@ -19,7 +19,7 @@ import dev.inorder.event.Progress;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.types.MergedData;
 
 /** The JSON of the consumer's responses (protocol.md, Consumer). */

@@ -3,9 +3,9 @@ package dev.inorder.consumer.inspect;
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.consumer.model.InboxTotals;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.Timestamp;
 import java.time.InstantSource;
 import java.util.List;
 

@@ -81,24 +81,27 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
                         Action.EVICT.on(
                             entry.eventId(),
                             "Evict this inbox's event, so that the producer's takes its place.")));
+            var lead = remedies.isEmpty() ? "To" : "Or, to";
             remedies.add(
                 Action.ACKNOWLEDGE.onFlow(
                     isSeqTaken
-                        ? "To keep this inbox's event and continue after it, acknowledge the flow."
-                        : "To continue without the producer's event, post a placeholder with a new event_id for seq %d to this source's /inbox, then acknowledge the flow."
-                            .formatted(parked.seq())));
+                        ? lead
+                            + " keep this inbox's event and continue after it, acknowledge the flow."
+                        : lead
+                            + " continue without the producer's event, post a placeholder with a new event_id for seq %d to this source's /inbox, then acknowledge the flow."
+                                .formatted(parked.seq())));
             yield remedies;
           }
-          case DAMAGED, DIVERGED -> forDamage(parked);
+          case DAMAGED, DIVERGED -> forDamage(parked, isSeqTaken);
           case MISSING, INBOX_FULL -> List.of();
         });
   }
 
-  private static List<Remedy> forDamage(ParkedFlow parked) {
+  private static List<Remedy> forDamage(ParkedFlow parked, boolean isSeqTaken) {
     List<Remedy> remedies = new ArrayList<>();
     remedies.add(Action.CHECK.onFlow("At the producer, find the damaged event."));
     parked.event().ifPresent(event -> remedies.add(Action.REPAIR.on(event, "Repair it there.")));
-    if (parked.event().isPresent() || parked.reason() == ParkedFlow.Reason.DIVERGED) {
+    if (isSeqTaken || parked.reason() == ParkedFlow.Reason.DIVERGED) {
       remedies.add(
           Action.ACKNOWLEDGE.onFlow("If the producer is sound, keep this inbox's earlier events."));
     }

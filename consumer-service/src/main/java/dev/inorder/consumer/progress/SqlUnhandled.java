@@ -8,7 +8,7 @@ import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;
 import dev.inorder.event.FlowId;
-import dev.inorder.kit.service.Elapsed;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;

@@ -7,7 +7,7 @@ import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import java.math.BigDecimal;
 
 /** Subscriptions as JSON. Secrets, header values and the query of a URL are never included. */

@@ -10,9 +10,9 @@ import dev.inorder.kit.http.Paging;
 import dev.inorder.kit.http.Problem.ProblemCode;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Response.Timestamp;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.Timestamp;
 import java.util.List;
 import java.util.Set;
 

@@ -7,6 +7,7 @@ import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.ParkedTable;
+import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.consumer.store.SqlInboxPages;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
@@ -81,19 +82,14 @@ public record ParkingStore(Database database, InstantSource clock) {
   }
 
   private static ExplainedFlow explain(Snapshot view, ParkedFlow parked) {
-    var explanation =
-        switch (parked.reason()) {
-          case SEQUENCE_CONFLICT ->
-              FlowExplanation.ofParked(parked, eventAt(view, parked.flow(), parked.seq()), true);
-          case ID_CONFLICT ->
-              FlowExplanation.ofParked(
-                  parked,
-                  parked.event().flatMap(event -> InboxTable.find(view, event)),
-                  eventAt(view, parked.flow(), parked.seq()).isPresent());
-          case MISSING, DAMAGED, DIVERGED, INBOX_FULL ->
-              FlowExplanation.ofParked(parked, Optional.empty(), false);
-        };
-    return new ExplainedFlow(parked, explanation);
+    var own = eventAt(view, parked.flow(), parked.seq());
+    var rival =
+        parked.reason() == ParkedFlow.Reason.ID_CONFLICT
+            ? parked.event().flatMap(event -> InboxTable.find(view, event))
+            : own;
+    boolean isSeqTaken =
+        own.isPresent() || ProjectionTable.get(view, parked.flow()).lastSeq() >= parked.seq();
+    return new ExplainedFlow(parked, FlowExplanation.ofParked(parked, rival, isSeqTaken));
   }
 
   private static Optional<InboxEntry> eventAt(Snapshot view, FlowId flow, long seq) {

@@ -2,7 +2,6 @@ package dev.inorder.consumer.upstream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.upstream.HttpFeed.FetchSizes;
 import dev.inorder.flowtypes.FeedLimits;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -49,9 +49,9 @@ const remediesOf = stall => stall?.explanation?.remedies ?? [];
 /** The consumer's explanation. An older consumer sends only the reason. */
 const explained = stall => ({
   why: stall.explanation?.why ?? `Event ${count(stall.seq)}: ${stall.reason}. ${stall.detail ?? ''}`,
-  advice: remediesOf(stall)
-    .map(({ advice }) => advice)
-    .join(' '),
+  advice:
+    stall.explanation?.remedies.map(({ advice }) => advice).join(' ') ??
+    'Upgrade the consumer to get the remedies here, or see docs/stalled-flows.md.',
 });
 
 export const atRest = ({ erasure, subscriptions }) =>

@@ -6,7 +6,7 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.Fields;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.BehindFlow.Cause;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import java.util.Optional;
 
 /** A reader's flow in a fetch, and as operators see it. */

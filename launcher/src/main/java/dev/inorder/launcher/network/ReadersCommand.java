@@ -4,8 +4,8 @@ import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import dev.inorder.kit.service.ServiceName;
-import dev.inorder.launcher.client.ActorOption;
 import dev.inorder.launcher.client.ClientCommand;
+import dev.inorder.launcher.client.ClientCommand.ActorOption;
 import dev.inorder.launcher.client.Feed;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.terminal.CommandFailed.ExitCode;

@@ -4,8 +4,8 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.launcher.client.ActorOption;
 import dev.inorder.launcher.client.ClientCommand;
+import dev.inorder.launcher.client.ClientCommand.ActorOption;
 import dev.inorder.launcher.client.Listing;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;

@@ -3,6 +3,7 @@ package dev.inorder.client;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import dev.inorder.client.Worker.JdbcTransactions;
 import dev.inorder.client.WorkerLoop.Shutdown;
 import dev.inorder.client.WorkerLoop.Wakeup;
 import java.sql.SQLException;

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import dev.inorder.client.WorkerLoop.Shutdown;
 import dev.inorder.client.WorkerLoop.Wakeup;
 import dev.inorder.event.Limits;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -326,6 +327,31 @@ public final class Worker implements AutoCloseable {
                   .formatted(thread.getName(), batch.age().toSeconds(), batch.progress()));
       stuck.setStackTrace(thread.getStackTrace());
       return stuck;
+    }
+  }
+
+  /** Borrows a connection for each transaction, and returns it in the autocommit mode it had. */
+  record JdbcTransactions(DataSource dataSource) implements Transactions {
+    @Override
+    public void run(Work work) throws Exception {
+      try (var connection = dataSource.getConnection()) {
+        boolean autoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(false);
+        try {
+          work.run(connection);
+          connection.commit();
+        } catch (Exception | Error e) {
+          try {
+            // In this order: turning autocommit on commits an open transaction.
+            connection.rollback();
+            connection.setAutoCommit(autoCommit);
+          } catch (SQLException broken) {
+            e.addSuppressed(broken);
+          }
+          throw e;
+        }
+        connection.setAutoCommit(autoCommit);
+      }
     }
   }
 }

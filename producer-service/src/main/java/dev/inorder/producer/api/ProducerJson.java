@@ -7,7 +7,7 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;

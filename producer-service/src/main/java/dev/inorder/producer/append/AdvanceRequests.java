@@ -13,7 +13,7 @@ import dev.inorder.event.Limits;
 import dev.inorder.event.StrictJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.append.HttpAdvanceFields.Said;
 import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.BuiltInFlow;

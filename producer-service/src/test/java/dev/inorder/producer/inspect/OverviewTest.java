@@ -2,7 +2,7 @@ package dev.inorder.producer.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.RunningProducer;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.inorder.producer.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.Digest;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.RunningProducer.Answer;
 import java.net.http.HttpRequest.BodyPublishers;

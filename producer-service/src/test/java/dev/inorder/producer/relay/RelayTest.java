@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.Digest;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.RunningProducer.Answer;
 import java.io.ByteArrayInputStream;

@@ -4,7 +4,7 @@ import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.webhook.Response.Backoff;
 import dev.inorder.consumer.subscription.webhook.Response.Result;
-import dev.inorder.kit.service.Elapsed;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

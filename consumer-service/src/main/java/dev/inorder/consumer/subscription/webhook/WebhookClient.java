@@ -12,7 +12,7 @@ import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.peer.ProxyRoute;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;

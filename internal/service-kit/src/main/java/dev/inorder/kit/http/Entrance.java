@@ -98,7 +98,9 @@ public record Entrance(
         return Optional.empty();
       }
       if (!settings.has(certificate) || !settings.has(key)) {
-        throw new SettingsInvalid("%s and %s must be set together".formatted(certificate, key));
+        throw settings
+            .get(certificate, "")
+            .fault("and %s must be set together".formatted(settings.get(key, "").name()));
       }
       return Optional.of(
           settings.pem(certificate, file -> ServerKey.read(file, settings.file(key, ""))));

@@ -11,11 +11,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -131,32 +126,6 @@ public record Response(
     private void write(String text) throws IOException {
       out.write(text.getBytes(UTF_8));
       out.flush();
-    }
-  }
-
-  /**
-   * How an instant is written in answers: in UTC, with milliseconds (protocol.md, Common rules).
-   */
-  public static final class Timestamp {
-    private static final DateTimeFormatter MILLISECONDS =
-        new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
-
-    private static final Instant END = Instant.parse("+10000-01-01T00:00:00Z");
-
-    private Timestamp() {}
-
-    public static String of(Instant instant) {
-      return MILLISECONDS.format(instant);
-    }
-
-    /** A time in RFC 3339, cut to milliseconds; nothing unless it is from 1970 to 9999. */
-    public static Optional<Instant> parse(String text) {
-      try {
-        return Optional.of(Instant.parse(text).truncatedTo(ChronoUnit.MILLIS))
-            .filter(time -> !time.isBefore(Instant.EPOCH) && time.isBefore(END));
-      } catch (DateTimeException e) {
-        return Optional.empty();
-      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.inorder.kit.operations;
 
+import dev.inorder.kit.service.Mutex;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,6 +29,7 @@ public final class Gauges<T> {
 
   private static final long OLD_NANOS = 60_000_000_000L;
 
+  private final Mutex lock = new Mutex();
   private final MeterRegistry registry;
   private final Supplier<T> source;
   private final CompletableFuture<T> nothing =
@@ -62,28 +64,30 @@ public final class Gauges<T> {
   }
 
   /** A failure is kept as long as a success is, and a reading that hangs has no second one. */
-  private synchronized CompletableFuture<T> read() {
-    long age = System.nanoTime() - readAt;
-    if (!running.isDone()) {
-      return age < OLD_NANOS ? reading : nothing;
+  private CompletableFuture<T> read() {
+    try (var held = lock.hold()) {
+      long age = System.nanoTime() - readAt;
+      if (!running.isDone()) {
+        return age < OLD_NANOS ? reading : nothing;
+      }
+      if (age < FRESH_NANOS) {
+        return running;
+      }
+      var last = age < OLD_NANOS ? running : nothing;
+      readAt = System.nanoTime();
+      running =
+          CompletableFuture.supplyAsync(
+              source, task -> Thread.ofPlatform().daemon().name("gauges").start(task));
+      reading =
+          running
+              .copy()
+              .orTimeout(LONGEST_SECONDS, TimeUnit.SECONDS)
+              .exceptionallyCompose(failure ->
+                  failure instanceof TimeoutException
+                      ? last
+                      : CompletableFuture.failedFuture(failure));
+      return reading;
     }
-    if (age < FRESH_NANOS) {
-      return running;
-    }
-    var last = age < OLD_NANOS ? running : nothing;
-    readAt = System.nanoTime();
-    running =
-        CompletableFuture.supplyAsync(
-            source, task -> Thread.ofPlatform().daemon().name("gauges").start(task));
-    reading =
-        running
-            .copy()
-            .orTimeout(LONGEST_SECONDS, TimeUnit.SECONDS)
-            .exceptionallyCompose(failure ->
-                failure instanceof TimeoutException
-                    ? last
-                    : CompletableFuture.failedFuture(failure));
-    return reading;
   }
 
   /** Removes the meters that have a label with any other value than these. */

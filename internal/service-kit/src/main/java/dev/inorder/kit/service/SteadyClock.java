@@ -27,4 +27,14 @@ public final class SteadyClock implements InstantSource {
     last = now;
     return now.plus(setBack);
   }
+
+  /** Compares wall-clock times so that a backward step of the clock does not prolong a wait. */
+  public static final class Elapsed {
+    private Elapsed() {}
+
+    /** Whether more than a duration has passed, or the clock was set back by more than that. */
+    public static boolean exceeds(Duration duration, Instant since, Instant now) {
+      return Duration.between(since, now).abs().compareTo(duration) > 0;
+    }
+  }
 }

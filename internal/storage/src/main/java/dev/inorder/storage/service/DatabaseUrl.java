@@ -206,7 +206,7 @@ public final class DatabaseUrl {
                 .formatted(source));
       }
       throw setting.fault(
-          "is ambiguous: %s names another %s than the URL's address. Name it only there, as in postgres://USER@HOST:PORT/DATABASE. If the service has already run with this URL, its data is at the address, not where %2$s points"
+          "is ambiguous: %s names another %s than the URL's address. Name it only there, as in postgres://USER@HOST:PORT/DATABASE. If the service has already run with this URL, its data is at the address, not where %1$s points"
               .formatted(source, part.equals("dbname") ? "database" : part));
     }
 

@@ -28,6 +28,7 @@ class DatabaseUrlTest {
           """
           host=h&port=5432&dbname=o             | ?host=h&port=5432&dbname=o
           host=other                            | !the parameter host names another host
+          host=other                            | !not where the parameter host points
           host=h,other                          | !names another host
           host=/run/postgresql                  | !only TCP
           hostaddr=192.0.2.1                    | !the parameter hostaddr names another host

@@ -165,7 +165,6 @@ class EmbeddedNodeIT {
   }
 
   @Test
-  @Tag("one-boot")
   void handlersSelectSourceAndSchemaAndNoOtherEventIsDropped() throws IOException {
     var depot =
         start(
@@ -194,7 +193,6 @@ class EmbeddedNodeIT {
   }
 
   @Test
-  @Tag("one-boot")
   void eventOfANewKindThatWaitsAtTheStartIsNotPassedOver() {
     start(database).close();
     database.jdbc().execute("SELECT outbox.append('A', 'parcel.scanned', '{}')");
@@ -277,7 +275,6 @@ class EmbeddedNodeIT {
   }
 
   @Test
-  @Tag("one-boot")
   void ownFeedMayHaveItsSourceIdAsKeyAndIsDownUnderAnother() throws Exception {
     start(database, "--inorder.embedded.own-events=false").close();
     var id = database.rows("SELECT id FROM outbox.identity").get(0);

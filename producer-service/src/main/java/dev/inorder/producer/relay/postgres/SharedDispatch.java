@@ -1,9 +1,9 @@
 package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.Loop.IdleBackoff;
 import dev.inorder.kit.service.Signal;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.OutboxEntry;

@@ -6,7 +6,7 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.event.TraceParent;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
 import dev.inorder.peer.ServiceClient.Contact;

@@ -13,7 +13,7 @@ import dev.inorder.event.RelayWord;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;

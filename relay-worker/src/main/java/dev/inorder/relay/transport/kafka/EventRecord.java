@@ -6,7 +6,7 @@ import dev.inorder.event.DeliveredEvent;
 import dev.inorder.event.Mark;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
-import dev.inorder.kit.http.Response.Timestamp;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Origin;
 import java.util.Objects;

@@ -18,6 +18,7 @@ import io.javalin.http.HttpResponseException;
 import io.javalin.util.JavalinBindException;
 import io.javalin.util.JavalinException;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -328,6 +329,10 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void accept(int acceptor) throws IOException {
       try (var held = accepting.hold()) {
+        // Jetty would call this in a busy loop until the server stops.
+        if (!isOpen()) {
+          throw new ClosedChannelException();
+        }
         super.accept(acceptor);
       }
     }
