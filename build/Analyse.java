@@ -82,6 +82,8 @@ class Analyse {
             classPath,
             "-d",
             target.resolve("analysed-classes").toString()));
+    // Error Prone looks for NullAway only if there is a processor path.
+    arguments.addAll(List.of("-processorpath", System.getProperty("java.class.path")));
     arguments.addAll(sources);
     return ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, arguments.toArray(String[]::new))

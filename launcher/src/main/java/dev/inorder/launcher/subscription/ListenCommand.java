@@ -21,6 +21,7 @@ import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -260,7 +261,8 @@ public final class ListenCommand extends ClientCommand {
      */
     WebhookReceiver(Predicate<JsonNode> handler) throws IOException {
       this.handler = handler;
-      this.server = HttpServer.create(new InetSocketAddress(HOST, 0), 0);
+      this.server =
+          HttpServer.create(new InetSocketAddress(InetAddress.getAllByName(HOST)[0], 0), 0);
       server.setExecutor(Thread::startVirtualThread);
       server.createContext("/", this::receive);
       server.start();
