@@ -68,9 +68,9 @@ public record ParkedFlow(
           "The history hash differs: the producer's row is damaged, or this inbox has other events before it. Run"
               + " ./inorder check at both services, then repair the row or acknowledge the flow here.";
       case ID_CONFLICT ->
-          "This inbox has another event with the same event_id. Evict that event, or acknowledge the flow here to keep it.";
+          "This inbox has another event with the same event_id. Evict that event unless it is applied, or acknowledge the flow at the reader to keep it.";
       case SEQUENCE_CONFLICT ->
-          "This inbox has another event at this seq. Evict that event, or acknowledge the flow here to keep it.";
+          "This inbox has another event at this seq. Evict that event unless it is applied, or acknowledge the flow at the reader to keep it.";
       case INBOX_FULL ->
           "Too many events wait to be applied. The flow continues when they are, so unblock it.";
     };
