@@ -51,7 +51,7 @@ public enum CrashPoint {
     RECEIVE(Service.CONSUMER, "consumer.inbox.SqlInbox.receive", HAS_EVENT),
     ACCEPT(
         Service.PRODUCER,
-        "producer.relay.Dispatch.report(dev.inorder.producer.relay.Dispatch.Report)",
+        "producer.relay.Dispatch.report(dev.inorder.producer.relay.Dispatch$Report)",
         HAS_EVENT),
     APPLY(
         Service.CONSUMER,

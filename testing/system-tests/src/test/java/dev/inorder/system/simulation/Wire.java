@@ -197,25 +197,18 @@ final class Wire implements Outbox, Inbox {
         Origin.UNKNOWN);
   }
 
-  private static dev.inorder.producer.model.OutboxEntry.Receipt kept(Receipt receipt) {
+  private static OutboxEntry.Receipt kept(Receipt receipt) {
     var event = receipt.event().eventId();
     return switch (receipt.result()) {
       case ACCEPTED, DUPLICATE ->
-          new dev.inorder.producer.model.OutboxEntry.Receipt.Delivered(
-              event, receipt.event().digest());
-      case ID_CONFLICT ->
-          new dev.inorder.producer.model.OutboxEntry.Receipt.Quarantine(
-              event, ReceiveWord.ID_CONFLICT);
+          new OutboxEntry.Receipt.Delivered(event, receipt.event().digest());
+      case ID_CONFLICT -> new OutboxEntry.Receipt.Quarantine(event, ReceiveWord.ID_CONFLICT);
       case SEQUENCE_CONFLICT ->
-          new dev.inorder.producer.model.OutboxEntry.Receipt.Quarantine(
-              event, ReceiveWord.SEQUENCE_CONFLICT);
-      case INVALID_EVENT ->
-          new dev.inorder.producer.model.OutboxEntry.Receipt.Quarantine(
-              event, ReceiveWord.INVALID_EVENT);
-      case INBOX_FULL, DEFERRED ->
-          new dev.inorder.producer.model.OutboxEntry.Receipt.Deferred(event);
-      case RETURNED -> new dev.inorder.producer.model.OutboxEntry.Receipt.Returned(event);
-      case SENT -> new dev.inorder.producer.model.OutboxEntry.Receipt.Sent(event);
+          new OutboxEntry.Receipt.Quarantine(event, ReceiveWord.SEQUENCE_CONFLICT);
+      case INVALID_EVENT -> new OutboxEntry.Receipt.Quarantine(event, ReceiveWord.INVALID_EVENT);
+      case INBOX_FULL, DEFERRED -> new OutboxEntry.Receipt.Deferred(event);
+      case RETURNED -> new OutboxEntry.Receipt.Returned(event);
+      case SENT -> new OutboxEntry.Receipt.Sent(event);
     };
   }
 
