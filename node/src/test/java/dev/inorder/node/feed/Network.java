@@ -29,7 +29,6 @@ abstract class Network {
   static final String BEGINNING = "from: beginning";
 
   private static final AtomicInteger DATABASES = new AtomicInteger();
-  private static Optional<String> server = Optional.empty();
 
   @TempDir Path folder;
 
@@ -46,7 +45,10 @@ abstract class Network {
 
   TestNode node(Engine engine, String name) throws IOException, SQLException {
     return node(
-        name, engine == Engine.SQLITE ? Optional.empty() : Optional.of(newDatabase("template1")));
+        name,
+        engine == Engine.SQLITE
+            ? Optional.empty()
+            : Optional.of(PostgresServer.newDatabase("template1")));
   }
 
   TestNode node(String name, Optional<String> database) throws IOException {
@@ -80,7 +82,7 @@ abstract class Network {
     var data = node.folder.resolve("data/" + node.name);
     var copy =
         node.database().isPresent()
-            ? nameOf(newDatabase(nameOf(node.database().get())))
+            ? nameOf(PostgresServer.newDatabase(nameOf(node.database().get())))
             : copy(data, node.folder.resolve("copy" + DATABASES.incrementAndGet()));
     node.restart();
     return () -> {
@@ -99,7 +101,7 @@ abstract class Network {
   /** The command runs these two migrations from the services' jars. */
   static void migrate(TestNode node) throws SQLException {
     node.stop();
-    var url = newDatabase("template1");
+    var url = PostgresServer.newDatabase("template1");
     var data = node.folder.resolve("data/" + node.name);
     new Migration(ProducerSchema.SQLITE, ProducerSchema.POSTGRES)
         .run(
@@ -130,27 +132,14 @@ abstract class Network {
     return to.toString();
   }
 
-  static String newDatabase(String template) throws SQLException {
-    var name = "node" + DATABASES.incrementAndGet();
-    onServer("CREATE DATABASE " + name + " TEMPLATE " + template);
-    return server().replace("/postgres?", "/" + name + "?");
-  }
-
   private static String nameOf(String url) {
     return url.replaceFirst(".*/(\\w+)\\?.*", "$1");
   }
 
   private static void onServer(String sql) throws SQLException {
-    try (var connection = DriverManager.getConnection(server());
+    try (var connection = DriverManager.getConnection(PostgresServer.shared().url());
         var statement = connection.createStatement()) {
       statement.execute(sql);
     }
-  }
-
-  private static synchronized String server() {
-    server =
-        server.or(
-            () -> Optional.of(PostgresServer.newPlace().replaceFirst("&currentSchema=.*", "")));
-    return server.get();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.PostgresServer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -275,7 +276,7 @@ class TunedDatabaseTest extends TunedNetwork {
   }
 
   private static Optional<String> tunedDatabase() throws SQLException {
-    var url = newDatabase("template1");
+    var url = PostgresServer.newDatabase("template1");
     try (var admin = DriverManager.getConnection(url);
         var statement = admin.createStatement()) {
       for (var setting : SETTINGS) {

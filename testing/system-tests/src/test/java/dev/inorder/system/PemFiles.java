@@ -28,6 +28,7 @@ public record PemFiles(Path certificate, Path key) {
                     "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
                     "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
                     "-J-Dkeystore.pkcs12.macIterationCount=1",
+                    "-J-Djdk.security.defaultKeySize=RSA:2048",
                     "-genkeypair",
                     "-alias",
                     name,

@@ -20,8 +20,6 @@ class TakeBacklogTest extends TakeFixture {
   @Test
   void retriesGoOnAfterRollbacksOfSeveralFullBatches() throws SQLException {
     queueMany(6_000, i -> logged("F" + i / 1_000, i % 1_000 + 1));
-    // The shared server has no autovacuum, and full batches are slow without statistics.
-    consumer.tables().change("ANALYZE subscription_event, inbox_log, effect");
     var worker = worker();
     var leastAttempts = "SELECT min(attempts) >= 3 FROM subscription_event WHERE seq = 1";
 
@@ -34,7 +32,7 @@ class TakeBacklogTest extends TakeFixture {
     assertThat(status("stock").path("failing_flows").asInt()).isEqualTo(6);
     List<String> handled = new ArrayList<>();
     eventually(() -> {
-      for (int i = 0; i < 50; i++) {
+      for (int i = 0; i < 500; i++) {
         handled.addAll(take(worker, 1_000));
         worker.commit();
       }

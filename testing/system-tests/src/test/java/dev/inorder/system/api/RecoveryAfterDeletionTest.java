@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,8 +213,7 @@ class RecoveryAfterDeletionTest extends CommandStack {
     }
     for (var database : List.of(CONSUMER, PRODUCER)) {
       var schema = schema(database);
-      PostgresServer.shared()
-          .client("pg_dump", "--schema=" + schema, "--format=custom", "--file=" + schema);
+      client(database, "pg_dump", "--schema=" + schema, "--format=custom", "--file=" + schema);
     }
   }
 
@@ -223,8 +223,12 @@ class RecoveryAfterDeletionTest extends CommandStack {
       var service = database.equals(PRODUCER) ? "producer" : "consumer";
       onDatabases("restore " + service + " " + folder.resolve("backup")).ok();
     } else {
-      PostgresServer.shared().query("DROP SCHEMA " + schema(database) + " CASCADE");
-      PostgresServer.shared().client("pg_restore", schema(database));
+      client(
+          database,
+          "psql",
+          "--no-psqlrc",
+          "--command=DROP SCHEMA " + schema(database) + " CASCADE");
+      client(database, "pg_restore", schema(database));
     }
     startAll();
     if (database.equals(PRODUCER)) {
@@ -235,7 +239,7 @@ class RecoveryAfterDeletionTest extends CommandStack {
   /** Its dump, or every byte of its file and its log. */
   private String stored(String database) throws IOException {
     if (engine == Engine.POSTGRES) {
-      return PostgresServer.shared().client("pg_dump", "--schema=" + schema(database));
+      return client(database, "pg_dump", "--schema=" + schema(database));
     }
     // Closing a file would drop this process's locks on it.
     stopAll();
@@ -259,5 +263,12 @@ class RecoveryAfterDeletionTest extends CommandStack {
     producer = keep(Served.producer(folder, 1000, settings));
     consumer = keep(Served.consumer(folder, 1000, settings));
     startRelay();
+  }
+
+  /** Runs one of PostgreSQL's programs on the database of a service. */
+  private String client(String database, String program, String... arguments) {
+    var all = new ArrayList<>(List.of(arguments));
+    all.addFirst("--dbname=" + jdbcUrl(database).replaceAll("^jdbc:|&currentSchema=.*", ""));
+    return PostgresServer.shared().client(program, all.toArray(String[]::new));
   }
 }

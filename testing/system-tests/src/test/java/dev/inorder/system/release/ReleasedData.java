@@ -13,14 +13,11 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A working copy of the databases that a release wrote: two files or two JDBC URLs. */
 public record ReleasedData(String producer, String consumer) {
   static final Path FIXTURES = StackTest.HOME.resolve("testing/system-tests/src/test/released");
   public static final String SECOND_SOURCE = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
-
-  private static final AtomicInteger DATABASES = new AtomicInteger();
 
   /** Without this, the services treat a loaded dump as a restored backup. */
   private static final String AS_IF_WRITTEN_HERE =
@@ -66,11 +63,8 @@ public record ReleasedData(String producer, String consumer) {
   }
 
   /** The URL of an empty database on the shared PostgreSQL server. */
-  static String newDatabase() throws SQLException {
-    var server = PostgresServer.newPlace().replaceFirst("&currentSchema=.*", "");
-    var name = "released" + DATABASES.incrementAndGet();
-    execute(server, "CREATE DATABASE " + name);
-    return server.replace("/postgres?", "/" + name + "?");
+  static String newDatabase() {
+    return PostgresServer.newDatabase("template1");
   }
 
   static void copy(String fixture, Path folder) throws IOException {
