@@ -34,8 +34,9 @@ public record Contestant(Process process) implements AutoCloseable {
 
   /** Waits until it is connected. */
   public void awaitReady() {
-    if (!READY.equals(answer())) {
-      throw new IllegalStateException("a client process exited before it was ready");
+    var line = answer();
+    if (!READY.equals(line)) {
+      throw new IllegalStateException("a client process is not ready; it printed " + line);
     }
   }
 
