@@ -251,6 +251,22 @@ class AppendSessionTest {
   }
 
   @Test
+  void appendsWorkInASnapshotFromBeforeTheSequenceWasCached() throws SQLException {
+    var old = fixture.begin(fixture.url, Connection.TRANSACTION_REPEATABLE_READ);
+    fixture.bySql(Call.of("other", "log.line"));
+    column(old, "SELECT 1");
+    fixture.column("ALTER SEQUENCE outbox_position_seq CACHE 20");
+
+    assertThat(fixture.bySql(old, LINE)).isEqualTo("1");
+    fixture.bySql(Call.of("other", "log.line"));
+    assertThat(fixture.bySql(old, LINE)).isEqualTo("2");
+    old.commit();
+
+    assertThat(fixture.column("SELECT flow_id FROM outbox ORDER BY position"))
+        .containsExactly("other", "L", "other", "L");
+  }
+
+  @Test
   void positionsContinueAfterARestoreWithoutSequenceValues() throws SQLException {
     try (var server = PostgresServer.with("fsync=off");
         var own = new AppendFixture(folder, server.place())) {

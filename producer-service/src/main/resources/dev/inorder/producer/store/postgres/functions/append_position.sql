@@ -7,7 +7,6 @@ DECLARE
   given constant bigint := pg_sequence_last_value(counter);
   used bigint;
   taken bigint;
-  cached bigint;
 BEGIN
   IF current_setting('transaction_isolation') = 'serializable' THEN
     -- Reading the end of the outbox would make all concurrent appends conflict.
@@ -24,14 +23,15 @@ BEGIN
     END IF;
   END IF;
 
-  SELECT seqcache INTO cached FROM pg_sequence
+  PERFORM FROM pg_sequence
   WHERE seqrelid = counter AND seqcache <= 10000 AND seqincrement > 0 AND (NOT seqcycle OR seqmax >= 2 ^ 62);
   IF FOUND THEN
     IF taken IS NULL THEN
       PERFORM position_raise(counter, used);
     END IF;
     -- This uses up the session's cache. DISCARD SEQUENCES would also affect the application's own sequences.
-    FOR i IN 1..cached LOOP
+    -- The cache may be larger than an old snapshot shows, so the loop allows for the largest.
+    FOR i IN 1..10000 LOOP
       taken := nextval(counter);
       IF taken > greatest(given, used) THEN
         RETURN taken;
