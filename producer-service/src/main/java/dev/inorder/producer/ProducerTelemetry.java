@@ -201,7 +201,7 @@ final class ProducerTelemetry {
 
   /** How the producer stands now, as metrics. */
   record ProducerGauges(MeterRegistry registry, InstantSource clock) {
-    /** The answers of the inbox after which a flow is set aside. */
+    /** The result codes of the inbox that quarantine an event. */
     private static final List<ReceiveWord> REFUSALS =
         List.of(ReceiveWord.ID_CONFLICT, ReceiveWord.SEQUENCE_CONFLICT, ReceiveWord.INVALID_EVENT);
 

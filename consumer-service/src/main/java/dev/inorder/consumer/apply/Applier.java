@@ -37,7 +37,7 @@ public interface Applier {
      * @param since when it began
      * @param runs what it came to for each flow
      * @param applied the events that it applied
-     * @param stalls the flows that came to stand still
+     * @param stalls the flows that have stalled
      * @param startedAtBase how many flows began with a base in place of their first events
      */
     record Round(
@@ -49,7 +49,7 @@ public interface Applier {
         implements ApplyEvent {}
 
     /**
-     * A flow came to stand still; told once, however often it is looked at.
+     * A flow has stalled. This is reported once per stall.
      *
      * @param trace where the advance of a blocked event stands in a trace, if that is known
      */

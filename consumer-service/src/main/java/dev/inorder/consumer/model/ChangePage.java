@@ -14,7 +14,7 @@ import java.util.SequencedMap;
  * A page of the progress feed: the changes after a position.
  *
  * @param applied how far each flow is applied, as far as this page goes
- * @param stalls flows that came to stand still, where they still do
+ * @param stalls flows that have stalled, where they still do
  * @param next the position behind this page
  * @param hasMore whether there is more behind it now
  * @param latest the latest mark that came with events, if any came with one

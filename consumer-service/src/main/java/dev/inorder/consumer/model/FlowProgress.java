@@ -68,7 +68,7 @@ public record FlowProgress(
   /**
    * A flow that cannot go on.
    *
-   * @param position its place in the order in which flows came to stand still
+   * @param position its place in the order in which flows have stalled
    * @param step what the flow's next step comes to
    * @param since when it was first found to come to that
    */

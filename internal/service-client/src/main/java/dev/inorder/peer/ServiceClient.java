@@ -323,8 +323,8 @@ public final class ServiceClient implements AutoCloseable {
    * Where a side is, and what its client shows it.
    *
    * @param token the one that counts at each moment, if it wants any
-   * @param authorities who vouches for the side, where it has an https URL; otherwise those whom
-   *     the JVM knows
+   * @param authorities the certificate authorities for an https URL; otherwise those that the JVM
+   *     knows
    * @param secret what deliveries are sealed with, if it wants them to be
    * @param proxy through which requests go, if any
    */

@@ -58,7 +58,7 @@ public record Entrance(
         .orElse(routes);
   }
 
-  /** What every program is told of who may ask it. */
+  /** The access control settings that every service has. */
   public static final class EntranceSettings {
     private static final int LARGEST_LIMIT = 1_000_000;
 
