@@ -1,6 +1,7 @@
 package dev.inorder.producer.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.RunningProducer.Answer;
@@ -83,7 +84,9 @@ class RedeliveryTest {
     var asked = redelivering("A-1");
     answerNextClaim("A-1 duplicate");
     assertThat(asked.join().status()).isEqualTo(200);
-    assertThat(producer.get("/metrics").body()).contains("inorder_outbox_backlog 0.0");
+    await()
+        .untilAsserted(() ->
+            assertThat(producer.get("/metrics").body()).contains("inorder_outbox_backlog 0.0"));
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.inorder.producer.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.producer.RunningProducer;
@@ -65,7 +66,9 @@ class RestoredProducerTest {
     tellApplied("A", 1);
     assertThat(producer.get("/flows/A/explain").json().path("moved_by").asText())
         .startsWith("Run ./inorder resume");
-    assertThat(producer.get("/metrics").body()).contains("inorder_restored 1.0");
+    await()
+        .untilAsserted(
+            () -> assertThat(producer.get("/metrics").body()).contains("inorder_restored 1.0"));
     producer.restart();
     advance("A", 2).isProblem(503, "restored");
   }
@@ -84,7 +87,9 @@ class RestoredProducerTest {
     assertThat(next.json().path("epoch").asLong()).isGreaterThan(1);
     assertThat(next.json().has("restored")).isFalse();
     assertThat(advance("A", 3).status()).isEqualTo(201);
-    assertThat(producer.get("/metrics").body()).contains("inorder_restored 0.0");
+    await()
+        .untilAsserted(
+            () -> assertThat(producer.get("/metrics").body()).contains("inorder_restored 0.0"));
   }
 
   @ParameterizedTest

@@ -158,7 +158,9 @@ class ThreeLedgersTest {
     tell(applied("A", 1, ours) + "," + applied("B", 1, ours) + "," + applied("C", 2, ours), "");
     assertThat(explain("A")).contains("All committed events are applied");
     assertThat(explain("B")).contains("\"holder\":\"operator\"", "Diverged at seq 1");
-    assertThat(producer.get("/metrics").body()).contains("inorder_flows_diverged 1.0");
+    await()
+        .untilAsserted(() ->
+            assertThat(producer.get("/metrics").body()).contains("inorder_flows_diverged 1.0"));
     producer.post("/progress?after=" + position, told("anew", true, "", false));
     assertThat(explain("B")).doesNotContain("Diverged");
   }

@@ -145,7 +145,8 @@ class EmbeddedNodeIT {
     var node = context.getBean(EmbeddedNode.class);
     assertThat(get(node.consoleUrl())).contains("<html");
     assertThat(get(node.producerUrl().resolve("/readers"))).contains("\"parcel-service\"");
-    assertThat(get(node.consumerUrl().resolve("/metrics"))).contains("inorder_subscription");
+    eventually(() ->
+        assertThat(get(node.consumerUrl().resolve("/metrics"))).contains("inorder_subscription"));
 
     context.stop();
     assertThat(node.fault()).contains("not running");

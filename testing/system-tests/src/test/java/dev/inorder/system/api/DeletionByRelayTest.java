@@ -60,7 +60,9 @@ class DeletionByRelayTest extends InProcessStack {
     awaitJson(consumer, "/projection/B", "'state':'confirmed','last_seq':2,'held':3");
     awaitJson(producer, "/flows/A", "'base':{'seq':2,'state':'shut'}", "'applied':2");
     assertThat(get(producer, "/epoch")).doesNotContain("restored");
-    assertThat(get(producer, "/metrics")).contains("inorder_flows_diverged 0");
+    await()
+        .untilAsserted(
+            () -> assertThat(get(producer, "/metrics")).contains("inorder_flows_diverged 0"));
   }
 
   @Test

@@ -32,16 +32,18 @@ class AlertScopeTest {
 
   @Test
   void missingMetricsAreNamedWithTheirEngineOrDeployment() throws IOException {
-    var onSqlite = metrics("small", Map.of());
-    var onPostgres =
-        metrics(
-            "large",
-            Map.of(
-                "PRODUCER_DB",
-                PostgresServer.newPlace(),
-                "CONSUMER_DB",
-                PostgresServer.newPlace()));
+    var postgres =
+        Map.of("PRODUCER_DB", PostgresServer.newPlace(), "CONSUMER_DB", PostgresServer.newPlace());
+    try (var small = start("small", Map.of());
+        var large = start("large", postgres)) {
+      // A scrape may show only some of the gauges of a reader or subscription that has just
+      // appeared.
+      await().untilAsserted(() -> assertExplained(metrics(small), metrics(large)));
+    }
+  }
 
+  private static void assertExplained(List<String> onSqlite, List<String> onPostgres)
+      throws IOException {
     assertThat(onPostgres).doesNotContain("inorder_database_disk_free_bytes");
     List<String> unexplained = new ArrayList<>();
     for (var watches : List.of(alerts(), panels())) {
@@ -70,30 +72,29 @@ class AlertScopeTest {
         .allMatch(alert -> scopes.contains(alert.name));
   }
 
-  /** Of a node with a reader, an upstream and a webhook, which its own producer refuses. */
-  private List<String> metrics(String name, Map<String, String> variables) throws IOException {
+  /** Starts a node with a reader, an upstream and a webhook, which its own producer refuses. */
+  private ServedNode start(String name, Map<String, String> variables) throws IOException {
     var upstreams = "upstreams: { %s: { from: beginning } }".formatted(name);
-    try (var node =
+    var node =
         ServedNode.start(
-            folder.resolve(name), upstreams, new Settings(variables), InstantSource.system())) {
-      var webhook =
-          "{\"webhook\":{\"url\":\"%s/hook\",\"secrets\":[\"whsec_%s\"]}}"
-              .formatted(node.producer().url(), "A".repeat(32));
-      assertThat(node.consumer().put("/subscriptions/mail", webhook).status()).isEqualTo(201);
-      node.append("A", "placed", "{}");
-      return await()
-          .until(
-              () ->
-                  names(
-                      node.producer().get("/metrics").body().asText()
-                          + node.consumer().get("/metrics").body().asText()),
-              names ->
-                  names.containsAll(
-                      List.of(
-                          "inorder_webhook_requests_total",
-                          "inorder_reader_lag",
-                          "inorder_subscription_lag")));
-    }
+            folder.resolve(name), upstreams, new Settings(variables), InstantSource.system());
+    var webhook =
+        "{\"webhook\":{\"url\":\"%s/hook\",\"secrets\":[\"whsec_%s\"]}}"
+            .formatted(node.producer().url(), "A".repeat(32));
+    assertThat(node.consumer().put("/subscriptions/mail", webhook).status()).isEqualTo(201);
+    node.append("A", "placed", "{}");
+    return node;
+  }
+
+  private static List<String> metrics(ServedNode node) {
+    var names =
+        names(
+            node.producer().get("/metrics").body().asText()
+                + node.consumer().get("/metrics").body().asText());
+    assertThat(names)
+        .contains(
+            "inorder_webhook_requests_total", "inorder_reader_lag", "inorder_subscription_lag");
+    return names;
   }
 
   private static List<String> names(String text) {

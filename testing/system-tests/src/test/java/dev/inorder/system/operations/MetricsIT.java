@@ -60,20 +60,22 @@ class MetricsIT extends StackTest {
         .containsEntry("inorder_relay_failing{side=\"consumer\"}", 0.0)
         .containsEntry("inorder_relay_most", 500.0);
     var everything = told(producer()).keySet() + "" + told(consumer()).keySet() + relay.keySet();
-    assertThat(everything + metricsOfANode()).contains(metricsThatAreWatched());
+    assertThatANodeHasTheOtherWatchedMetrics(everything);
   }
 
-  /** Of a node that reads its own feed, and so has a reader and an upstream. */
-  private String metricsOfANode() throws IOException {
+  /** The node reads its own feed, and so has a reader and an upstream. */
+  private void assertThatANodeHasTheOtherWatchedMetrics(String ofServices) throws IOException {
     var upstreams = "upstreams: { orders: { from: beginning } }";
     try (var node = ServedNode.start(folder, "orders", upstreams, InstantSource.system())) {
       await()
-          .until(() -> told(node.producer()).containsKey("inorder_reader_lag{reader=\"orders\"}"));
+          .untilAsserted(() ->
+              assertThat(
+                      ofServices + told(node.producer()).keySet() + told(node.consumer()).keySet())
+                  .contains(metricsThatAreWatched()));
       var producer = told(node.producer());
       // The alerts for a relay must find nothing to fire on.
       assertThat(producer)
           .doesNotContainKeys("inorder_relay_silent_seconds", "inorder_outbox_backlog_limit");
-      return producer.keySet() + "" + told(node.consumer()).keySet();
     }
   }
 
