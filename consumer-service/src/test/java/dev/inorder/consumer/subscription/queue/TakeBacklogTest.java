@@ -31,12 +31,13 @@ class TakeBacklogTest extends TakeFixture {
 
     assertThat(status("stock").path("failing_flows").asInt()).isEqualTo(6);
     List<String> handled = new ArrayList<>();
+    var twentieths = List.of("F020", "F120", "F220", "F320", "F420", "F520");
     eventually(() -> {
-      for (int i = 0; i < 500; i++) {
+      for (int i = 0; i < 20 && !handled.containsAll(twentieths); i++) {
         handled.addAll(take(worker, 1_000));
         worker.commit();
       }
-      assertThat(handled).contains("F020", "F120", "F220", "F320", "F420", "F520");
+      assertThat(handled).containsAll(twentieths);
     });
     assertThat(handled.stream().filter(each -> each.startsWith("F5")).limit(20))
         .containsExactlyElementsOf(

@@ -53,6 +53,11 @@ final class Browser implements AutoCloseable {
     options.setBinary(PROGRAM.toFile());
     // In a container, and as root, it has no sandbox; it sees nothing but our own page.
     options.addArguments("--headless=new", "--no-sandbox", "--disable-gpu", "--hide-scrollbars");
+    options.addArguments(
+        "--disable-background-networking",
+        "--disable-component-update",
+        "--disable-quic",
+        "--disable-sync");
     options.setCapability("goog:loggingPrefs", log);
     driver = new ChromeDriver(service, options);
   }
@@ -140,7 +145,9 @@ final class Browser implements AutoCloseable {
   }
 
   private List<?> breaches(Map<String, Object> options) {
-    driver.executeScript(AXE);
+    if (number("Number('axe' in window)") == 0) {
+      driver.executeScript(AXE);
+    }
     return (List<?>) Objects.requireNonNull(driver.executeAsyncScript(ASK_AXE, options));
   }
 

@@ -60,6 +60,16 @@ class EveryInterleavingTest {
     static final int DOUBLE = 1;
     static final int CRASH = 2;
 
+    /** A number that no other state has. Millions of them compare much faster than records. */
+    long key() {
+      long bits = 0;
+      for (int set : new int[] {committed, sent, inbox, receipts, accepted, applied, left}) {
+        bits = (bits << EVENTS.size()) | set;
+      }
+      // An odd factor keeps the numbers distinct, and spreads their hashes.
+      return bits * 0x9E3779B97F4A7C15L;
+    }
+
     static State start() {
       return new State(0, 0, 0, 0, 0, 0, DOUBLE | CRASH);
     }
@@ -95,21 +105,21 @@ class EveryInterleavingTest {
     }
   }
 
-  /** What a rule was asked, with the sets that it depends on; the answer is always the same. */
-  private record Question(String rule, int first, int second, int step) {}
-
-  private final Map<Question, Boolean> rules = new HashMap<>();
+  // These keep the result of each rule by its inputs; see question().
+  private final Map<Integer, Boolean> commits = new HashMap<>();
+  private final Map<Integer, Boolean> receives = new HashMap<>();
+  private final Map<Integer, Boolean> applies = new HashMap<>();
 
   @Test
   @Tag("proof")
   void whateverHappensEveryWayEndsWithEveryStepAppliedOnceAndInOrder() {
-    Set<State> seen = new HashSet<>();
+    Set<Long> seen = new HashSet<>();
     var open = new ArrayDeque<State>();
     Set<State> ends = new HashSet<>();
     open.add(State.start());
     while (!open.isEmpty()) {
       var state = open.remove();
-      if (seen.add(state)) {
+      if (seen.add(state.key())) {
         requireSound(state);
         var next = next(state);
         open.addAll(next);
@@ -158,8 +168,8 @@ class EveryInterleavingTest {
 
   /** Whether the producer's rule commits this step, which it must if it is the next. */
   private boolean commits(int committed, int i) {
-    return rules.computeIfAbsent(
-        new Question("commits", committed, 0, i),
+    return commits.computeIfAbsent(
+        question(committed, 0, i),
         ignored -> {
           var flow = Flow.unknown(EVENTS.get(i).flowId());
           for (int step = 0; isIn(committed, 1 << step); step++) {
@@ -184,8 +194,8 @@ class EveryInterleavingTest {
   }
 
   private void requireReceived(boolean isKnown, int i) {
-    rules.computeIfAbsent(
-        new Question("receives", isKnown ? 1 : 0, 0, i),
+    receives.computeIfAbsent(
+        question(isKnown ? 1 : 0, 0, i),
         ignored -> {
           var event = EVENTS.get(i);
           var recorded = Optional.of(entry(event)).filter(unused -> isKnown);
@@ -201,8 +211,8 @@ class EveryInterleavingTest {
 
   /** Whether the consumer's rule applies this step, which it must if it is next and here. */
   private boolean applies(int applied, int inbox, int i) {
-    return rules.computeIfAbsent(
-        new Question("applies", applied, inbox, i),
+    return applies.computeIfAbsent(
+        question(applied, inbox, i),
         ignored -> {
           if (applied + 1 != place(i)) {
             return false;
@@ -276,5 +286,10 @@ class EveryInterleavingTest {
         Optional.empty(),
         Optional.empty(),
         false);
+  }
+
+  /** Packs two sets of one flow's steps, and an event's index, into one number. */
+  private static int question(int first, int second, int i) {
+    return (((i << STEPS) | first) << STEPS) | second;
   }
 }
