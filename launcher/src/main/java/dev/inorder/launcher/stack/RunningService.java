@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** One of the programs as a process of its own. */
-public final class RunningService implements AutoCloseable {
+public final class RunningService implements Stack.Member, AutoCloseable {
   private static final Duration LONGEST_START = Duration.ofSeconds(30);
 
   /** A node sets up a schema for each upstream too, and several nodes start at once. */
@@ -98,6 +98,7 @@ public final class RunningService implements AutoCloseable {
    *
    * @throws IllegalStateException if it ends before, or takes too long
    */
+  @Override
   public URI url() {
     try {
       return url.join();
@@ -110,6 +111,7 @@ public final class RunningService implements AutoCloseable {
     return process.pid();
   }
 
+  @Override
   public boolean isAlive() {
     return process.isAlive();
   }

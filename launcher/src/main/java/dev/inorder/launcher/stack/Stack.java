@@ -18,13 +18,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
 /** The three programs together, on ports that are free, with their data in one folder. */
-public final class Stack implements AutoCloseable {
+public class Stack implements AutoCloseable {
   private final Surroundings surroundings;
   private final BiConsumer<Service, String> log;
-  private final Map<Service, RunningService> running = new ConcurrentHashMap<>();
+  private final Map<Service, Member> running = new ConcurrentHashMap<>();
   private final Map<Service, URI> urls = new ConcurrentHashMap<>();
   private final List<RunningService> others = new ArrayList<>();
   private boolean isClosed;
+
+  /** A service that the stack has started. */
+  public interface Member {
+    URI url();
+
+    boolean isAlive();
+
+    void close();
+  }
 
   /**
    * Prepares the stack; nothing runs yet.
@@ -92,11 +101,26 @@ public final class Stack implements AutoCloseable {
 
   private synchronized void run(Service service, Surroundings in) {
     requireOpen(service);
-    running.put(service, RunningService.start(service, in, line -> log.accept(service, line)));
+    running.put(service, launch(service, in));
+  }
+
+  protected Member launch(Service service, Surroundings in) {
+    return RunningService.start(service, in, line -> log.accept(service, line));
   }
 
   /** The process of a program that was started. */
   public RunningService process(Service service) {
+    if (member(service) instanceof RunningService process) {
+      return process;
+    }
+    throw new IllegalStateException(service.word() + " has no process of its own");
+  }
+
+  public void stop(Service service) {
+    member(service).close();
+  }
+
+  private Member member(Service service) {
     return Optional.ofNullable(running.get(service))
         .orElseThrow(() -> new IllegalStateException(service.word() + " was never started"));
   }
@@ -123,16 +147,16 @@ public final class Stack implements AutoCloseable {
     others.forEach(RunningService::close);
     // The relay first, so that it does not meet the others' end.
     for (var service : List.of(Service.RELAY, Service.CONSUMER, Service.PRODUCER)) {
-      Optional.ofNullable(running.get(service)).ifPresent(RunningService::close);
+      Optional.ofNullable(running.get(service)).ifPresent(Member::close);
     }
   }
 
   private URI url(Service service) {
     var last = Optional.ofNullable(urls.get(service));
-    if (last.isPresent() && !process(service).isAlive()) {
+    if (last.isPresent() && !member(service).isAlive()) {
       return last.get();
     }
-    var url = process(service).url();
+    var url = member(service).url();
     urls.put(service, url);
     return url;
   }

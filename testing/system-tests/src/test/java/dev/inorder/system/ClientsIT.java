@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The clients that developers are shown, as they would run them. */
 @Tag("proof")
+@Processes({})
 class ClientsIT extends StackTest {
   private static final Path CLIENTS = HOME.resolve("docs/clients").toAbsolutePath().normalize();
   private static final int LONGEST_SECONDS = 120;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From advance to projection, on the three real programs. */
+@Processes({})
 class PathOfAnEventIT extends StackTest {
 
   @Test
@@ -68,6 +69,7 @@ class PathOfAnEventIT extends StackTest {
   }
 
   @Test
+  @Processes(Service.CONSUMER)
   void withTheConsumerDownAdvancesAreAnsweredAndAllArrivesAfterItComesBack() {
     stack.startAll();
     stack.kill(Service.CONSUMER);
@@ -126,7 +128,7 @@ class PathOfAnEventIT extends StackTest {
     var steps = Step.of("A", AMOUNT);
     steps.subList(0, 2).forEach(this::advance);
     await().until(() -> applied("A") == 2);
-    stack.process(Service.CONSUMER).stop();
+    stack.stop(Service.CONSUMER);
     for (var name : List.of("consumer.db", "consumer.db.lock")) {
       Files.delete(folder.resolve(name));
     }
@@ -143,6 +145,7 @@ class PathOfAnEventIT extends StackTest {
   /** The events come back with the lease of the dead relay. */
   @Test
   @Tag("proof")
+  @Processes(Service.RELAY)
   void aRelayThatWasKilledLosesNothingAndDoublesNothing() {
     stack.startAll();
     for (int flow = 0; flow < 30; flow++) {

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
 /** A database that refuses one of the writes of a step, from inside. */
+@Processes({})
 class RefusedInsideIT extends StackTest {
   private final Step step = Step.of("A", AMOUNT).getFirst();
 

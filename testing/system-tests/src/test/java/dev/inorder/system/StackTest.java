@@ -1,9 +1,11 @@
 package dev.inorder.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotation;
 
 import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.Client;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Surroundings;
@@ -19,9 +21,10 @@ import java.util.List;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A test on the three packaged programs. */
+/** A test on the three services, which run from their jars unless it has {@link Processes}. */
 public abstract class StackTest implements Services {
   /** The folder of the build. */
   public static final Path HOME = Path.of(System.getProperty("inorder.home", "../.."));
@@ -29,15 +32,32 @@ public abstract class StackTest implements Services {
   /** A JUnit resource lock. Containers change the interfaces, and Chromium then aborts requests. */
   public static final String NETWORK_INTERFACES = "network interfaces";
 
+  /**
+   * A JUnit resource lock for tests whose load runs until they end. Side by side they take longer
+   * than in turn.
+   */
+  public static final String STEADY_LOAD = "steady load";
+
   public static final int AMOUNT = 3;
 
   @TempDir public Path folder;
   public final List<String> log = Collections.synchronizedList(new ArrayList<>());
   public Stack stack = new Stack(Surroundings.closed(HOME, Path.of("")), (service, line) -> {});
 
+  private Service[] processes = Service.values();
+
   @BeforeEach
+  void prepareFor(TestInfo test) {
+    findAnnotation(test.getTestMethod(), Processes.class)
+        .or(() -> findAnnotation(getClass(), Processes.class))
+        .ifPresent(only -> processes = only.value());
+    prepare();
+  }
+
   public void prepare() {
-    stack = new Stack(surroundings(), (service, line) -> log.add(service.word() + " | " + line));
+    stack =
+        new MixedStack(
+            surroundings(), (service, line) -> log.add(service.word() + " | " + line), processes);
   }
 
   @AfterEach

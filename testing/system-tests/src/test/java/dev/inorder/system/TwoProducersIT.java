@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two producers with flows and events of the same ids, and one consumer. */
 @Tag("proof")
+@Processes({})
 class TwoProducersIT extends StackTest {
   private static final int OTHER_AMOUNT = 5;
 

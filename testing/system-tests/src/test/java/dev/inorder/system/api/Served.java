@@ -8,6 +8,7 @@ import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.launcher.client.Service;
 import dev.inorder.producer.ProducerService;
 import dev.inorder.producer.ProducerSettings;
 import dev.inorder.relay.RelayService;
@@ -51,9 +52,7 @@ public record Served(int port, List<Route> routes, Runnable stop) implements Aut
                 "PRODUCER_PORT", "0",
                 "PRODUCER_DB", database.toString(),
                 "PRODUCER_BACKLOG_LIMIT", Integer.toString(most)));
-    var service =
-        ProducerService.start(ProducerSettings.from(settings), InstantSource.system(), kit());
-    return new Served(service.port(), service.routes(), service::close);
+    return start(Service.PRODUCER, settings);
   }
 
   /** One that applies on request, and takes no more while so many events wait for that. */
@@ -74,9 +73,7 @@ public record Served(int port, List<Route> routes, Runnable stop) implements Aut
                 "manual",
                 "CONSUMER_INBOX_LIMIT",
                 Integer.toString(most)));
-    var service =
-        ConsumerService.start(ConsumerSettings.from(settings), InstantSource.system(), kit());
-    return new Served(service.port(), service.routes(), service::close);
+    return start(Service.CONSUMER, settings);
   }
 
   public static Served relay(int producer, int consumer) {
@@ -91,8 +88,26 @@ public record Served(int port, List<Route> routes, Runnable stop) implements Aut
                 "RELAY_PORT", "0",
                 "RELAY_PRODUCER_URL", "http://127.0.0.1:" + producer,
                 "RELAY_CONSUMER_URL", "http://127.0.0.1:" + consumer));
-    var service = RelayService.start(RelaySettings.from(settings), kit());
-    return new Served(service.port(), service.routes(), service::close);
+    return start(Service.RELAY, settings);
+  }
+
+  public static Served start(Service which, Settings settings) {
+    return switch (which) {
+      case PRODUCER -> {
+        var service =
+            ProducerService.start(ProducerSettings.from(settings), InstantSource.system(), kit());
+        yield new Served(service.port(), service.routes(), service::close);
+      }
+      case CONSUMER -> {
+        var service =
+            ConsumerService.start(ConsumerSettings.from(settings), InstantSource.system(), kit());
+        yield new Served(service.port(), service.routes(), service::close);
+      }
+      case RELAY -> {
+        var service = RelayService.start(RelaySettings.from(settings), kit());
+        yield new Served(service.port(), service.routes(), service::close);
+      }
+    };
   }
 
   private static Settings with(Map<String, String> more, Map<String, String> settings) {

@@ -6,6 +6,7 @@ import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** JSON bodies as Windows tools save them. */
+@Processes({})
 class ByteOrderMarkIT extends StackTest {
   private static final String BOM = "\uFEFF";
   private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
-import dev.inorder.launcher.stack.Stack;
-import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.sqlite.SqliteDatabase;
+import dev.inorder.system.MixedStack;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -136,8 +135,7 @@ class CommandLineIT {
 
   @Test
   void oneRoundOfTheRelayIsOneWordAndItsExitCode() throws Exception {
-    try (var stack =
-        new Stack(Surroundings.closed(StackTest.HOME, folder), (service, line) -> {})) {
+    try (var stack = new MixedStack(folder, Service.values())) {
       stack.start(Service.PRODUCER);
       stack.start(Service.CONSUMER);
       var producer = stack.client(Service.PRODUCER);
@@ -191,8 +189,7 @@ class CommandLineIT {
 
   @Test
   void tailPrintsWhatHappensToAFlowAsItHappens() throws Exception {
-    try (var stack =
-        new Stack(Surroundings.closed(StackTest.HOME, folder), (service, line) -> {})) {
+    try (var stack = new MixedStack(folder, Service.values())) {
       stack.start(Service.PRODUCER);
       var producer = stack.client(Service.PRODUCER);
       var steps = Step.of("A", 3);
@@ -212,8 +209,7 @@ class CommandLineIT {
 
   @Test
   void tailEndsWhenNobodyReadsItAnyMore() throws Exception {
-    try (var stack =
-        new Stack(Surroundings.closed(StackTest.HOME, folder), (service, line) -> {})) {
+    try (var stack = new MixedStack(folder, Service.values())) {
       stack.start(Service.PRODUCER);
       var producer = stack.client(Service.PRODUCER);
       var read = List.of("bash", "-c", "'%s' tail | head -n 1".formatted(COMMAND));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.check.Backup;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.system.CommandRun;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +16,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The commands that resolve stalled flows, and backup and resume after them. */
+@Processes({})
 class InterventionCommandsIT extends StackTest {
   private static final String REASON = "--reason=ticket 42";
 
   @Test
+  @Processes(Service.PRODUCER)
   void backupAndResumePassAfterEveryIntervention() throws IOException, SQLException {
     stack.startAll();
     stall();

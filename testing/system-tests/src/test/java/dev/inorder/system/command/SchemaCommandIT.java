@@ -12,6 +12,7 @@ import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.system.CommandRun;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.release.ReleasedData;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of {@code inorder schema}, run by psql. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Processes({})
 class SchemaCommandIT extends StackTest {
   private static final PostgresServer SERVER = PostgresServer.with("fsync=off");
   private static final List<String> SERVICES = List.of("producer", "consumer");

@@ -12,6 +12,7 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.CommandRun;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The commands subscriptions, explain and listen against real services. */
+@Processes({})
 class SubscriptionCommandsIT extends StackTest {
   private static final String COMMAND = HOME.resolve("inorder").toAbsolutePath().toString();
   private static final String WEBHOOK =
@@ -90,6 +92,7 @@ class SubscriptionCommandsIT extends StackTest {
   }
 
   @Test
+  @Processes(Service.CONSUMER)
   void pausedAndDownAreExplainedAndDryRunsChangeNothing() throws Exception {
     stack.startAll();
     subscribe();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
-import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.CommandRun;
+import dev.inorder.system.MixedStack;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,9 +33,7 @@ class TypedCommandsIT {
 
   @BeforeAll
   static void start(@TempDir Path data) throws IOException {
-    stack =
-        new Stack(Surroundings.closed(StackTest.HOME, data).forAShortLife(), (service, line) -> {})
-            .startAll();
+    stack = new MixedStack(data).startAll();
     run("types", "register", Files.writeString(data.resolve("note.yaml"), NOTE).toString()).ok();
   }
 

@@ -7,6 +7,7 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Surroundings;
+import dev.inorder.system.MixedStack;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Services;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ abstract class BrowserTest extends PageTest implements Services {
   @BeforeAll
   void start(@TempDir Path folder) {
     var surroundings = Surroundings.closed(StackTest.HOME, folder).with(settings());
-    stack = new Stack(surroundings.forAShortLife(), (service, line) -> {});
+    stack = new MixedStack(surroundings.forAShortLife(), (service, line) -> {}, Service.RELAY);
     stack.startAll();
   }
 

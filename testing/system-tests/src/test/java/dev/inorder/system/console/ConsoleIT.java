@@ -133,7 +133,7 @@ class ConsoleIT extends BrowserTest {
     eventually(
         () -> assertThat(browser.text(row("K"))).contains("All committed events are applied"));
 
-    stack.process(Service.CONSUMER).stop();
+    stack.stop(Service.CONSUMER);
     eventually(() ->
         assertThat(browser.text("#notices"))
             .contains("The consumer is not responding. Its data on this page is"));
@@ -328,7 +328,7 @@ class ConsoleIT extends BrowserTest {
   private void restartConsumer(Map<String, String> settings) {
     // No page is to notice.
     browser.open("about:blank");
-    stack.process(Service.CONSUMER).stop();
+    stack.stop(Service.CONSUMER);
     stack.start(Service.CONSUMER, settings);
     consumer();
   }

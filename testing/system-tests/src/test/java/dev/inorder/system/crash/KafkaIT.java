@@ -14,6 +14,7 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.storage.service.Storage;
+import dev.inorder.system.Processes;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events go by a real broker, and everything on their way fails once. */
 @Tag("proof")
+@Processes({})
 class KafkaIT extends StackTest {
   private static final int FLOWS = TestSize.of(60, 24);
 
@@ -87,6 +89,7 @@ class KafkaIT extends StackTest {
 
   @ParameterizedTest
   @MethodSource("engines")
+  @Processes({Service.CONSUMER, Service.RELAY})
   void whateverFailsOnTheWayEveryStepIsAppliedOnceAndInOrder(Engine engine) throws Exception {
     databases.putAll(databases(engine));
     stack.start(Service.PRODUCER, databases);
@@ -176,7 +179,7 @@ class KafkaIT extends StackTest {
     stack.start(Service.CONSUMER);
     SampleFlow.registerTypes(producer(), consumer());
     // That of somebody else, who answers, and never with what is asked for.
-    var producer = stack.process(Service.PRODUCER).url().toString();
+    var producer = producer().url().toString();
     stack.start(Service.RELAY, Map.of("RELAY_CONSUMER_URL", producer));
     stack.startAnotherRelay().url();
     commit();

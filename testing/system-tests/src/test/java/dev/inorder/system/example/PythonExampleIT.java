@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Tables;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Runs the scripts in examples/relay, with both sides in one database. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @ExtendWith(NeedsPsycopg.class)
+@Processes({})
 class PythonExampleIT extends StackTest {
   private static final Path EXAMPLE = Shop.EXAMPLES.resolve("relay");
 

@@ -61,7 +61,7 @@ public final class SqlWorker {
               connection, "SELECT * FROM inbox.take(?, ?)", SqlWorker::event, subscription, limit);
       if (batch.isEmpty()) {
         connection.commit();
-        Thread.sleep(50);
+        Thread.sleep(150);
       } else {
         handle(connection, subscription, batch);
       }

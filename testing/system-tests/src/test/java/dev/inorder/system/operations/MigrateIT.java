@@ -9,6 +9,7 @@ import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.PatientClient;
+import dev.inorder.system.Processes;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 /** {@code ./inorder migrate}, with the programs before and after it. */
 @Tag("proof")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Processes({})
 class MigrateIT extends StackTest {
   private static final int FLOWS = 50;
 
@@ -35,7 +37,7 @@ class MigrateIT extends StackTest {
     var flows = SampleFlow.range(0, FLOWS);
     flows.forEach(client::advance);
     await().until(() -> consumerTables().count("effect") == SampleFlow.eventsOf(flows));
-    stack.process(Service.CONSUMER).stop();
+    stack.stop(Service.CONSUMER);
     var unfinished = SampleFlow.Script.ORDER.flow("A");
     var steps = unfinished.requests();
     assertThat(client.ask(steps.getFirst())).isEqualTo(AdvanceWord.COMMITTED);

@@ -11,6 +11,7 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.postgres.PostgresDatabase;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.release.ReleasedData;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 /** The three services while their PostgreSQL server fails, is replaced or is pooled. */
 @Tag("proof")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Processes({})
 class PostgresOperationsIT extends StackTest {
   private static final String SESSION_STATE =
       """
@@ -129,6 +131,7 @@ class PostgresOperationsIT extends StackTest {
   }
 
   @Test
+  @Processes({Service.PRODUCER, Service.RELAY})
   void producerCarriesOnAfterPgUpgradeUnlessTheConsumerHasMore() {
     start(server.url());
     stack.start(Service.RELAY);

@@ -2,8 +2,10 @@ package dev.inorder.system.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.PatientClient;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import java.time.Duration;
 import java.util.Map;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two services that answer each address twice a second, which is less than a relay asks. */
+@Processes(Service.RELAY)
 class RateLimitIT extends StackTest {
   private static final int FLOWS = 3;
 

@@ -7,6 +7,7 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.CommandRun;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The commands on a producer that serves a relay, and a node with access control as its reader. */
 @Tag("proof")
+@Processes({})
 class ReaderBesideRelayIT extends StackTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";
 
@@ -39,6 +41,7 @@ class ReaderBesideRelayIT extends StackTest {
   }
 
   @Test
+  @Processes({Service.PRODUCER, Service.RELAY})
   void resumeRecoversFromTheRelaysConsumerAndFromAReaderThatIsFurtherAhead() throws Exception {
     stack.startAll();
     run("types", "register", Files.writeString(folder.resolve("log.yaml"), "type: log").toString());

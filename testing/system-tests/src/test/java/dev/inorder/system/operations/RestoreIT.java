@@ -10,6 +10,7 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.system.AdvanceRequest;
 import dev.inorder.system.Backups;
+import dev.inorder.system.Processes;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("proof")
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Processes({})
 class RestoreIT extends StackTest {
   private static final int CLIENTS = 4;
   private static final int BEFORE = TestSize.of(60, 30);
@@ -80,6 +82,7 @@ class RestoreIT extends StackTest {
   }
 
   @Test
+  @Processes(Service.PRODUCER)
   void aProducerThatIsRestoredTakesBackWhatTheConsumerHasAndGivesNoNumberTwice() throws Exception {
     stack.kill(Service.PRODUCER);
     backups.restore(Service.PRODUCER);
@@ -92,6 +95,7 @@ class RestoreIT extends StackTest {
   }
 
   @Test
+  @Processes(Service.CONSUMER)
   void aConsumerThatIsRestoredIsSentWhatItNoLongerHas() throws Exception {
     stack.kill(Service.CONSUMER);
     backups.restore(Service.CONSUMER);
@@ -100,6 +104,7 @@ class RestoreIT extends StackTest {
   }
 
   @Test
+  @Processes(Service.CONSUMER)
   void aConsumerThatIsEmptyIsSentEverything() throws Exception {
     stack.kill(Service.CONSUMER);
     backups.lose(Service.CONSUMER);

@@ -10,6 +10,7 @@ import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.system.PatientClient;
+import dev.inorder.system.Processes;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Tables;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Subscriptions survive a restore and a migration. At first the receiver refuses flow B. */
 @Tag("proof")
+@Processes({})
 class SubscriptionDataIT extends StackTest {
   private static final String BY = "{\"actor\":\"tester\",\"reason\":\"a test\"}";
   private static final List<String> SOURCES =
@@ -57,6 +59,7 @@ class SubscriptionDataIT extends StackTest {
   }
 
   @Test
+  @Processes(Service.CONSUMER)
   void restoredConsumerKeepsItsQueueAndPausesWebhooksUntilResumed() throws Exception {
     stack.startAll();
     subscribe("mail", "");
@@ -100,6 +103,7 @@ class SubscriptionDataIT extends StackTest {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  @Processes(Service.CONSUMER)
   void migrationOfTwoSourcesLosesAndRepeatsNothing() throws Exception {
     stack.start(Service.CONSUMER);
     for (var source : SOURCES) {

@@ -6,6 +6,7 @@ import dev.inorder.check.Backup;
 import dev.inorder.event.Limits;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.system.CommandRun;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ./inorder resume} after a restore that lost typed events and their definitions. */
 @Tag("proof")
+@Processes(Service.PRODUCER)
 class TypedResumeIT extends StackTest {
   private static final String JOB = "type: job\ninitial: busy\nstates: {busy: {on: {%s}}}";
 
@@ -25,6 +27,7 @@ class TypedResumeIT extends StackTest {
   private static final int LARGE_EVENTS = 66;
 
   @Test
+  @Processes({Service.PRODUCER, Service.CONSUMER, Service.RELAY})
   void resumeRestoresTypesAndIdenticalEvents() throws IOException {
     stack.startAll();
     register(JOB.formatted("ran: busy"));

@@ -8,18 +8,22 @@ import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.handlers.Jdbc;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * A database with a service's schema and the application's schema {@code app}, and what its
  * administrator does to it.
  *
  * @param schema the service's; the schemas of further sources begin with it
+ * @param idle the connections that {@link #read} keeps
  */
-record Database(PostgresServer server, String name, String schema) {
+record Database(PostgresServer server, String name, String schema, Queue<Connection> idle) {
   /** The role {@code service} owns the databases; none of the three is a superuser. */
   static final String ROLES =
       "CREATE ROLE service LOGIN; CREATE ROLE app LOGIN; CREATE ROLE other LOGIN";
@@ -56,6 +60,10 @@ record Database(PostgresServer server, String name, String schema) {
     }
   }
 
+  Database(PostgresServer server, String name, String schema) {
+    this(server, name, schema, new ConcurrentLinkedQueue<>());
+  }
+
   void create() {
     server.query("CREATE DATABASE %s OWNER service".formatted(name));
   }
@@ -73,6 +81,19 @@ record Database(PostgresServer server, String name, String schema) {
     return runAs(ADMINISTRATOR, sql, arguments);
   }
 
+  /** Runs a frequent query on a kept connection. A new session costs far more than the query. */
+  List<String> read(String sql, Object... arguments) throws SQLException {
+    var connection = idle.poll();
+    if (connection == null || !connection.isValid(0)) {
+      connection = DriverManager.getConnection(url(ADMINISTRATOR));
+    }
+    try {
+      return Jdbc.run(connection, sql, arguments);
+    } finally {
+      idle.add(connection);
+    }
+  }
+
   List<String> runAs(String role, String sql, Object... arguments) throws SQLException {
     try (var connection = DriverManager.getConnection(url(role))) {
       return Jdbc.run(connection, sql, arguments);
@@ -81,7 +102,7 @@ record Database(PostgresServer server, String name, String schema) {
 
   /** The events that the application's committed entries stand for, those of each flow in order. */
   List<Event> events() throws SQLException {
-    return run(EntryTable.EVENTS).stream().map(EventReader::readStored).toList();
+    return read(EntryTable.EVENTS).stream().map(EventReader::readStored).toList();
   }
 
   /** The seq up to which each flow's events are deleted from the outbox. */

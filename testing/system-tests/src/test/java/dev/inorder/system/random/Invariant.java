@@ -127,7 +127,7 @@ enum Invariant {
                           && !event.kind().value().equals(Catalog.NOTED))
               .toList();
       new Judge(wanted)
-          .ofTable(world.consumerDb.run(HandledTable.SELECT, name, source.id()))
+          .ofTable(world.consumerDb.read(HandledTable.SELECT, name, source.id()))
           .forEach(fault -> faults.add(fault + " in subscription " + name));
     }
     return faults;

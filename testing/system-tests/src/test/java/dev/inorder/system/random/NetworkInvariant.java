@@ -96,7 +96,7 @@ enum NetworkInvariant {
               .filter(event -> !wantsOnlyCharges || event.kind().value().startsWith("charge."))
               .toList();
       new Judge(wanted)
-          .ofTable(reader.database().run(HandledTable.SELECT, name, edge.producer().name))
+          .ofTable(reader.database().read(HandledTable.SELECT, name, edge.producer().name))
           .forEach(fault -> faults.add(fault + " in subscription " + name));
     }
     return faults;

@@ -84,7 +84,7 @@ final class ProgressWatch implements AutoCloseable {
     try {
       edge.producer()
           .database()
-          .run("SELECT flow_id FROM outbox.outbox ORDER BY position DESC LIMIT 1")
+          .read("SELECT flow_id FROM outbox.outbox ORDER BY position DESC LIMIT 1")
           .forEach(flow -> compare(edge, new FlowId(flow)).ifPresent(faults::add));
     } catch (SQLException | UncheckedIOException e) {
       // A node or its database is down.

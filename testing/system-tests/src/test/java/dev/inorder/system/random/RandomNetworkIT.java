@@ -3,12 +3,14 @@ package dev.inorder.system.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.TestSize;
+import dev.inorder.system.StackTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Runs rounds of random {@link NetworkAction}s under load and network faults, and requires every
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("proof")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@ResourceLock(StackTest.STEADY_LOAD)
 class RandomNetworkIT {
   /** Each action runs once in this many rounds, which is what CI runs. */
   private static final int CYCLE = 2;

@@ -3,6 +3,8 @@ package dev.inorder.system.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.TestSize;
+import dev.inorder.launcher.client.Service;
+import dev.inorder.system.StackTest;
 import dev.inorder.system.handlers.SqlWorker;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Runs rounds of random {@link Action}s under load, and requires every {@link Invariant} after
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("proof")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@ResourceLock(StackTest.STEADY_LOAD)
 class RandomSystemIT {
   /** Each action runs once in this many rounds, which is what CI runs. */
   private static final int CYCLE = 6;
@@ -39,7 +43,7 @@ class RandomSystemIT {
     play.run(
         TestSize.of(2 * CYCLE, CYCLE),
         rounds -> {
-          world.start();
+          world.start(Service.values());
           world.startLibraryWorker();
           world.startSqlWorker(SqlWorker.Mode.ONE_TRANSACTION);
           for (var round : Play.plan(Action.ADD_SOURCE, CYCLE, rounds, world.random)) {

@@ -4,6 +4,7 @@ import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Surroundings;
+import dev.inorder.system.MixedStack;
 import java.util.Map;
 
 /** A producer with its relay, and one of the consumer's replicas. */
@@ -13,13 +14,19 @@ final class Site implements AutoCloseable {
   private final Map<String, String> settings;
 
   /** Prepares the processes. The relay delivers to the balancer, and so to any replica. */
-  Site(Surroundings surroundings, Database database, Database consumerDb, String balancer) {
+  Site(
+      Surroundings surroundings,
+      Database database,
+      Database consumerDb,
+      String balancer,
+      Service... processes) {
     this.database = database;
     this.stack =
-        new Stack(
+        new MixedStack(
             surroundings,
             (service, line) ->
-                System.out.printf("%s %s | %s%n", database.name(), service.word(), line));
+                System.out.printf("%s %s | %s%n", database.name(), service.word(), line),
+            processes);
     this.settings =
         Map.of(
             "PRODUCER_DB",

@@ -80,9 +80,12 @@ final class World extends Stage {
         .collect(toMap(Database::name, Database::dump));
   }
 
-  /** Starts everything but the workers. The applications are stopped. */
-  void start() throws SQLException {
-    startServices();
+  /**
+   * Starts everything but the workers. The applications are stopped. Only the given services get
+   * processes.
+   */
+  void start(Service... processes) throws SQLException {
+    startServices(processes);
     for (var site : sites) {
       var producer = site.client(Service.PRODUCER);
       put(producer, "/flow-types/" + Catalog.TYPE, catalog.nextType());
@@ -134,7 +137,7 @@ final class World extends Stage {
     return anyOf(sites).client(Service.CONSUMER);
   }
 
-  private void startServices() {
+  private void startServices(Service... processes) {
     server.query(Database.ROLES);
     consumerDb.create();
     var balancer = own(new FaultProxy(this::nextReplica));
@@ -142,7 +145,7 @@ final class World extends Stage {
     for (var name : List.of("orders", "billing")) {
       var database = new Database(server, name, "outbox");
       database.create();
-      var site = own(new Site(surroundings, database, consumerDb, balancer.url()));
+      var site = own(new Site(surroundings, database, consumerDb, balancer.url(), processes));
       sites.add(site);
       site.start(Service.PRODUCER);
       site.start(Service.CONSUMER);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.command.RecordedSession;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current build on the data and requests of releases; see src/test/released/README.md. */
+@Processes({})
 class ReleasedServicesIT extends StackTest {
 
   private static final String RELEASED_COUNTS =
@@ -164,7 +166,10 @@ class ReleasedServicesIT extends StackTest {
     await().untilAsserted(() -> data.check(FINAL_COUNTS));
     assertThat(consumer().get("/projection/order:handled").body().path("data"))
         .hasToString("{\"by\":\"cash\",\"total\":12.5}");
-    assertThat(producer().get("/metrics").body().asText()).contains("inorder_flows_diverged 0.0");
+    await()
+        .untilAsserted(() ->
+            assertThat(producer().get("/metrics").body().asText())
+                .contains("inorder_flows_diverged 0.0"));
   }
 
   private void awaitWebhooks(String forLedger) {

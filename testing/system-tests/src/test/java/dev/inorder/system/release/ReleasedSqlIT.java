@@ -9,6 +9,7 @@ import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.system.CommandRun;
+import dev.inorder.system.Processes;
 import dev.inorder.system.StackTest;
 import java.io.File;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The schema scripts, grants, SQL calls and client jars of releases, on the current schema. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Processes({})
 class ReleasedSqlIT extends StackTest {
   private static final PostgresServer SERVER = PostgresServer.with("fsync=off");
 

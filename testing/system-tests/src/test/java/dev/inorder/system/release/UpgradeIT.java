@@ -7,6 +7,7 @@ import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.PatientClient;
+import dev.inorder.system.Processes;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.command.RecordedSession;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current build on the data and requests of 92487ad; see src/test/released/README.md. */
+@Processes({})
 class UpgradeIT extends StackTest {
   private static final List<Service> SERVICES = List.of(Service.PRODUCER, Service.CONSUMER);
   private static final List<String> UNFINISHED = List.of("open", "gap", "quarantined", "unsent");
@@ -94,6 +96,7 @@ class UpgradeIT extends StackTest {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
   @Tag("proof")
+  @Processes({Service.PRODUCER, Service.CONSUMER})
   void killDuringMigrationLosesNothing(Engine engine) throws Exception {
     var data = ReleasedData.installed(engine, folder);
     var settings = new HashMap<>(data.settings());
@@ -118,6 +121,7 @@ class UpgradeIT extends StackTest {
   @Test
   @Tag("proof")
   @Tag("extended")
+  @Processes({Service.PRODUCER, Service.CONSUMER})
   void launcherWaitsForAMigrationBeyondItsStartTimeout() throws Exception {
     var data = ReleasedData.installed(Engine.SQLITE, folder);
     var slow =

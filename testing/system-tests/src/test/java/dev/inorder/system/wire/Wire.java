@@ -9,6 +9,7 @@ import dev.inorder.launcher.stack.RunningService;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.storage.service.Storage;
+import dev.inorder.system.MixedStack;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.experiment.Services;
 import dev.inorder.system.experiment.Trial;
@@ -46,7 +47,7 @@ final class Wire implements Services, AutoCloseable {
   Wire(Path folder, Map<String, String> databases) {
     this.databases = databases;
     this.surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
-    this.stack = new Stack(surroundings, (service, line) -> {});
+    this.stack = new MixedStack(folder, Service.RELAY);
   }
 
   /** Starts the programs and waits until the relay carries. */
