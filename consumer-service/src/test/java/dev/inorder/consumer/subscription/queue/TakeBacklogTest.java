@@ -1,10 +1,12 @@
 package dev.inorder.consumer.subscription.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.TestSize;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -17,6 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code take} with thousands of events, many rollbacks and old snapshots. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 class TakeBacklogTest extends TakeFixture {
+  private static final List<String> TWENTIETHS =
+      List.of("F020", "F120", "F220", "F320", "F420", "F520");
+
   @Test
   void retriesGoOnAfterRollbacksOfSeveralFullBatches() throws SQLException {
     queueMany(6_000, i -> logged("F" + i / 1_000, i % 1_000 + 1));
@@ -31,14 +36,10 @@ class TakeBacklogTest extends TakeFixture {
 
     assertThat(status("stock").path("failing_flows").asInt()).isEqualTo(6);
     List<String> handled = new ArrayList<>();
-    var twentieths = List.of("F020", "F120", "F220", "F320", "F420", "F520");
-    eventually(() -> {
-      for (int i = 0; i < 20 && !handled.containsAll(twentieths); i++) {
-        handled.addAll(take(worker, 1_000));
-        worker.commit();
-      }
-      assertThat(handled).containsAll(twentieths);
-    });
+    for (int flow = 0; flow < 6; flow++) {
+      handleUntilSeq21(worker(), handled);
+    }
+    assertThat(handled).containsAll(TWENTIETHS);
     assertThat(handled.stream().filter(each -> each.startsWith("F5")).limit(20))
         .containsExactlyElementsOf(
             IntStream.rangeClosed(1, 20).mapToObj(seq -> "F5" + seq).toList());
@@ -84,6 +85,21 @@ class TakeBacklogTest extends TakeFixture {
       worker.commit();
       assertThat(handled).containsExactlyInAnyOrder("A1", "A2", "B2", "C1");
     });
+  }
+
+  /** The worker keeps that event, so that the next worker need not retry the rest of its flow. */
+  private void handleUntilSeq21(Connection worker, List<String> handled) {
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> {
+          var taken = take(worker, 1_000);
+          if (taken.size() == 1 && taken.getFirst().matches("F.21")) {
+            return true;
+          }
+          worker.commit();
+          handled.addAll(taken);
+          return handled.containsAll(TWENTIETHS);
+        });
   }
 
   private void queueMany(int count, IntFunction<String> event) {
