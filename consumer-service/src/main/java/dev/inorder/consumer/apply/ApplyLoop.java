@@ -209,9 +209,9 @@ public final class ApplyLoop implements AutoCloseable {
   }
 
   private void fail(FlowId flow, Throwable cause) {
-    events.accept(new ApplyEvent.TurnFailed(flow, cause));
     // A look at every flow may find it before its time; that does not put the time off.
     failed.putIfAbsent(flow, clock.instant().plus(AFTER_FAILURE));
+    events.accept(new ApplyEvent.TurnFailed(flow, cause));
   }
 
   private synchronized Duration untilNextRound() {

@@ -48,7 +48,10 @@ class OutboxArchiveTest {
     assertThat(again.json().path("result").asText()).isEqualTo("existing");
     var other = step("A", 2).replace("3", "4");
     producer.post("/flows/A/advance", other).isProblem(409, "conflict");
-    assertThat(producer.get("/metrics").body()).contains("inorder_events_archived_total 3.0");
+    await()
+        .untilAsserted(() ->
+            assertThat(producer.get("/metrics").body())
+                .contains("inorder_events_archived_total 3.0"));
   }
 
   @Test

@@ -173,7 +173,9 @@ class GroupWriterTest {
       assertThatThrownBy(() -> database.write(note("a"))).isInstanceOf(StorageUnavailable.class);
       execute(other, "ROLLBACK");
       await().until(() -> database.fault().isEmpty());
-      assertThat(events).filteredOn(DatabaseEvent.Writable.class::isInstance).hasSize(1);
+      await()
+          .untilAsserted(() ->
+              assertThat(events).filteredOn(DatabaseEvent.Writable.class::isInstance).hasSize(1));
       assertThat(names(database)).isEmpty();
     }
   }

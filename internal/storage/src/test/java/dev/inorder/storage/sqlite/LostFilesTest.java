@@ -158,7 +158,9 @@ class LostFilesTest {
           .isInstanceOfAny(CommitUnknown.class, StorageUnavailable.class);
       await().until(() -> database.fault().isPresent());
       assertThat(database.fault()).get().asString().contains("was moved or deleted");
-      assertThat(events).filteredOn(DatabaseEvent.Broken.class::isInstance).hasSize(1);
+      await()
+          .untilAsserted(() ->
+              assertThat(events).filteredOn(DatabaseEvent.Broken.class::isInstance).hasSize(1));
     }
     Files.move(moved, beside(file(), suffix));
     try (var database = open(file())) {
