@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 
 /**
  * A stack that runs services in the test's JVM, where their classes are already loaded and
- * compiled. A service needs a process only if the test kills it, reads its log, relies on its heap
- * limit, or gives it TLS or relative paths.
+ * compiled. A service needs a process if the test signals it, attaches an agent, reads its log or
+ * the bytes of its SQLite files, relies on its heap limit, or gives it TLS or relative paths.
  */
 public final class MixedStack extends Stack {
   private final List<Service> processes;

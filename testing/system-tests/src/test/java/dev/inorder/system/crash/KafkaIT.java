@@ -133,6 +133,7 @@ class KafkaIT extends StackTest {
   }
 
   @Test
+  @Processes({Service.PRODUCER, Service.CONSUMER})
   void replayOfTheTopicAfterRetentionAndErasureStoresNothing() throws Exception {
     stack.start(Service.PRODUCER, Map.of("PRODUCER_RETENTION", "1s"));
     stack.start(Service.CONSUMER, Map.of("CONSUMER_RETENTION", "1s"));

@@ -26,6 +26,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SlowWireIT extends WireTest {
   private static final long LEASE_NANOS = 10_000_000_000L;
 
+  @Override
+  Service[] processes() {
+    return Service.values();
+  }
+
   @ParameterizedTest
   @EnumSource
   void aDeliveryIsGivenUpBeforeItsLeaseIsOver(SlowFault fault) {

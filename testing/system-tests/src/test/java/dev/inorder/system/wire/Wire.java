@@ -40,14 +40,16 @@ final class Wire implements Services, AutoCloseable {
 
   /** Prepares the programs, with data in a folder; nothing runs yet. */
   Wire(Path folder) {
-    this(folder, Map.of());
+    this(folder, Map.of(), Service.values());
   }
 
-  /** The same, with the databases that these settings name. */
-  Wire(Path folder, Map<String, String> databases) {
+  /**
+   * The same, with the databases that these settings name, and processes only for some services.
+   */
+  Wire(Path folder, Map<String, String> databases, Service... processes) {
     this.databases = databases;
     this.surroundings = Surroundings.closed(StackTest.HOME, folder).forAShortLife();
-    this.stack = new MixedStack(folder, Service.RELAY);
+    this.stack = new MixedStack(folder, processes);
   }
 
   /** Starts the programs and waits until the relay carries. */

@@ -2,6 +2,7 @@ package dev.inorder.system.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.launcher.client.Service;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -22,13 +23,17 @@ abstract class WireTest {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    wire = new Wire(folder, databases());
+    wire = new Wire(folder, databases(), processes());
     wire.start();
   }
 
   /** The services' database settings; without any, they use SQLite. */
   Map<String, String> databases() {
     return Map.of();
+  }
+
+  Service[] processes() {
+    return new Service[] {Service.RELAY};
   }
 
   @BeforeEach
