@@ -2,6 +2,7 @@ package dev.inorder.node;
 
 import dev.inorder.kit.operations.ServiceProcess;
 import dev.inorder.kit.operations.StandardOutput;
+import dev.inorder.kit.service.LogSettings;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
@@ -30,7 +31,9 @@ public final class NodeMain {
 
   private static int check(List<String> files) {
     try {
-      var file = file(files, new Settings(System.getenv()));
+      var variables = new Settings(System.getenv());
+      LogSettings.apply(variables);
+      var file = file(files, variables);
       var settings = NodeSettings.from(file);
       System.out.println(
           Printable.message(

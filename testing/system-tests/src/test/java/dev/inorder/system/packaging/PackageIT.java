@@ -95,6 +95,9 @@ class PackageIT {
             .formatted(FreePort.find(), FreePort.find()));
     assertThat(start("node", "--check").awaitExit(2)).contains("inorder.yaml:2: flows needs");
     settings.put("FLOWS", installed.home().resolve("flows").toString());
+    settings.put("LOG_LEVEL", "INF");
+    assertThat(start("node", "--check").awaitExit(2)).contains("LOG_LEVEL is \"INF\"");
+    settings.remove("LOG_LEVEL");
     assertThat(run("node", "--check")).contains("is valid");
     assertThat(run("node", "--help")).contains("Usage: inorder node");
 
