@@ -5,7 +5,7 @@
 #   docker compose --profile observability up --wait   adds Prometheus and Grafana
 #   docker compose --profile postgres up --wait        adds two replicas of each, on PostgreSQL
 #
-# Put local changes, such as tokens, in docker-compose.override.yml (see docs/security.md).
+# Put local changes, such as tokens, in docker-compose.override.yml (see docs/deploy/security.md).
 #
 # Keep the databases on named volumes. Docker Desktop serves bind mounts through a network file
 # system, where SQLite's locks and write-ahead log are unsafe, so the services refuse to use them.

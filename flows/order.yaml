@@ -1,4 +1,4 @@
-# An order, from placing it to shipping or cancelling it. The format: docs/flow-types.md.
+# An order, from placing it to shipping or cancelling it. The format: docs/develop/flow-types.md.
 type: order
 initial: new
 states:

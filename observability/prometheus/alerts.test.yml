@@ -436,7 +436,7 @@ tests:
           - exp_labels: {subscription: mail, severity: warning}
             exp_annotations:
               summary: "Failing flows of subscription mail: 3. Fix the handler, or skip the events."
-              runbook: docs/operations.md#inordersubscriptionfailing
+              runbook: docs/operate/alerts.md#inordersubscriptionfailing
 
   - name: workers stop after one failure, beside a paused subscription and an instance without readings
     interval: 15s

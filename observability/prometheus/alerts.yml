@@ -1,5 +1,5 @@
 # `critical`: requests are rejected, delivery has stopped, or data is at risk.
-# `warning`: some flows are stalled, or will be. Each alert has its section in docs/operations.md.
+# `warning`: some flows are stalled, or will be. Each alert has its section in docs/operate/alerts.md.
 # The annotation `scope` marks an alert that cannot fire on some engine or on a node.
 # The optional target label `service` tells the nodes of a network apart.
 groups:
@@ -11,13 +11,13 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} is down. Check its log and start it."
-          runbook: docs/operations.md#inorderdown
+          runbook: docs/operate/alerts.md#inorderdown
       - alert: InorderRestartsAgainAndAgain
         expr: changes(process_start_time_seconds[15m]) >= 3
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} restarted {{ $value }} times in 15 minutes. Check its exit code."
-          runbook: docs/operations.md#inorderrestartsagainandagain
+          runbook: docs/operate/alerts.md#inorderrestartsagainandagain
 
   - name: inorder-delivery
     rules:
@@ -29,7 +29,7 @@ groups:
             No relay has polled the producer for {{ $value | humanizeDuration }}, so nothing is
             delivered. Start a relay, or check its connection to the producer.
           scope: "Not on a node without a relay. There, InorderReaderSilent takes its place."
-          runbook: docs/operations.md#inorderrelaysilent
+          runbook: docs/operate/alerts.md#inorderrelaysilent
       - alert: InorderRelayFailing
         expr: max by (side) (inorder_relay_failing) == 1
         for: 2m
@@ -37,21 +37,21 @@ groups:
         annotations:
           summary: "Relay requests to the {{ $labels.side }} are failing. Check the relay's /health/ready."
           scope: "Not on a node without a relay. There, InorderUpstreamFailing takes its place."
-          runbook: docs/operations.md#inorderrelayfailing
+          runbook: docs/operate/alerts.md#inorderrelayfailing
       - alert: InorderRestored
         expr: inorder_restored == 1
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "The producer was restored to an older state and rejects new events. Run ./inorder resume."
-          runbook: docs/operations.md#inorderrestored
+          runbook: docs/operate/alerts.md#inorderrestored
       - alert: InorderTimeoutsOverdue
         expr: max by (service) (inorder_timeouts_overdue_seconds) > 60
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "A flow's timeout was due {{ $value | humanizeDuration }} ago and has not fired."
-          runbook: docs/operations.md#inordertimeoutsoverdue
+          runbook: docs/operate/alerts.md#inordertimeoutsoverdue
       - alert: InorderEventsNotSent
         # What a refused event holds back has an alert of its own, unless more and more waits.
         # Without a relay these gauges are the slowest reader's, which has its own alerts too.
@@ -70,7 +70,7 @@ groups:
             The oldest unaccepted event has waited {{ $value | humanizeDuration }}. Check that the
             relay is running and the consumer is keeping up.
           scope: "Not on a node without a relay. There, InorderReaderBehind takes its place."
-          runbook: docs/operations.md#inordereventsnotsent
+          runbook: docs/operate/alerts.md#inordereventsnotsent
       - alert: InorderFlowsDiverged
         expr: inorder_flows_diverged > 0
         labels: {severity: critical}
@@ -78,7 +78,7 @@ groups:
           summary: >-
             Flows whose applied events differ from the committed ones: {{ $value }}.
             Run ./inorder check to list them.
-          runbook: docs/operations.md#inorderflowsdiverged
+          runbook: docs/operate/alerts.md#inorderflowsdiverged
       - alert: InorderFlowsQuarantined
         expr: sum by (reason) (inorder_flows_quarantined) > 0
         for: 1m
@@ -88,7 +88,7 @@ groups:
             Flows quarantined because the consumer rejected an event: {{ $value }}
             ({{ $labels.reason }}). Compare the outbox and the inbox, fix the cause, then retry.
           scope: "Not on a node without a relay. There, InorderFlowsParked takes its place."
-          runbook: docs/operations.md#inorderflowsquarantined
+          runbook: docs/operate/alerts.md#inorderflowsquarantined
       - alert: InorderEventsLost
         expr: increase(inorder_events_lost_total[15m]) > 0
         labels: {severity: critical}
@@ -96,7 +96,7 @@ groups:
           summary: >-
             The consumer lost accepted events. They are resent automatically. Check which database
             the consumer is using.
-          runbook: docs/operations.md#inordereventslost
+          runbook: docs/operate/alerts.md#inordereventslost
 
   # Replicas report the same gauges, so these rules take the maximum.
   - name: inorder-network
@@ -110,7 +110,7 @@ groups:
           summary: >-
             Reader {{ $labels.reader }} has not fetched for {{ $value | humanizeDuration }}. Start it,
             or delete it if it is gone permanently.
-          runbook: docs/operations.md#inorderreadersilent
+          runbook: docs/operate/alerts.md#inorderreadersilent
       - alert: InorderReaderBehind
         # A new reader's oldest unread event is as old as the history, but gets younger quickly.
         expr: >-
@@ -125,7 +125,7 @@ groups:
           summary: >-
             The oldest event that reader {{ $labels.reader }} has not read has waited
             {{ $value | humanizeDuration }}. Check that its database is keeping up.
-          runbook: docs/operations.md#inorderreaderbehind
+          runbook: docs/operate/alerts.md#inorderreaderbehind
       - alert: InorderReaderFlowsStalled
         expr: max by (service, reader) (inorder_reader_stalled_flows) > 0
         for: 5m
@@ -134,14 +134,14 @@ groups:
           summary: >-
             Flows stalled at reader {{ $labels.reader }}: {{ $value }}. Read the causes in the console
             or in GET /readers/{{ $labels.reader }}.
-          runbook: docs/operations.md#inorderreaderflowsstalled
+          runbook: docs/operate/alerts.md#inorderreaderflowsstalled
       - alert: InorderUpstreamFailing
         expr: max by (service, source) (inorder_upstream_failing) == 1
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Upstream {{ $labels.source }} cannot be read. Read the cause in the console or in GET /upstreams."
-          runbook: docs/operations.md#inorderupstreamfailing
+          runbook: docs/operate/alerts.md#inorderupstreamfailing
       - alert: InorderFlowsParked
         expr: max by (service, source) (inorder_flows_parked) > 0
         for: 2m
@@ -150,7 +150,7 @@ groups:
           summary: >-
             Parked flows of upstream {{ $labels.source }}: {{ $value }}. Read the reasons in the console
             or in GET /parked?source={{ $labels.source }}.
-          runbook: docs/operations.md#inorderflowsparked
+          runbook: docs/operate/alerts.md#inorderflowsparked
 
   - name: inorder-applying
     rules:
@@ -161,7 +161,7 @@ groups:
           summary: >-
             A flow has been missing an event for {{ $value | humanizeDuration }}. Run
             ./inorder explain on the flow to find the cause.
-          runbook: docs/operations.md#inordergap
+          runbook: docs/operate/alerts.md#inordergap
       - alert: InorderFlowsBlocked
         expr: sum by (service, reason) (inorder_flows_blocked) > 0
         for: 1m
@@ -170,7 +170,7 @@ groups:
           summary: >-
             Flows blocked by an event that cannot be applied: {{ $value }}
             ({{ $labels.reason }}). Run ./inorder explain on one of them for the remedy.
-          runbook: docs/operations.md#inorderflowsblocked
+          runbook: docs/operate/alerts.md#inorderflowsblocked
       - alert: InorderEventsNotApplied
         # What waits behind a gap or a block has an alert of its own, unless more and more waits.
         expr: >-
@@ -187,7 +187,7 @@ groups:
             The oldest unapplied event has waited {{ $value | humanizeDuration }}, and no gap or block
             explains it. Check for an erasure that waits for a subscription, for CONSUMER_APPLY=manual
             and for errors in the consumer's log.
-          runbook: docs/operations.md#inordereventsnotapplied
+          runbook: docs/operate/alerts.md#inordereventsnotapplied
 
   # Every consumer instance reports the same gauges, so these rules take the maximum, never the sum.
   # A pause or an outage explains the other symptoms, and silences their alerts. That is decided per
@@ -201,7 +201,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The endpoint of subscription {{ $labels.subscription }} is down. Check the receiver."
-          runbook: docs/operations.md#inordersubscriptiondown
+          runbook: docs/operate/alerts.md#inordersubscriptiondown
       - alert: InorderSubscriptionFailing
         # On a busy subscription, some flow may always be in its first retries.
         expr: >-
@@ -216,7 +216,7 @@ groups:
           summary: >-
             Failing flows of subscription {{ $labels.subscription }}: {{ $value }}. Fix the handler,
             or skip the events.
-          runbook: docs/operations.md#inordersubscriptionfailing
+          runbook: docs/operate/alerts.md#inordersubscriptionfailing
       - alert: InorderSubscriptionBehind
         # Events behind a failing one have the alert above, unless the lag keeps growing.
         expr: >-
@@ -234,7 +234,7 @@ groups:
           summary: >-
             The oldest unhandled event of subscription {{ $labels.subscription }} has waited
             {{ $value | humanizeDuration }}. Check that its handlers are running and keeping up.
-          runbook: docs/operations.md#inordersubscriptionbehind
+          runbook: docs/operate/alerts.md#inordersubscriptionbehind
       - alert: InorderSubscriptionPaused
         expr: max by (service, subscription) (inorder_subscription_paused) == 1
         for: 30m
@@ -243,7 +243,7 @@ groups:
           summary: >-
             Subscription {{ $labels.subscription }} has been paused for 30 minutes. Read the reason,
             then resume or delete it.
-          runbook: docs/operations.md#inordersubscriptionpaused
+          runbook: docs/operate/alerts.md#inordersubscriptionpaused
 
   - name: inorder-storage
     rules:
@@ -253,7 +253,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Sources whose database fails: {{ $value }}. Read the cause in GET /sources."
-          runbook: docs/operations.md#inordersourceunusable
+          runbook: docs/operate/alerts.md#inordersourceunusable
       - alert: InorderGaugesUnreadable
         # Only NaN differs from itself. No other rule fires on it.
         expr: >-
@@ -268,7 +268,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} cannot read its database, so its other alerts cannot fire. Check its log."
-          runbook: docs/operations.md#inordergaugesunreadable
+          runbook: docs/operate/alerts.md#inordergaugesunreadable
       - alert: InorderBacklogFull
         expr: inorder_outbox_backlog >= inorder_outbox_backlog_limit
         for: 2m
@@ -278,7 +278,7 @@ groups:
             {{ $value }} events are waiting to be accepted. HTTP advances are rejected, but SQL appends
             keep filling the disk.
           scope: "Not on a node without a relay. There, the backlog has no limit, so watch InorderReaderBehind."
-          runbook: docs/operations.md#inorderbacklogfull
+          runbook: docs/operate/alerts.md#inorderbacklogfull
       - alert: InorderCallersRefused
         expr: >-
           sum by (service, job) (rate(inorder_database_refused_total[1m])) > 0
@@ -290,7 +290,7 @@ groups:
             {{ $labels.job }} is over capacity and rejecting requests. Check for a slow disk,
             excessive write load or a full backlog.
           scope: "On PostgreSQL, only for a relay's full backlog. Watch inorder_database_queue and 503 responses for a busy pool."
-          runbook: docs/operations.md#inordercallersrefused
+          runbook: docs/operate/alerts.md#inordercallersrefused
       - alert: InorderDiskNearlyFull
         expr: inorder_database_disk_free_bytes < 1e9
         for: 1m
@@ -300,7 +300,7 @@ groups:
             {{ $labels.job }} has {{ $value | humanize1024 }}B of disk left. Enlarge the disk or remove
             other files before writes fail. Retention stops the growth.
           scope: "SQLite only. On PostgreSQL, monitor the free space of the server's disk."
-          runbook: docs/operations.md#inorderdisknearlyfull
+          runbook: docs/operate/alerts.md#inorderdisknearlyfull
       - alert: InorderDiskFillsUp
         expr: predict_linear(inorder_database_disk_free_bytes[1h], 24 * 3600) < 0
         for: 30m
@@ -310,7 +310,7 @@ groups:
             The disk of {{ $labels.job }} will be full within a day at this rate. Set a retention, or add
             capacity. ./inorder retention 30d shows what that period would free, and what holds it back.
           scope: "SQLite only. On PostgreSQL, monitor the free space of the server's disk."
-          runbook: docs/operations.md#inorderdiskfillsup
+          runbook: docs/operate/alerts.md#inorderdiskfillsup
       - alert: InorderCommitsSlow
         expr: >-
           rate(inorder_database_commit_seconds_sum[5m])
@@ -321,7 +321,7 @@ groups:
           summary: >-
             Mean commit latency of {{ $labels.job }} is {{ $value | humanizeDuration }}. Check what
             else uses its disk.
-          runbook: docs/operations.md#inordercommitsslow
+          runbook: docs/operate/alerts.md#inordercommitsslow
       - alert: InorderLogGrows
         expr: inorder_database_wal_bytes > 256e6 and deriv(inorder_database_wal_bytes[5m]) > 0
         for: 10m
@@ -331,7 +331,7 @@ groups:
             The write-ahead log of {{ $labels.job }} has grown to {{ $value | humanize1024 }}B. End
             the long-running read that prevents checkpoints.
           scope: "SQLite only. On PostgreSQL, monitor the size of pg_wal, the replication slots and the archiver."
-          runbook: docs/operations.md#inorderloggrows
+          runbook: docs/operate/alerts.md#inorderloggrows
 
   # Replicas report the same gauges, so these rules take the maximum.
   - name: inorder-retention
@@ -345,7 +345,7 @@ groups:
           summary: >-
             {{ $labels.job }} keeps events {{ $value | humanizeDuration }} longer than its retention.
             Run ./inorder retention to see what holds them back.
-          runbook: docs/operations.md#inorderretentionheld
+          runbook: docs/operate/alerts.md#inorderretentionheld
       - alert: InorderErasureUnfinished
         expr: max by (service, job) (inorder_erasure_oldest_seconds) > 3600
         for: 5m
@@ -354,11 +354,11 @@ groups:
           summary: >-
             An erasure at {{ $labels.job }} has been unfinished for {{ $value | humanizeDuration }}, so
             its payloads are still stored. Run ./inorder explain on the flow to see what holds it.
-          runbook: docs/operations.md#inordererasureunfinished
+          runbook: docs/operate/alerts.md#inordererasureunfinished
       - alert: InorderDeletionFailing
         expr: max by (service, job) (inorder_deletion_failing) == 1
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} fails to delete events, so retention and erasure have stopped. Check its log."
-          runbook: docs/operations.md#inorderdeletionfailing
+          runbook: docs/operate/alerts.md#inorderdeletionfailing

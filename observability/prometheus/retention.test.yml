@@ -30,7 +30,7 @@ tests:
               summary: >-
                 producer-service keeps events 2d 0h 0m 0s longer than its retention.
                 Run ./inorder retention to see what holds them back.
-              runbook: docs/operations.md#inorderretentionheld
+              runbook: docs/operate/alerts.md#inorderretentionheld
       - {alertname: InorderRetentionHeld, eval_time: 32m, exp_alerts: []}
 
   - name: an erasure waits for over an hour

@@ -154,7 +154,7 @@ final class Commands {
             .build());
     command
         .usageMessage()
-        .description("Variables override the file; see docs/node.md.")
+        .description("Variables override the file; see docs/deploy/node.md.")
         .footer("", "Example: echo 'name: orders' > inorder.yaml && ./inorder node");
     return command;
   }
@@ -163,7 +163,7 @@ final class Commands {
     var command = elsewhere("Run the %s alone.".formatted(name));
     command
         .usageMessage()
-        .description("Settings are environment variables; see docs/configuration.md.")
+        .description("Settings are environment variables; see docs/reference/configuration.md.")
         .footer(
             "",
             "Example: %s_FLOWS=flows ./inorder %s".formatted(name.toUpperCase(Locale.ROOT), name));

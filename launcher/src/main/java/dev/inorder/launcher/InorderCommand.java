@@ -35,7 +35,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = InorderCommand.Version.class,
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
-    footer = {"", "Use COMMAND --help for options and an example, or see docs/command-line.md."})
+    footer = {
+      "",
+      "Use COMMAND --help for options and an example, or see docs/reference/command-line.md."
+    })
 public final class InorderCommand {
 
   private InorderCommand() {}

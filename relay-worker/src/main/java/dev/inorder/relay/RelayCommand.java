@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
     customSynopsis = "inorder relay [--once [--event-id ID]]",
     description = {
       "Delivers committed events from the producer to the consumer until it is stopped.",
-      "Configure it with environment variables: see docs/configuration.md.%n"
+      "Configure it with environment variables: see docs/reference/configuration.md.%n"
     },
     sortOptions = false)
 final class RelayCommand {

@@ -110,7 +110,7 @@ final class Databases {
       case Server ignored ->
           throw wrongUse(
               storage
-                  + " is a PostgreSQL database; use PostgreSQL's own backup tools (see docs/postgresql.md)");
+                  + " is a PostgreSQL database; use PostgreSQL's own backup tools (see docs/operate/backup.md#on-postgresql)");
     };
   }
 

@@ -82,7 +82,7 @@ final class ReceivedExplanation {
   private void stalled(String word, JsonNode stall, JsonNode state) {
     headline(word + " at seq " + stall.path("seq").asLong(), state);
     var reason =
-        "%s at event %s. %s For the remedies, see docs/stalled-flows.md."
+        "%s at event %s. %s For the remedies, see docs/operate/stalled-flows.md."
             .formatted(
                 stall.path("reason").asText(),
                 stall.path("event_id").asText(stall.path("seq").asText()),

@@ -95,7 +95,7 @@ final class Recommit {
   CommandFailed refusal(long recommitted) {
     return refused(
         ("the producer rejected %d of %s's events, such as %s (first error: %s), and recommitted %d other events; resolve"
-                + " them (see docs/operations.md) and run resume again, or use %s--as-it-is to resume without them")
+                + " them (see docs/operate/backup.md) and run resume again, or use %s--as-it-is to resume without them")
             .formatted(
                 refused,
                 holder.title(),

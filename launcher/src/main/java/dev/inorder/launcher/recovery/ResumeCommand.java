@@ -227,7 +227,7 @@ public @Command(
     if (InboxReplay.total(replays) > 0 && readsFeeds()) {
       lines.add(
           "This service also reads feeds. If its inbox was restored too, its handlers run again, and append their"
-              + " replies twice unless they give them fixed event IDs; see docs/network.md#restoring-a-service-in-a-saga.");
+              + " replies twice unless they give them fixed event IDs; see docs/operate/backup.md#restoring-a-service-in-a-saga.");
     }
     lines.add("The producer resumed in epoch %d.".formatted(next.path("epoch").asLong()));
     return lines;

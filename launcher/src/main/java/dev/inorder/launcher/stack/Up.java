@@ -161,7 +161,7 @@ public final class Up {
         "The producer and consumer register the flow types in ./flows, or else the examples that come with Inorder.",
         "If one service exits, the others are stopped.",
         "The default ports are 8081, 8082 and 8083. Settings are environment variables; see"
-            + " docs/configuration.md."
+            + " docs/reference/configuration.md."
       },
       footer = {"", "Example: CONSUMER_APPLY=manual ./inorder up"})
   public static final class UpCommand implements Callable<Integer> {

@@ -50,7 +50,7 @@ public final class CommandFailed extends RuntimeException {
     return problem;
   }
 
-  /** How a command ended, the same for all of them (docs/command-line.md, Exit codes). */
+  /** How a command ended, the same for all of them (docs/reference/command-line.md, Exit codes). */
   public enum ExitCode {
     /** What was asked for is done. */
     DONE(0),

@@ -14,7 +14,9 @@ import java.net.ConnectException;
 import java.util.List;
 import java.util.Set;
 
-/** What the attempts to send one event have established, by the rules of docs/outcomes.md. */
+/**
+ * What the attempts to send one event have established, by the rules of docs/reference/outcomes.md.
+ */
 final class AdvanceAttempts implements Attempts {
   /** The producer checks these after looking for the event, so they prove that it is not stored. */
   private static final Set<String> CONCLUSIVE = Set.of("conflict", "stale", "invalid_transition");

@@ -18,7 +18,7 @@ interface Metrics {
     return new Worker.Listener() {};
   }
 
-  /** The meters that docs/java.md lists. */
+  /** The meters that docs/develop/java.md lists. */
   record MicrometerMetrics(MeterRegistry registry) implements Metrics {
     static Metrics find(BeanFactory beans) {
       var registry = beans.getBeanProvider(MeterRegistry.class).getIfUnique();

@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The files and the request of docs/network.md, on free ports. */
+/** The files and the request of docs/deploy/network.md, on free ports. */
 class ManualTest extends Network {
   private static final Pattern FILE =
       Pattern.compile("```yaml\n# (\\w+)\\.yaml\nname: \\1\nports: \\d+\n([^`]*)```");
@@ -19,7 +19,7 @@ class ManualTest extends Network {
 
   @Test
   void bothServicesHandleTheOrderAndAFourthGetsTheHistory() throws Exception {
-    var manual = Files.readString(Path.of("../docs/network.md"));
+    var manual = Files.readString(Path.of("../docs/deploy/network.md"));
     var files = FILE.matcher(manual).results().toList();
     assertThat(files).hasSize(4).allMatch(file -> file.group().lines().count() - 2 < 10);
     var orders = node(Engine.SQLITE, files.getFirst().group(1));

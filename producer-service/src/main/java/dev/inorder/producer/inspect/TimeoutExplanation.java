@@ -47,6 +47,6 @@ final class TimeoutExplanation {
             at,
             epoch.restored().isPresent()
                 ? "A restored producer fires none until you run ./inorder resume."
-                : "It waits for an open transaction that appended to the flow, for earlier timeouts, or for the backlog to shrink; see docs/timeouts.md.");
+                : "It waits for an open transaction that appended to the flow, for earlier timeouts, or for the backlog to shrink; see docs/develop/timeouts.md.");
   }
 }

@@ -63,7 +63,9 @@ class TablesTest {
     var docs = Path.of("../..", "docs");
     var kept = Result.read(docs.resolve("performance.json"));
 
-    assertThat(docs.resolve("performance-run.md")).content().endsWith("\n\n" + Tables.of(kept));
+    assertThat(docs.resolve("reference/performance-run.md"))
+        .content()
+        .endsWith("\n\n" + Tables.of(kept));
   }
 
   private static Figures limits(double advances) {

@@ -1,5 +1,6 @@
 package dev.inorder.system;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,26 +11,25 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the documents link to is there: files, and headings in them. */
+/** The files and headings exist that documents link to, and that messages and alert rules cite. */
 class LinksTest {
   private static final Pattern LINK =
       Pattern.compile("\\]\\(([^):#]*)(?:#([^)]+))?\\)|^\\[.+\\]: ([^:#\\s]+)$", Pattern.MULTILINE);
   private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
 
-  static Stream<Path> documents() throws IOException {
-    try (var top = Files.list(StackTest.HOME);
-        var docs = Files.walk(StackTest.HOME.resolve("docs"))) {
-      return Stream.concat(
-          Stream.concat(top, docs),
-          Stream.of("examples", "examples/kubernetes", "examples/relay")
-              .map(folder -> StackTest.HOME.resolve(folder + "/README.md")))
-          .filter(file -> file.toString().endsWith(".md"))
-          .toList()
-          .stream();
-    }
+  private static final Pattern CITATION = Pattern.compile("(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
+
+  /** These folders have generated files, or the files of earlier releases. */
+  private static final Set<String> SKIPPED =
+      Set.of(".git", "target", "node_modules", "released", "data");
+
+  static Stream<Path> documents() {
+    return files(StackTest.HOME).filter(file -> file.toString().endsWith(".md"));
   }
 
   @ParameterizedTest
@@ -38,11 +38,53 @@ class LinksTest {
     for (var link : LINK.matcher(Files.readString(document)).results().toList()) {
       var name = link.group(3) == null ? link.group(1) : link.group(3);
       var target = name.isEmpty() ? document : document.resolveSibling(name);
-      assertThat(target).exists();
-      if (link.group(2) != null) {
-        assertThat(anchors(target)).as(target.toString()).contains(link.group(2));
+      assertExists(document, target, link.group(2));
+    }
+  }
+
+  @Test
+  void everyPageThatCodeOrAnAlertCitesExists() throws IOException {
+    var sources =
+        files(StackTest.HOME)
+            .filter(file -> file.toString().matches(".*\\.(java|js|json|py|sql|ts|ya?ml)"))
+            .toList();
+    int citations = 0;
+    for (var source : sources) {
+      for (var cited : CITATION.matcher(Files.readString(source, ISO_8859_1)).results().toList()) {
+        assertExists(source, StackTest.HOME.resolve(cited.group(1)), cited.group(2));
+        citations++;
       }
     }
+    assertThat(citations).isGreaterThan(50);
+  }
+
+  @Test
+  void indexListsEveryPage() throws IOException {
+    var docs = StackTest.HOME.resolve("docs");
+    var links =
+        files(docs)
+            .map(file -> "(" + docs.relativize(file) + ")")
+            .filter(link -> link.matches("\\((?!decisions)\\w+/.*\\.md\\)"))
+            .toList();
+    assertThat(Files.readString(docs.resolve("README.md"))).contains(links);
+  }
+
+  private static void assertExists(Path source, Path target, @Nullable String anchor)
+      throws IOException {
+    assertThat(target).as("a link in %s", source).exists();
+    if (anchor != null) {
+      assertThat(anchors(target)).as("a link in %s to %s", source, target).contains(anchor);
+    }
+  }
+
+  private static Stream<Path> files(Path path) {
+    var names = path.toFile().list();
+    return names == null
+        ? Stream.of(path)
+        : Stream.of(names)
+            .sorted()
+            .filter(name -> !SKIPPED.contains(name))
+            .flatMap(name -> files(path.resolve(name)));
   }
 
   /** As GitHub makes them of headings. */

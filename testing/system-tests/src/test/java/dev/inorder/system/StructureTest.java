@@ -27,7 +27,7 @@ import java.sql.Connection;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** The rules for modules and packages that docs/architecture.md describes. */
+/** The rules for modules and packages that docs/internals/architecture.md describes. */
 @AnalyzeClasses(packages = "dev.inorder", importOptions = ImportOption.DoNotIncludeTests.class)
 class StructureTest {
   private static final String CONTRACT = "dev.inorder.event..";

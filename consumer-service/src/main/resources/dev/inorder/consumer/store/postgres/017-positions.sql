@@ -34,6 +34,6 @@ WHEN (current_setting('inorder.has_position', true) IS DISTINCT FROM 'on') EXECU
 
 DO $$ BEGIN
   IF (SELECT seqcache > 1 FROM pg_sequence WHERE seqrelid = pg_get_serial_sequence('effect', 'position')::regclass) THEN
-    RAISE WARNING 'the sequence of %.effect is cached, so the previous release may have left events out of subscriptions; see Tuning in docs/postgresql.md', current_schema();
+    RAISE WARNING 'the sequence of %.effect is cached, so the previous release may have left events out of subscriptions; see Tuning in docs/deploy/postgresql.md', current_schema();
   END IF;
 END $$;

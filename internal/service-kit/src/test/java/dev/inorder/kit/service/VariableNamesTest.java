@@ -108,7 +108,7 @@ class VariableNamesTest {
   void everyDocumentedVariableIsKnown() throws IOException {
     var name = Pattern.compile("\\b(PRODUCER|CONSUMER|RELAY|LOG)_[A-Z_]+");
     var documented =
-        Files.readAllLines(Path.of("../../docs/configuration.md")).stream()
+        Files.readAllLines(Path.of("../../docs/reference/configuration.md")).stream()
             .filter(line -> line.matches("\\| [A-Z]+_.*"))
             .flatMap(line -> name.matcher(line).results())
             .map(MatchResult::group);

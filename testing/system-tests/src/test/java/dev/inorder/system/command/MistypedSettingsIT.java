@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MistypedSettingsIT extends StackTest {
   @Test
   void operatorTokenOfTheDocumentedRecipeCanResume() throws Exception {
-    var page = Files.readString(HOME.resolve("docs/security.md"));
+    var page = Files.readString(HOME.resolve("docs/deploy/security.md"));
     shell(page.substring(page.indexOf("mkdir -m 700 secrets"), page.indexOf("for host in")));
     var settings =
         Map.of(

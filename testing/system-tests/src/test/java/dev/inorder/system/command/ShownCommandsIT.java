@@ -72,7 +72,7 @@ public class ShownCommandsIT {
       environment.put("PG", "postgres://inorder@127.0.0.1:" + server.port());
       environment.put("PSQLRC", "/dev/null");
       try {
-        follow("docs/tutorial.md");
+        follow("docs/start/tutorial.md");
       } finally {
         closeTheTerminals();
       }
@@ -82,11 +82,11 @@ public class ShownCommandsIT {
   @Test
   @ExtendWith(NeedsPython.class)
   void webhookReceiverPrintsWhatIsShown() throws Exception {
-    eachPrintsWhatIsShown("docs/webhooks.md");
+    eachPrintsWhatIsShown("docs/develop/webhooks.md");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/flow-types.md"})
+  @ValueSource(strings = {"README.md", "docs/develop/flow-types.md"})
   void eachPrintsWhatIsShown(String page) throws Exception {
     Map.of("PRODUCER_PORT", "8081", "CONSUMER_PORT", "8082", "RELAY_PORT", "8083")
         .forEach((name, port) -> environment.put(name, ports.get(port)));

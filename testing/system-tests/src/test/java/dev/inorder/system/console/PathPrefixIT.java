@@ -77,7 +77,7 @@ class PathPrefixIT extends PageTest {
   }
 
   private static String location(String prefix, Client service) throws IOException {
-    var manual = Files.readString(StackTest.HOME.resolve("docs/proxies.md"));
+    var manual = Files.readString(StackTest.HOME.resolve("docs/deploy/proxies.md"));
     int start = manual.indexOf("location /orders/");
     return manual
         .substring(start, manual.indexOf("```", start))

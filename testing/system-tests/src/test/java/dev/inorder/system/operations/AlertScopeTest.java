@@ -61,10 +61,8 @@ class AlertScopeTest {
 
   @Test
   void runbookNamesEachAlertThatHasAScope() throws IOException {
-    var runbook = Files.readString(AlertsTest.FOLDER.resolveSibling("docs/operations.md"));
-    var scopes =
-        runbook.substring(
-            runbook.indexOf("## Dashboard and alerts"), runbook.indexOf("### InorderDown"));
+    var runbook = Files.readString(AlertsTest.FOLDER.resolveSibling("docs/operate/alerts.md"));
+    var scopes = runbook.substring(0, runbook.indexOf("### InorderDown"));
 
     assertThat(alerts())
         .filteredOn(alert -> !alert.note.isEmpty())

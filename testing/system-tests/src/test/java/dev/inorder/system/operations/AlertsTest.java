@@ -55,10 +55,11 @@ class AlertsTest {
   @Test
   void eachAlertLeadsToItsSectionOfTheRunbook() throws IOException {
     var alerts = Files.readString(ALERTS);
-    var runbook = Files.readString(StackTest.HOME.resolve("docs/operations.md"));
+    var runbook = Files.readString(StackTest.HOME.resolve("docs/operate/alerts.md"));
     for (var alert : alerts()) {
       assertThat(runbook).contains("\n### " + alert + "\n");
-      assertThat(alerts).contains("docs/operations.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
+      assertThat(alerts)
+          .contains("docs/operate/alerts.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
     }
   }
 

@@ -16,7 +16,7 @@ class ComposeFileTest {
 
   @Test
   void composeHandsOnWhatThePageOfTheConfigurationSays() throws IOException {
-    var page = Files.readString(StackTest.HOME.resolve("docs/configuration.md"));
+    var page = Files.readString(StackTest.HOME.resolve("docs/reference/configuration.md"));
     var list = page.split("Compose hands these variables on: ", 2)[1].split("\\.\\n", 2)[0];
     var file = Files.readString(StackTest.HOME.resolve("docker-compose.yml"));
     assertThat(names(HANDED_ON, file))

@@ -284,7 +284,7 @@ class ComposeIT {
 
   private static String manualsScript(String command) throws IOException {
     return Pattern.compile("(?s)```sh\n(.*?)```")
-        .matcher(Files.readString(StackTest.HOME.resolve("docs/operations.md")))
+        .matcher(Files.readString(StackTest.HOME.resolve("docs/operate/backup.md")))
         .results()
         .map(block -> block.group(1))
         .filter(script -> script.contains(command))

@@ -1,4 +1,4 @@
--- For applications: see docs/subscriptions.md.
+-- For applications: see docs/develop/subscriptions.md.
 CREATE OR REPLACE FUNCTION fail(subscription text, flow_id text, seq bigint, error text, source text DEFAULT NULL)
 RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
 DECLARE

@@ -1,4 +1,4 @@
--- For applications: see docs/subscriptions.md. Every role may call it, so that the grants on take are enough. A role that
+-- For applications: see docs/develop/subscriptions.md. Every role may call it, so that the grants on take are enough. A role that
 -- may not execute take needs a grant of its own on peek.
 CREATE OR REPLACE FUNCTION peek(subscription text, max_events double precision DEFAULT 100)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json)

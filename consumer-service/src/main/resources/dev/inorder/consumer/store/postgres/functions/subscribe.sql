@@ -1,4 +1,4 @@
--- For applications: see docs/subscriptions.md. It only ever adds kinds, because an older replica may call it last.
+-- For applications: see docs/develop/subscriptions.md. It only ever adds kinds, because an older replica may call it last.
 CREATE OR REPLACE FUNCTION subscribe(subscription text, kinds text[], start text DEFAULT 'beginning') RETURNS text
 LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
 DECLARE

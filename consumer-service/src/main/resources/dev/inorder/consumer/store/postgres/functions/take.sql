@@ -1,4 +1,4 @@
--- For applications: see docs/subscriptions.md.
+-- For applications: see docs/develop/subscriptions.md.
 CREATE OR REPLACE FUNCTION take(subscription text, max_events double precision DEFAULT 100)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$

@@ -1,4 +1,4 @@
--- For applications: see docs/subscriptions.md. It runs with the caller's rights, so the grants on take are the only
+-- For applications: see docs/develop/subscriptions.md. It runs with the caller's rights, so the grants on take are the only
 -- ones, now and after any later GRANT or REVOKE. The columns of take are fixed, so subscription_take is asked through
 -- a setting to leave three more values per event there.
 CREATE OR REPLACE FUNCTION take_with_context(subscription text, max_events double precision DEFAULT 100)
