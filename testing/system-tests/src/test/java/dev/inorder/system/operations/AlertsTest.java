@@ -57,7 +57,13 @@ class AlertsTest {
     var alerts = Files.readString(ALERTS);
     var runbook = Files.readString(StackTest.HOME.resolve("docs/operate/alerts.md"));
     for (var alert : alerts()) {
-      assertThat(runbook).contains("\n### " + alert + "\n");
+      assertThat(runbook.split("\n### ", -1))
+          .filteredOn(section -> section.startsWith(alert + "\n"))
+          .as(alert)
+          .singleElement()
+          .asString()
+          .containsSubsequence(
+              "**Meaning.**", "**Impact.**", "**Diagnose.**", "**Remedy.**", "**Recovery.**");
       assertThat(alerts)
           .contains("docs/operate/alerts.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
     }
