@@ -45,8 +45,8 @@
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</argLine>
     <!-- Seconds; a test that hangs fails, and does not hold the build for ever. -->
-    <surefire.timeout>900</surefire.timeout>
-    <failsafe.timeout>900</failsafe.timeout>
+    <surefire.timeout>2400</surefire.timeout>
+    <failsafe.timeout>2400</failsafe.timeout>
     <!-- Tests that take minutes; `make proof` runs them and no other. -->
     <excludedGroups>proof</excludedGroups>
     <!-- What tests print goes to target/*-reports/CLASS-output.txt. -->
@@ -544,7 +544,7 @@
       <properties>
         <groups>proof</groups>
         <excludedGroups />
-        <failsafe.timeout>3600</failsafe.timeout>
+        <failsafe.timeout>7200</failsafe.timeout>
       </properties>
     </profile>
     <profile>

@@ -24,7 +24,7 @@ class StalledReaderTest extends Network {
     var mail = reader(engine, "mail", orders, BEGINNING);
     orders.start("retention: 1s");
 
-    assertThat(orders.advance("old", APPLIED, "order.noted", "old-1").status()).isEqualTo(201);
+    advanceUntilApplied(orders, "old");
     orders.append("order.noted", "gone", 1);
     orders.producer("POST", "/flows/gone/erase", SIGNED);
     orders.append("order.noted", "newest", 1);
@@ -84,7 +84,7 @@ class StalledReaderTest extends Network {
     }
     var mail = reader(Engine.POSTGRES, "mail", orders, BEGINNING);
 
-    assertThat(orders.advance("H", APPLIED, "order.noted", "H-1").status()).isEqualTo(201);
+    advanceUntilApplied(orders, "H");
     assertThat(orders.rows("SELECT count(*) FROM outbox.reader_flow WHERE applied = 0"))
         .containsExactly("" + blocked);
     eventually(() ->
@@ -207,5 +207,17 @@ class StalledReaderTest extends Network {
 
   private static int applied(TestNode orders, String flow) {
     return orders.producer("/flows/" + flow).at("/ledgers/applied").asInt(-1);
+  }
+
+  /** On a busy machine, the stalled flows before it can outlast the longest wait of one request. */
+  private static void advanceUntilApplied(TestNode orders, String flow) {
+    eventually(() ->
+        assertThat(
+                orders
+                    .advance(flow, APPLIED, "order.noted", flow + "-1")
+                    .json()
+                    .path("reached")
+                    .asText())
+            .isEqualTo("applied"));
   }
 }

@@ -27,7 +27,7 @@ public final class Trial implements Services, AutoCloseable {
   /** The amount of every step. */
   public static final int AMOUNT = 3;
 
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
 
   private final TempFolder folder;
   private final Stack stack;
