@@ -120,7 +120,9 @@ enum NetworkAction {
     var database = network.orders.database();
     var readers = network.readersOf(network.orders);
     var ahead = network.anyOf(readers);
-    var hold = Hold.atConsumer(network, ahead.reader().consumer());
+    // The inbox also loses what it fetches between its dump and the replacement.
+    var holds = new ArrayList<>(holdUpstreams(network, network.orders));
+    holds.add(Hold.atConsumer(network, ahead.reader().consumer()));
     var copy = database.emptyCopy();
     var marked = network.application().bookMarked(network.random);
     database.dumpInto(copy, "--schema=outbox");
@@ -131,7 +133,8 @@ enum NetworkAction {
     awaitApplied(network, ahead);
     database.dumpInto(copy, "--schema=inbox*|app");
     replace(network, network.orders, copy);
-    hold.release();
+    awaitCatchUp(network, network.orders);
+    holds.forEach(Hold::release);
     network.application().start();
   }
 
