@@ -222,7 +222,8 @@ class LostFilesTest {
     try (var database = open(file())) {
       insert(database, "a");
       await().until(() -> isMoved(copy("moved")));
-      return folder.resolve("moved/note.db");
+      // That copy may have the database from before the checkpoint, and the index from after it.
+      return copy("moved");
     }
   }
 
