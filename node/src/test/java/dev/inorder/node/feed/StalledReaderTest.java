@@ -211,6 +211,7 @@ class StalledReaderTest extends Network {
 
   /** On a busy machine, the stalled flows before it can outlast the longest wait of one request. */
   private static void advanceUntilApplied(TestNode orders, String flow) {
+    assertThat(orders.advance(flow, "", "order.noted", flow + "-1").status()).isEqualTo(201);
     eventually(() ->
         assertThat(
                 orders
