@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DeletionByRelayTest extends InProcessStack {
   DeletionByRelayTest() {
     settings.putAll(Map.of("PRODUCER_RETENTION", "1s", "CONSUMER_RETENTION", "1 second"));
+    // One test commits 1,002 events before its relay starts.
+    settings.put("PRODUCER_BACKLOG_LIMIT", "2000");
   }
 
   @Test
@@ -217,7 +219,8 @@ class DeletionByRelayTest extends InProcessStack {
       update(
           jdbcUrl("PRODUCER_DB"),
           "CREATE TEMP TABLE seqs AS SELECT append('0f' || n, 'door.opened') FROM generate_series(1, 1001) AS n");
-      advance("A", "A1", "door.opened", "");
+      awaitText(producer, "/metrics", "inorder_outbox_backlog 1001");
+      assertThat(advance("A", "A1", "door.opened", "")).startsWith("201");
       var relay = startRelay();
       awaitJson(producer, "/retention", "'deleted_events':1001");
       awaitJson(producer, "/flows/A", "'applied':1");
