@@ -60,6 +60,7 @@ export function curl({ method, path, body }) {
 }
 
 dialog.addEventListener('input', showCommand);
+byId('ask-options').addEventListener('input', () => preview.replaceChildren());
 byId('ask-options').addEventListener('change', () => {
   preview.replaceChildren();
   showCommand();

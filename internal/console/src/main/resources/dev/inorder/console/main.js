@@ -99,7 +99,9 @@ function show() {
   byId('overview').hidden = Boolean(flow);
   byId('flow').hidden = !flow;
   showChoice(types);
-  const needsALook = [showMap(producer), showTiles(producer, consumer)].includes(true);
+  const projection = source ? last.flow?.flow : last.flow?.projection;
+  const handlers = flow ? projection?.subscriptions : last.subscriptions?.items;
+  const needsALook = [showMap(producer), showTiles(producer, consumer, handlers)].includes(true);
   showPeer(last.stalled);
   document.title = `${needsALook ? '(!) ' : ''}${flow ? `${escaped(flow)} · ` : ''}Inorder`;
   if (producer) showAsOf(producer.as_of);

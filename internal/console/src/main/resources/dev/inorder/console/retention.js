@@ -8,6 +8,7 @@ import { ageOf, bytes, duration, plural } from './words.js';
 const HOLDS = {
   relay: () => ["the relay's consumer", 'Start the relay, or resolve the stalled flows.'],
   reader: name => [`reader ${name}`, 'Start it, or delete it if it is gone permanently.'],
+  no_reader: () => ['the lack of a reader', 'The events stay until the first reader has fetched.'],
   subscription: name =>
     name
       ? [`subscription ${name}`, 'Resume it, fix its handler, or skip the events.']

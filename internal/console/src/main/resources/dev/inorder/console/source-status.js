@@ -33,6 +33,12 @@ export function holds(flow) {
       since: oldest,
       why: `${name} failed ${plural(last.attempts, 'time')} at event ${count(last.seq)}: ${last.error}`,
     })),
+    ...subscriptions
+      .filter(({ missed }) => missed > 0)
+      .map(({ name, missed }) => ({
+        word: 'missed',
+        why: `${name} has missed ${plural(missed, 'event')}.`,
+      })),
     progress === 'ready' && { seq: applied + 1, ...(flow.erasure ? ERASING : TO_APPLY) },
     ...subscriptions
       .filter(({ lag, last_error: error }) => lag > 0 && !error)

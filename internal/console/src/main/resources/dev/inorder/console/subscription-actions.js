@@ -1,6 +1,8 @@
-// Pause, resume, retry and skip, in the form that acts.js uses for operator actions.
+// The actions on subscriptions, in the form that acts.js uses for operator actions.
 import { send } from './api.js';
+import { el } from './dom.js';
 import { invalidate } from './subscription-data.js';
+import { plural } from './words.js';
 
 const told = text => ({ kind: 'told', text });
 
@@ -36,6 +38,64 @@ const resume = ({ name, reason }) =>
     told: ({ result }) =>
       told(`Subscription ${name} ${result === 'unchanged' ? 'was not paused' : 'is resumed'}.`),
   });
+
+/** The request names the count that is shown, so it cannot clear a later miss. */
+export const acknowledge = ({ name, missed }) =>
+  action('acknowledge', name, 'acknowledge', {
+    title: `Acknowledge ${plural(missed, 'missed event')} of ${name}?`,
+    effects: [
+      `The record of the missed events is cleared, and ${name} does not get them. This cannot be undone.`,
+      'Replay those that are still stored first.',
+    ],
+    body: { events: missed },
+    told: ({ events }) => told(`Acknowledged ${plural(events, 'missed event')} of ${name}.`),
+  });
+
+/** Each dialog starts with fresh options. */
+export const replay = subscription => ({
+  name: 'replay',
+  prepare: () => action('replay', subscription.name, 'replay', replayDialog(subscription)).prepare(),
+});
+
+function replayDialog({ name, missed }) {
+  const body = { missed: missed > 0 };
+  const field = (label, member, valueOf, attributes) => {
+    const oninput = ({ target }) => (body[member] = valueOf(target) || undefined);
+    return el('label', label, el('input', { name: member, oninput, ...attributes }));
+  };
+  const checkbox = { type: 'checkbox', checked: body.missed };
+  return {
+    title: `Replay events for ${name}?`,
+    effects: [
+      `Stored events of all sources are queued for ${name} again, in order within each flow.`,
+      'Handled events are delivered again too, unless you choose only missed events.',
+      'The dry run counts the events, those that would arrive late, and those no longer stored.',
+    ],
+    options: el(
+      'div',
+      field('Only missed events ', 'missed', ({ checked }) => checked, checkbox),
+      field('Flow ID (optional) ', 'flow_id', ({ value }) => value),
+      field('Kinds (optional, comma-separated) ', 'kinds', ({ value }) => value.match(/[^\s,]+/g)),
+    ),
+    body,
+    hasDryRun: true,
+    told: replayPlan,
+  };
+}
+
+function replayPlan(plan) {
+  const { name, result, events, after_later_events: late, not_stored: gone } = plan;
+  const sentences = [
+    result === 'unchanged'
+      ? `There is nothing to replay for ${name}.`
+      : `${plan.dry_run ? 'Would replay' : 'Replaying'} ${plural(events, 'event')} for ${name}.`,
+    late > 0 &&
+      `The handler gets ${plural(late, 'event')} after it has handled a later event of the same flow.`,
+    gone > 0 && `No longer stored, and so not replayed: up to ${plural(gone, 'event')}.`,
+    !plan.counted_all && 'Counting stopped at its limit, so the real numbers may be higher.',
+  ];
+  return told(sentences.filter(Boolean).join(' '));
+}
 
 /** Both name the source and seq that are shown, so they cannot hit another event. */
 export function retryAndSkip({ name, state }, { source, flow_id: id, seq }) {

@@ -52,7 +52,7 @@ function list() {
     const entry = { until: Infinity };
     let reuse = REUSE_MS;
     entry.items = get('api/consumer/subscriptions')
-      .then(({ items }) => items)
+      .then(({ items }) => (items.some(({ missed }) => missed) ? withIncidents(items) : items))
       .catch(trouble => {
         // An older consumer does not have the route.
         if (trouble.status !== 404) throw trouble;
@@ -63,6 +63,15 @@ function list() {
     cached = entry;
   }
   return cached.items;
+}
+
+/** The counts are still shown if the incidents cannot be loaded. */
+async function withIncidents(all) {
+  const { items } = await get('api/consumer/missed').catch(() => ({ items: [] }));
+  return all.map(each => ({
+    ...each,
+    incidents: items.filter(({ subscription }) => subscription === each.name),
+  }));
 }
 
 async function failingFlows({ name }, sources) {

@@ -1,14 +1,21 @@
-// Subscriptions in the overview, their failing flows, and their progress on a flow's page.
+// Subscriptions in the overview, their misses and failing flows, and their progress on a flow's page.
 import { changed, link } from './address.js';
 import { answer, answerOf, button } from './doing.js';
 import { byId, el, list, say, table } from './dom.js';
 import { upstreamNamed } from './network.js';
-import { pauseOrResume, retryAndSkip } from './subscription-actions.js';
-import { ageOf, count, plural, timeOfDay } from './words.js';
+import { acknowledge, pauseOrResume, replay, retryAndSkip } from './subscription-actions.js';
+import { ageOf, count, dayAndTime, plural, timeOfDay } from './words.js';
 
 /** Stands in for a flow ID as the key of the overview's result. */
 const RESULT = Symbol('subscription action');
 const LAG_COUNTED_UP_TO = 1_000_000;
+const MAX_MISSES = 10;
+const CAUSES = {
+  kind_absent: 'They were applied while the subscription lacked their kind.',
+  deleted_at_producer: 'The producer deleted them before this consumer had them.',
+  deleted_at_consumer: 'This consumer deleted them before the subscription asked for them.',
+  erased: 'The producer erased them before this consumer had them.',
+};
 
 /** The subscription whose failing flows are shown. */
 let opened;
@@ -44,7 +51,9 @@ export function subscriptionProgress(id, subscriptions) {
 }
 
 function overviewRow({ subscription, own }) {
-  const { name, failing_flows: failing, last_error: last } = subscription;
+  const { name, failing_flows: failing, last_error: last, missed, incidents } = subscription;
+  // An older consumer has neither the count nor the replay route.
+  const acts = [pauseOrResume, missed !== undefined && replay, missed > 0 && acknowledge];
   return row(subscription, {
     progress: el('small', subscription.webhook?.url ?? 'SQL'),
     status: last && [
@@ -52,8 +61,21 @@ function overviewRow({ subscription, own }) {
       el('p', 'Last: ', flowName(last, own), `, ${attempts(last)}`),
       error(last),
     ],
-    buttons: [button(RESULT, pauseOrResume(subscription))],
+    misses: incidents?.map(each => incident(each, own)),
+    buttons: acts.filter(Boolean).map(act => button(RESULT, act(subscription))),
   });
+}
+
+function incident({ source, cause, at, events, upper_bound: isUpperBound, flows }, own) {
+  const amount = `${isUpperBound ? 'up to ' : ''}${plural(events, 'event')}`;
+  const range = ({ flow_id, first_seq: first, last_seq: last }) =>
+    el('li', flowName({ flow_id, source }, own), `: seq ${first}`, last > first ? ` to ${last}` : '');
+  return el(
+    'div',
+    el('p', `Missed ${amount}, recorded at ${dayAndTime(at)} UTC. ${CAUSES[cause] ?? cause}`),
+    el('ul', flows.slice(0, MAX_MISSES).map(range)),
+    flows.length > MAX_MISSES ? el('a', { href: 'api/consumer/missed' }, 'More, as JSON') : '',
+  );
 }
 
 function progressRow(id, subscription) {
@@ -61,13 +83,16 @@ function progressRow(id, subscription) {
   return row(subscription, {
     progress: el('small', seq > 0 ? `last handled: event ${seq}` : 'nothing handled'),
     status: last && [el('p', attempts(last)), error(last)],
+    misses: el('a', { href: '#' }, 'Replay or acknowledge the missed events in the overview'),
     buttons: last && retryAndSkip(subscription, last).map(act => button(id, act)),
   });
 }
 
-function row(subscription, { progress, status, buttons }) {
+function row(subscription, { progress, status, misses, buttons }) {
   const { name, state, since, reason, lag, oldest_unhandled_at: oldest } = subscription;
-  const look = state === 'active' && subscription.last_error ? 'failing' : state;
+  const { missed, to_replay: toReplay } = subscription;
+  const problem = subscription.last_error ? 'failing' : missed > 0 && 'missed';
+  const look = state === 'active' && problem ? problem : state;
   // An outage's reason is often the last error, which is shown anyway.
   const why = reason === subscription.last_error?.error ? undefined : reason;
   const duration = since ? [' for ', ageOf(since)] : [];
@@ -75,8 +100,14 @@ function row(subscription, { progress, status, buttons }) {
     'tr',
     { class: look },
     el('th', { scope: 'row' }, name, el('span', { class: 'look' }, look, duration)),
-    el('td', el('p', `${count(lag, LAG_COUNTED_UP_TO)} unhandled`), progress),
-    el('td', { class: 'why' }, why && el('p', why), status),
+    el(
+      'td',
+      el('p', `${count(lag, LAG_COUNTED_UP_TO)} unhandled`),
+      toReplay > 0 ? el('p', `replaying: ${count(toReplay)} still to queue`) : '',
+      missed > 0 ? el('p', { class: 'differs' }, el('strong', `${count(missed)} missed`)) : '',
+      progress,
+    ),
+    el('td', { class: 'why' }, why && el('p', why), status, missed > 0 ? misses : ''),
     el('td', { class: 'for' }, oldest && [el('small', 'oldest '), ageOf(oldest)]),
     el('td', { class: 'acts' }, buttons),
   );

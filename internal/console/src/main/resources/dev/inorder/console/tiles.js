@@ -1,4 +1,4 @@
-// The numbers at the top. Each is a link to the flows that it counts.
+// The numbers at the top. Each that has a filter is a link to the flows that it counts.
 import { changed, read } from './address.js';
 import { byId, el, list } from './dom.js';
 import { hasRelay, upstreamNamed } from './network.js';
@@ -13,10 +13,12 @@ const UNHANDLED_COUNTED_UP_TO = 500;
  *
  * @returns whether something needs a look
  */
-export function showTiles(producer, consumer) {
+export function showTiles(producer, consumer, subscriptions = []) {
   const { source, show: current } = read();
   const own = hasRelay() ? pipeTiles : feedTiles;
   const tiles = source ? sourceTiles(upstreamNamed(source), consumer) : own(producer, consumer);
+  const missed = subscriptions.reduce((sum, { missed = 0 }) => sum + missed, 0);
+  if (missed > 0) tiles.push({ name: 'missed', note: 'by subscriptions', ...stalled(false, missed) });
   const shown = tiles.map(tile => ({ ...tile, isCurrent: tile.show === current }));
   list(byId('tiles'), shown, ({ name }) => name, draw);
   return tiles.some(({ level }) => level);
@@ -103,7 +105,7 @@ function pipeTiles(producer, consumer) {
 }
 
 function draw({ name, show, value, note, since, level, isCurrent }) {
-  const link = { href: changed({ show }), class: level, 'aria-current': isCurrent && 'true' };
+  const link = { href: show && changed({ show }), class: level, 'aria-current': isCurrent && 'true' };
   const figure = el('strong', since ? ageOf(since) : value);
   return el('li', el('a', link, el('span', name), figure, el('small', note || '')));
 }

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operating subscriptions in the console. Each test has its own subscription and flow type. */
-@Tag("extended")
 class SubscriptionConsoleIT extends BrowserTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
@@ -67,6 +66,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void pausedSubscriptionShowsItsReasonAndLagUntilResumed() {
     subscribe("mail");
     open("");
@@ -84,6 +84,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void failingFlowIsListedWithItsErrorAsTextAndRetried() {
     subscribe("stock");
     refused.add("eu/S 1#1");
@@ -106,6 +107,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void eventSkippedOnTheFlowPageIsNeverHandled() {
     subscribeTo("billing", Step.of("B", 3).stream().map(Step::kind).toList());
     refused.add("B#2");
@@ -128,6 +130,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void skipIsRefusedIfTheFlowFailsAtAnotherEventByThen() {
     subscribe("stale");
     refused.addAll(List.of("T#1", "T#2"));
@@ -144,6 +147,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void skipInAnotherSourceLeavesTheFlowWithTheSameIdAlone() {
     subscribe("multi");
     refused.add("X#1");
@@ -168,6 +172,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void secondProducersConsoleShowsAndSkipsItsOwnFlow(@TempDir Path folder) {
     subscribe("twin");
     refused.add("W#1");
@@ -201,6 +206,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void busyPagePollsSubscriptionsAtMostEveryTwoSeconds() {
     register("busy", "type: busy");
     open("");
@@ -214,6 +220,7 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
+  @Tag("extended")
   void consumerWithoutSubscriptionRoutesHidesOnlyThatSection() {
     subscribe("old");
     open("#starts_with=O");
@@ -232,12 +239,66 @@ class SubscriptionConsoleIT extends BrowserTest {
     assertThat(browser.text("#notices")).isEmpty();
   }
 
+  @Test
+  void missedEventsAreShownUntilReplayedOrAcknowledged() {
+    register("ledger", "type: ledger");
+    subscribeTo("ledger", List.of("ledger.noted", "ledger.paid"));
+    var ledger = subscription("ledger");
+    missFirstEvent("L");
+    open("#flow=L");
+    awaitText(PROGRESS, "ledger", "1 missed");
+    eventually(() -> browser.find(PROGRESS + " .missed a").click());
+    awaitText(ledger, "1 missed", "0 unhandled", "lacked their kind", "L: seq 1");
+    awaitText("#tiles", "missed");
+    assertThatAllCanUseIt();
+    assertThatItFitsAPhone();
+
+    ask(ledger, "replay", "rolled back");
+    browser.type("#ask [name=flow_id]", "L");
+    browser.type("#ask [name=kinds]", "ledger.noted, ledger.paid");
+    awaitText("#ask-curl", "\"flow_id\":\"L\"", "[\"ledger.noted\",\"ledger.paid\"]");
+    browser.press("#ask", "Dry run");
+    awaitText("#ask-preview", "Would replay 1 event for ledger", "handled a later event");
+    assertThat(browser.barriers()).isEmpty();
+    assertThat(handled("L")).containsExactly("L#2");
+    browser.press("#ask", "replay");
+    awaitText(ledger, "active", "0 unhandled");
+    eventually(() -> assertThat(handled("L")).containsExactly("L#2", "L#1"));
+
+    missFirstEvent(MARKUP);
+    awaitText(ledger, "1 missed", MARKUP + ": seq 1");
+    assertThat(browser.has("main img")).isFalse();
+    ask(ledger, "acknowledge", "booked manually");
+    awaitText("#ask-curl", "\"events\":1");
+    browser.press("#ask", "acknowledge");
+    awaitText("#subscription-result", "Acknowledged 1 missed event of ledger");
+    awaitText(ledger, "active", "0 unhandled");
+    eventually(() -> assertThat(browser.text("#tiles")).doesNotContain("missed"));
+    assertThat(handled(MARKUP)).containsExactly(MARKUP + "#2");
+  }
+
+  /** The second event's delivery proves that the narrowed subscription has passed the first. */
+  private void missFirstEvent(String flow) {
+    putSubscription("ledger", List.of("ledger.noted"), 200);
+    append(flow, "ledger.paid", "{}");
+    append(flow, "ledger.noted", "{}");
+    eventually(() -> {
+      assertThat(handled(flow)).containsExactly(flow + "#2");
+      assertThat(consumer().get("/subscriptions/ledger").body().path("lag").asInt()).isZero();
+    });
+    putSubscription("ledger", List.of("ledger.noted", "ledger.paid"), 200);
+  }
+
   private void subscribe(String name) {
     register(name, "type: " + name);
     subscribeTo(name, List.of(name + ".noted"));
   }
 
   private void subscribeTo(String name, List<String> kinds) {
+    putSubscription(name, kinds, 201);
+  }
+
+  private void putSubscription(String name, List<String> kinds, int status) {
     var definition = JSON.createObjectNode().putPOJO("kinds", kinds);
     definition
         .putObject("webhook")
@@ -245,7 +306,7 @@ class SubscriptionConsoleIT extends BrowserTest {
         .putArray("secrets")
         .add("whsec_" + "A".repeat(32));
     var reply = consumer().put("/subscriptions/" + name, definition.toString());
-    assertThat(reply.status()).as("%s", reply.body()).isEqualTo(201);
+    assertThat(reply.status()).as("%s", reply.body()).isEqualTo(status);
   }
 
   private List<String> handled(String flow) {
