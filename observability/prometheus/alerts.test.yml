@@ -494,3 +494,22 @@ tests:
         exp_samples:
           - {labels: '{alertname="InorderSourceUnusable"}', value: 1}
           - {labels: '{alertname="InorderGaugesUnreadable"}', value: 1}
+
+  - name: a paused subscription has misses until they are acknowledged, as two replicas report
+    interval: 1m
+    input_series:
+      - {series: 'inorder_events_missed{service="stock",subscription="mail",instance="a"}', values: '0x4 3x10 0x5'}
+      - {series: 'inorder_events_missed{service="stock",subscription="mail",instance="b"}', values: '0x4 3x10 0x5'}
+      - {series: 'inorder_subscription_paused{service="stock",subscription="mail",instance="a"}', values: '1x20'}
+      - {series: 'inorder_subscription_paused{service="stock",subscription="mail",instance="b"}', values: '1x20'}
+      - {series: 'inorder_events_missed{service="orders",subscription="mail",instance="c"}', values: '0x20'}
+    alert_rule_test:
+      - {alertname: InorderEventsMissed, eval_time: 5m, exp_alerts: []}
+      - alertname: InorderEventsMissed
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: stock, subscription: mail}
+            exp_annotations:
+              summary: "Events missed by subscription mail: up to 3. Replay or acknowledge them."
+              runbook: docs/operate/alerts.md#inordereventsmissed
+      - {alertname: InorderEventsMissed, eval_time: 16m, exp_alerts: []}

@@ -244,6 +244,15 @@ groups:
             Subscription {{ $labels.subscription }} has been paused for 30 minutes. Read the reason,
             then resume or delete it.
           runbook: docs/operate/alerts.md#inordersubscriptionpaused
+      - alert: InorderEventsMissed
+        expr: max by (service, subscription) (inorder_events_missed) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            Events missed by subscription {{ $labels.subscription }}: up to {{ $value | humanize }}.
+            Replay or acknowledge them.
+          runbook: docs/operate/alerts.md#inordereventsmissed
 
   - name: inorder-storage
     rules:

@@ -77,6 +77,13 @@ final class Inspection implements AutoCloseable {
     left.forEach(CompletableFuture::join);
   }
 
+  /** Posts a request that only sets up a state, so its response needs no example. */
+  void prepare(String path, String body) throws IOException, InterruptedException {
+    var request = request(path).header("Content-Type", "application/json");
+    var response = send(request.POST(BodyPublishers.ofString(body)));
+    assertThat(response.status()).as("%s %s", path, response.text()).isBetween(200, 202);
+  }
+
   private String operatorActions() throws IOException, InterruptedException {
     return send(request("/acts").GET()).text();
   }

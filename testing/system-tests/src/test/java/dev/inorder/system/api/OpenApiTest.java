@@ -51,7 +51,7 @@ class OpenApiTest {
       inspection.ask(Asked.read("consumer-interventions.requests"));
       park(database);
       inspection.ask(Asked.read("consumer-upstreams.requests"));
-      subscribe(inspection);
+      subscribe(database, inspection);
       breakDown(database, inspection);
       compare(inspection);
     }
@@ -95,7 +95,7 @@ class OpenApiTest {
   }
 
   /** The receiver asks for a long delay, so that the number of attempts stays at one. */
-  private static void subscribe(Inspection inspection) throws Exception {
+  private static void subscribe(Path database, Inspection inspection) throws Exception {
     var receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.createContext(
         "/",
@@ -122,9 +122,54 @@ class OpenApiTest {
       var failing = Asked.parse("GET /subscriptions/mail -> 200 failing");
       await().untilAsserted(() -> inspection.ask(List.of(failing)));
       inspection.ask(Asked.read("consumer-subscriptions.requests"));
+      missAnEvent(inspection, receiver.getAddress().getPort());
+      inspection.ask(Asked.read("consumer-missed.requests"));
+      stallReplay(database);
+      ask(
+          inspection,
+          "POST /subscriptions/mail/replay {\"actor\":\"anna\",\"reason\":\"again\"} -> 409 replay_running");
+      ask(inspection, "DELETE /subscriptions/mail -> 200 deleted");
     } finally {
       receiver.stop(0);
     }
+  }
+
+  /** An event is applied while the subscription lacks its kind. */
+  private static void missAnEvent(Inspection inspection, int receiverPort) throws Exception {
+    var put =
+        """
+        PUT /subscriptions/mail {"kinds":["%%s"],"webhook":{\
+        "url":"http://127.0.0.1:%d/","secrets":["whsec_%s"]}} -> %%s\
+        """
+            .formatted(receiverPort, "A".repeat(32));
+    ask(inspection, put.formatted("door.closed", "201 created"));
+    ask(inspection, put.formatted("confirmed", "200 updated"));
+    inspection.prepare(
+        "/inbox",
+        """
+        {"event_id":"T2","flow_id":"door:1","kind":"door.closed","payload":{},"schema":1,"seq":2}\
+        """);
+    inspection.prepare("/projection/door:1/apply", "{\"max_steps\":1}");
+    // A change of kinds moves the subscription past the event before it responds.
+    ask(inspection, put.formatted("released", "200 updated"));
+    ask(inspection, put.formatted("door.*", "200 kinds_added"));
+    await().untilAsserted(() -> ask(inspection, "GET /missed -> 200 missed"));
+  }
+
+  /** Stores a replay that never ends, because the runner looks for one only with has_work. */
+  private static void stallReplay(Path database) throws SQLException {
+    try (var connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+        var statement = connection.createStatement()) {
+      statement.execute("BEGIN IMMEDIATE");
+      statement.execute("UPDATE subscription_feed SET has_work = 0");
+      statement.execute(
+          "REPLACE INTO subscription_replay SELECT id, NULL, 0, '*', '', 0, 1, 0 FROM subscription");
+      statement.execute("COMMIT");
+    }
+  }
+
+  private static void ask(Inspection inspection, String line) throws Exception {
+    inspection.ask(List.of(Asked.parse(line)));
   }
 
   /** The console is a page, and what it asks is handed on to a service that describes it. */
