@@ -6,6 +6,8 @@ import dev.inorder.consumer.model.InboxTotals;
 import dev.inorder.consumer.registry.SourceRegistry;
 import dev.inorder.consumer.registry.SourceRouting;
 import dev.inorder.consumer.source.SourceRoutes;
+import dev.inorder.consumer.subscription.AccountingRoutes;
+import dev.inorder.consumer.subscription.ReplicaHeartbeat;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.SubscriptionRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
@@ -44,16 +46,19 @@ public final class ConsumerService implements AutoCloseable {
   private final SubscriptionRunners runners;
   private final UpstreamWiring upstreams;
   private final HttpServer server;
+  private final Optional<ReplicaHeartbeat> heartbeat;
 
   private ConsumerService(
       SourceRegistry<SourcePipeline> pipelines,
       SubscriptionRunners runners,
       UpstreamWiring upstreams,
-      HttpServer server) {
+      HttpServer server,
+      Optional<ReplicaHeartbeat> heartbeat) {
     this.upstreams = upstreams;
     this.runners = runners;
     this.pipelines = pipelines;
     this.server = server;
+    this.heartbeat = heartbeat;
   }
 
   /**
@@ -110,6 +115,7 @@ public final class ConsumerService implements AutoCloseable {
           Route.join(
                   routing.routes(subscriptions),
                   new SubscriptionRoutes(subscriptions).routes(),
+                  new AccountingRoutes(subscriptions).routes(),
                   routing.typeRoutes(),
                   upstreams.routes(),
                   new SourceRoutes(pipelines::listed, pipelines::add).routes(),
@@ -124,7 +130,19 @@ public final class ConsumerService implements AutoCloseable {
               .toList();
       var server = HttpServer.start(settings.entrance(), routes, kit::on);
       upstreams.start(server.port(), own);
-      return new ConsumerService(pipelines, runners, upstreams, server);
+      var heartbeat =
+          Optional.of(settings.subscriptions())
+              .filter(file -> !file.isEmpty() && first.isShared())
+              .map(file ->
+                  new ReplicaHeartbeat(
+                      subscriptions.store(),
+                      file,
+                      cause ->
+                          kit.log()
+                              .warn(
+                                  "failed to tell the other replicas which kinds this one needs",
+                                  cause)));
+      return new ConsumerService(pipelines, runners, upstreams, server, heartbeat);
     } catch (RuntimeException e) {
       runners.close();
       pipelines.close();
@@ -216,6 +234,7 @@ public final class ConsumerService implements AutoCloseable {
     pipelines.all().forEach(each -> each.feed.close());
     server.close();
     runners.close();
+    heartbeat.ifPresent(ReplicaHeartbeat::close);
     pipelines.close();
   }
 }

@@ -31,6 +31,7 @@ import dev.inorder.consumer.retention.SqlSubscriptionHolds;
 import dev.inorder.consumer.source.IdentityRoutes;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.OperatorActionStore;
+import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.SubscriptionFlowRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.queue.QueueStore;
@@ -119,6 +120,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     var clock = shared.clock;
     var telemetry = shared.telemetry;
     database = engine.database();
+    RestoredTypeTable.watch(database);
     schemas = new SchemaStore(database);
     schemas.supportUndecided(shared.settings.schemas());
     origin = new OriginStore(database, clock);

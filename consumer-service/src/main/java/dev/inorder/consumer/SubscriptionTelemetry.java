@@ -88,6 +88,11 @@ final class SubscriptionTelemetry {
             tags,
             now -> now.backlog.lag())
         .show(
+            "inorder.events.missed",
+            "Events that the subscription did not get, until they are replayed or acknowledged",
+            tags,
+            now -> now.backlog.missed())
+        .show(
             "inorder.subscription.oldest.seconds",
             "Time since the oldest unhandled event was applied",
             tags,

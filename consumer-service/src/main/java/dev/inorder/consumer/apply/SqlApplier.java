@@ -19,6 +19,7 @@ import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
 import dev.inorder.consumer.store.ProjectionDataTable;
 import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Base;
@@ -277,7 +278,28 @@ public final class SqlApplier implements Applier {
   static final class SqlReservedSteps {
     private static final String UNWANTED = "SELECT seq FROM flow_start WHERE flow_id = ?";
 
+    private static final String ADD_ERASED_RANGE =
+        "INSERT INTO erased_range (flow_id, first_seq, last_seq) VALUES (?, ?, ?) ON CONFLICT (flow_id) DO UPDATE SET last_seq = excluded.last_seq";
+
     private SqlReservedSteps() {}
+
+    /**
+     * The base's effect tells subscriptions what they have missed. An erasure deletes that effect,
+     * so its range is kept.
+     */
+    static StepOutcome base(
+        Transaction tx, Projection flow, Event event, Optional<FlowType> rules) {
+      var base = Base.of(event).orElseThrow();
+      var id = flow.flowId().value();
+      var unwanted = tx.listLater(UNWANTED, row -> row.integer(1), id);
+      boolean isRestored = RestoredTypeTable.has(tx, base.type());
+      var step =
+          flow.jump(event, base, unwanted.get().stream().findFirst().orElse(0L), isRestored, rules);
+      if (step instanceof Applied && base.isErased()) {
+        tx.defer(ADD_ERASED_RANGE, id, flow.nextSeq(), base.seq());
+      }
+      return step;
+    }
 
     /**
      * An erasure is noted for the deletion loop, which has it applied when the payloads are gone.
@@ -290,14 +312,6 @@ public final class SqlApplier implements Applier {
       }
       ErasureTable.begin(tx, event, now);
       return new StepOutcome.Erasing();
-    }
-
-    static StepOutcome base(Snapshot view, Projection flow, Event event, Optional<FlowType> rules) {
-      long unwanted =
-          flow.lastSeq() == 0
-              ? 0
-              : view.find(UNWANTED, row -> row.integer(1), flow.flowId().value()).orElse(0L);
-      return flow.jump(event, Base.of(event).orElseThrow(), unwanted, rules);
     }
 
     /**

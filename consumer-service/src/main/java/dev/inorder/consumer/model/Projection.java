@@ -89,9 +89,11 @@ public record Projection(
    * allow.
    *
    * @param unwantedSeq up to this seq the flow's events reach no subscription anyway
+   * @param isRestored whether the flow may have begun here before a restore
    */
-  public StepOutcome jump(Event event, Base base, long unwantedSeq, Optional<FlowType> rules) {
-    if (lastSeq > 0 && !base.isErased() && base.seq() > unwantedSeq) {
+  public StepOutcome jump(
+      Event event, Base base, long unwantedSeq, boolean isRestored, Optional<FlowType> rules) {
+    if ((lastSeq > 0 || isRestored) && !base.isErased() && base.seq() > unwantedSeq) {
       return new Blocked(event.eventId(), nextSeq(), Deletion.HISTORY_GONE);
     }
     return rules.isEmpty()

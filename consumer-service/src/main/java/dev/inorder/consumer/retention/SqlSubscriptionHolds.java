@@ -21,14 +21,21 @@ import java.util.function.Function;
  * @param identity that of the source's database
  */
 public record SqlSubscriptionHolds(List<Subscription> subscriptions, String identity) {
-  private static final String FEEDS = "SELECT subscription, position FROM subscription_feed";
+  /** A replay, or a search for missed events, may come to any event. */
+  private static final String FEEDS =
+      "SELECT subscription, CASE has_work WHEN 1 THEN 0 ELSE position END FROM subscription_feed";
 
+  /** A missed event is kept for its replay, unless its flow is being erased. */
   private static final String QUEUED =
       """
       SELECT * FROM (
         SELECT flow.value, feed.subscription, (
           SELECT seq FROM subscription_event WHERE subscription = feed.subscription AND flow_id = flow.value ORDER BY seq LIMIT 1
-        ) AS seq FROM subscription_feed AS feed, json_each(?) AS flow
+        ) AS seq FROM subscription_feed AS feed, json_each(?1) AS flow
+        UNION ALL SELECT flow.value, feed.subscription, (
+          SELECT last_seq FROM subscription_miss WHERE subscription = feed.subscription AND flow_id = flow.value
+            AND cause = 'kind_absent' AND (SELECT seq FROM erasure WHERE flow_id = flow.value) IS NULL ORDER BY last_seq LIMIT 1
+        ) FROM subscription_feed AS feed, json_each(?1) AS flow
       ) AS queued WHERE seq IS NOT NULL\
       """;
 

@@ -29,7 +29,8 @@ public final class ConsumerSchema {
               "sqlite/013-subscriptions.sql",
               "sqlite/014-context.sql",
               "sqlite/015-upstream.sql",
-              "sqlite/016-retention.sql"));
+              "sqlite/016-retention.sql",
+              "sqlite/017-accounting.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -52,7 +53,8 @@ public final class ConsumerSchema {
               "postgres/014-workers.sql",
               "postgres/015-subscribe.sql",
               "postgres/016-cheaper-take.sql",
-              "postgres/017-positions.sql"),
+              "postgres/017-positions.sql",
+              "postgres/018-accounting.sql"),
           List.of(
               "position_raise",
               "position_refresh",

@@ -41,7 +41,9 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
     List<ObjectNode> items = new ArrayList<>();
     for (var subscription : subscriptions.list()) {
       var progress = queue.backlog(subscription, flow);
-      if (progress.handledSeq() > 0 || progress.backlog().lag() > 0) {
+      if (progress.handledSeq() > 0
+          || progress.backlog().lag() > 0
+          || progress.backlog().missed() > 0) {
         items.add(SubscriptionJson.ofFlow(subscription, progress));
       }
     }

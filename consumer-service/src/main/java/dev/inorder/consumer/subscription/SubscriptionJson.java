@@ -7,6 +7,7 @@ import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
+import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.kit.http.Timestamp;
 import java.math.BigDecimal;
 
@@ -56,6 +57,27 @@ final class SubscriptionJson {
         .put("retry_at", Timestamp.of(failure.retryAt()));
   }
 
+  static ObjectNode incident(Subscription subscription, Miss.Incident incident) {
+    var body = ConsumerJson.object();
+    incident.source().ifPresent(source -> body.put("source", source));
+    var flows =
+        body.put("subscription", subscription.name())
+            .put("cause", incident.cause().word())
+            .put("at", Timestamp.of(incident.firstAt()))
+            .put("last_at", Timestamp.of(incident.lastAt()))
+            .put("events", incident.events())
+            .put("upper_bound", incident.cause().isUpperBound())
+            .putArray("flows");
+    for (var miss : incident.listed()) {
+      flows
+          .addObject()
+          .put("flow_id", miss.flow())
+          .put("first_seq", miss.firstSeq())
+          .put("last_seq", miss.lastSeq());
+    }
+    return body;
+  }
+
   private static ObjectNode status(Subscription subscription, Backlog backlog) {
     var state =
         subscription
@@ -65,7 +87,10 @@ final class SubscriptionJson {
     var body =
         ConsumerJson.object().put("name", subscription.name()).put("state", state.orElse("active"));
     subscription.pause().or(subscription::outage).ifPresent(why -> condition(body, why));
-    body.put("lag", backlog.lag());
+    body.put("lag", backlog.lag()).put("missed", backlog.missed());
+    if (backlog.toReplay() > 0) {
+      body.put("to_replay", backlog.toReplay());
+    }
     backlog.oldest().ifPresent(at -> body.put("oldest_unhandled_at", Timestamp.of(at)));
     backlog.lastFailure().ifPresent(last -> body.set("last_error", failure(last)));
     return body;

@@ -60,8 +60,19 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     var name = name(request);
     var body = JsonRequests.parse(request.json(Limits.BODY_BYTES));
     try {
-      var result = subscriptions.put(DefinitionReader.read(name, body));
-      return result(result == SubscriptionStore.Result.CREATED ? 201 : 200, result.word(), name);
+      var definition = DefinitionReader.read(name, body);
+      var before = subscriptions.find(name);
+      var result = subscriptions.put(definition);
+      long history = before.map(old -> subscriptions.history(old, definition.kinds())).orElse(0L);
+      var json = result(result.word(), name);
+      if (history > 0) {
+        json.put("stored_events", history)
+            .put(
+                "detail",
+                "the stored events of the added kinds are not queued; POST /subscriptions/%s/replay queues them"
+                    .formatted(name));
+      }
+      return Response.json(result == SubscriptionStore.Result.CREATED ? 201 : 200, json);
     } catch (InvalidSubscription e) {
       throw new Refused(JsonRequests.invalid(e.faults()));
     }
@@ -70,7 +81,7 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   private Response delete(Request request) {
     var subscription = named(request);
     subscriptions.delete(subscription);
-    return result(200, "deleted", subscription.name());
+    return Response.json(200, result("deleted", subscription.name()));
   }
 
   private Response act(Request request, BiPredicate<Subscription, Signature> action, String done) {
@@ -79,7 +90,7 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     JsonRequests.requireNone(fields.faults());
     var subscription = named(request);
     var result = action.test(subscription, by.orElseThrow()) ? done : "unchanged";
-    return result(200, result, subscription.name());
+    return Response.json(200, result(result, subscription.name()));
   }
 
   private ObjectNode json(Subscription subscription) {
@@ -90,8 +101,8 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     return json;
   }
 
-  private static Response result(int status, String result, String name) {
-    return Response.json(status, ConsumerJson.object().put("result", result).put("name", name));
+  static ObjectNode result(String result, String name) {
+    return ConsumerJson.object().put("result", result).put("name", name);
   }
 
   private static String name(Request request) {

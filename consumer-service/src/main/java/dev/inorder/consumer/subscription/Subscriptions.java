@@ -12,7 +12,6 @@ import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
@@ -31,7 +30,6 @@ import java.util.random.RandomGenerator;
 public record Subscriptions(
     SubscriptionStore store, Sources sources, Policy policy, Runnable changed) {
   private static final RandomGenerator IDS = new SecureRandom();
-  private static final int CATCH_UP_PAGES = 100;
 
   /**
    * Which definitions this consumer accepts.
@@ -52,6 +50,20 @@ public record Subscriptions(
   public Backlog backlog(Subscription subscription) {
     return sources.each(sources.discoverQueues(), queue -> queue.backlog(subscription)).stream()
         .reduce(Backlog.NONE, Backlog::plus);
+  }
+
+  /**
+   * Counts the stored events that a subscription has passed, and that its new kinds would have
+   * included.
+   */
+  long history(Subscription old, List<String> kinds) {
+    return sources
+        .each(
+            sources.queues(),
+            queue -> queue.accounting(old).history(old.definition().kinds(), kinds))
+        .stream()
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
   /** The sources that {@link #backlog} has to leave out. */
@@ -119,6 +131,7 @@ public record Subscriptions(
 
   private List<Result> put(List<Subscription> subscriptions) {
     List<Subscription> redirected = new ArrayList<>();
+    List<Subscription> withOtherKinds = new ArrayList<>();
     for (var wanted : subscriptions) {
       var stored = stored(wanted.definition());
       stored
@@ -126,10 +139,12 @@ public record Subscriptions(
           .ifPresent(redirected::add);
       stored
           .filter(old -> !old.definition().kinds().equals(wanted.definition().kinds()))
-          .ifPresent(old -> sources.each(sources.discoverQueues(), queue -> catchUp(old, queue)));
+          .ifPresent(withOtherKinds::add);
     }
+    withOtherKinds.forEach(this::recordKinds);
     var results = store.put(subscriptions, this::check);
     try {
+      withOtherKinds.forEach(old -> store.find(old.id()).ifPresent(this::recordKinds));
       redirected.forEach(this::forgetFailures);
     } finally {
       changed.run();
@@ -151,13 +166,14 @@ public record Subscriptions(
         });
   }
 
-  /** Queues what is already applied, so that a change of the kinds does not take it away. */
-  private Feed catchUp(Subscription subscription, QueueStore queue) {
-    var feed = Feed.BEHIND;
-    for (int page = 0; page < CATCH_UP_PAGES && feed == Feed.BEHIND; page++) {
-      feed = queue.advance(subscription, List.of(), () -> store.definition(subscription));
-    }
-    return feed;
+  /**
+   * Has each source record the current kinds at once, so that a change applies exactly to the later
+   * events.
+   */
+  private void recordKinds(Subscription subscription) {
+    sources.each(
+        sources.discoverQueues(),
+        queue -> queue.advance(subscription, List.of(), () -> store.definition(subscription)));
   }
 
   private void check(Definition wanted, List<Subscription> known) {

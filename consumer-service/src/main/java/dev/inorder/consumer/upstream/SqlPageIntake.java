@@ -181,7 +181,12 @@ public final class SqlPageIntake {
       if (kept > 0 && entry.seq() <= Math.min(kept, link.seq())) {
         continue;
       }
-      if (link.seq() == 0 && entry.seq() > 1 && isFromFeed && from == Definition.From.NOW) {
+      // A base in the feed stands for an unknown number of events after the reader's start.
+      if (link.seq() == 0
+          && entry.seq() > 1
+          && isFromFeed
+          && from == Definition.From.NOW
+          && entry.event().flatMap(Base::of).isEmpty()) {
         starts.add(List.of(flow.value(), entry.seq() - 1));
       }
       check(entry, kept > 0 ? new Link(link.seq(), History.UNKNOWN) : link);

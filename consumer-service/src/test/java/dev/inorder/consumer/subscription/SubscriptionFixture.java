@@ -142,6 +142,13 @@ public abstract class SubscriptionFixture {
     apply(IntStream.range(0, flows).mapToObj(i -> logged(prefix + i, 1)).toArray(String[]::new));
   }
 
+  /** Posts an operator's action with more members, in which single quotes stand for double ones. */
+  public JsonNode act(String path, String members) {
+    return consumer
+        .post("/subscriptions/" + path, BY.replace("}", members.replace('\'', '"') + "}"))
+        .body();
+  }
+
   public JsonNode status(String name) {
     return consumer.get("/subscriptions/" + name).body();
   }

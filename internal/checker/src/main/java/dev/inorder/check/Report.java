@@ -91,7 +91,10 @@ public final class Report {
     warnings.add(warning);
   }
 
-  /** What the check could not verify. These are not faults. */
+  /**
+   * What the check could not verify, and the events that subscriptions have missed. These are not
+   * faults.
+   */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }

@@ -14,8 +14,8 @@ import java.util.List;
  * A row of {@code subscription}.
  *
  * @param starts by database identity, the effect position after which it begins
- * @param isUnchanged whether the audit shows no change of kinds or name; the earlier ones are not
- *     stored
+ * @param isUnchanged whether the audit shows no replay and no change of kinds or name, so that the
+ *     cursors tell what was handled
  */
 record StoredSubscription(
     String name, long id, List<String> kinds, JsonNode starts, boolean isUnchanged) {
@@ -29,6 +29,7 @@ record StoredSubscription(
         WHERE (entry LIKE '%"act":"create"%' OR entry LIKE '%"act":"change_kinds"%'
           OR entry LIKE '%"act":"take_over"%')
         AND replace(entry, '"subject":"subscription ' || name || '"', '') <> entry
+          OR replace(entry, '"act":"replay","subject":"subscription ' || name || ',', '') <> entry
         ORDER BY position DESC LIMIT 1
       ), false)
       FROM subscription ORDER BY name\

@@ -72,8 +72,15 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
           + """
           SELECT flow_id, min(seq), 'the first queued event of the flow is neither ready nor waiting for a retry'
           FROM subscription_event WHERE subscription = (SELECT id FROM own) GROUP BY flow_id
-          HAVING min(seq) = min(CASE WHEN ready = 0 AND retry_at IS NULL THEN seq END) ORDER BY 1\
+          HAVING min(seq) = min(CASE WHEN ready = 0 AND retry_at IS NULL THEN seq END)
           """;
+
+  /** A replay keeps the flow that it is queueing from the workers. */
+  private static final String AND_NOT_REPLAYING =
+      "AND flow_id NOT IN (SELECT flow_id FROM subscription_replay WHERE subscription = (SELECT id FROM own))";
+
+  private static final String MISSED =
+      "SELECT sum(last_seq - first_seq + 1), cause FROM subscription_miss WHERE subscription = CAST(? AS bigint) GROUP BY cause ORDER BY cause";
 
   /** The description is the kind. */
   private static final String PASSED_OVER =
@@ -134,7 +141,11 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
         Kind.SUBSCRIPTION_UNLIKE_EFFECTS,
         ROWS_UNLIKE_EFFECTS + (hasBases ? AND_NO_CURSOR_BELOW_BASE : "") + " ORDER BY 1, 2");
     find(Kind.HANDLED_BUT_QUEUED, HANDLED_BUT_QUEUED);
-    find(Kind.STRANDED, STRANDED);
+    boolean hasAccounting = source.hasColumn("subscription_miss", "cause");
+    find(Kind.STRANDED, STRANDED + (hasAccounting ? AND_NOT_REPLAYING : "") + " ORDER BY 1");
+    if (hasAccounting) {
+      warnOfMisses();
+    }
     if (!subscription.isReadable()) {
       add(Kind.INVALID_SUBSCRIPTION, new FlowSeq("", 0), "its stored definition cannot be read");
     } else if (subscription.isUnchanged()) {
@@ -146,6 +157,18 @@ record SubscriptionCheck(FrozenDatabase source, StoredSubscription subscription,
     Ledger.forEach(
         source.rows(sql, Finding::read, Long.toString(subscription.id())),
         found -> add(kind, found.place, found.text));
+  }
+
+  /** A recorded miss is no inconsistency. */
+  private void warnOfMisses() {
+    Ledger.forEach(
+        source.rows(
+            MISSED,
+            row ->
+                "subscription %s has missed up to %d events in %s (%s); see docs/operate/missed-events.md"
+                    .formatted(subscription.name(), row.integer(1), source.name(), row.text(2)),
+            Long.toString(subscription.id())),
+        report::warn);
   }
 
   private void findMissing() {

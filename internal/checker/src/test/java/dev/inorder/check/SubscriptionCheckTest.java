@@ -31,7 +31,7 @@ class SubscriptionCheckTest {
       """
       DELETE FROM subscription_feed; DELETE FROM subscription_cursor; DELETE FROM subscription_event;
       DELETE FROM act WHERE act = 'skip';
-      INSERT INTO subscription_feed VALUES (7, 4, 'x');
+      INSERT INTO subscription_feed (subscription, position, incarnation) VALUES (7, 4, 'x');
       INSERT INTO subscription_cursor (subscription, flow_id, seq) VALUES (7, 'A', 1);
       INSERT INTO subscription_event (subscription, flow_id, seq, position, ready, retry_at)
       VALUES (7, 'A', 2, 2, 1, NULL), (7, 'A', 3, 4, 0, NULL), (7, 'B', 1, 3, 0, 1)\

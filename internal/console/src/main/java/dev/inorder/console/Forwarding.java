@@ -43,6 +43,7 @@ record Forwarding(String service, Backend side) {
             to.get("/sources"),
             to.get("/upstreams"),
             to.get("/subscriptions"),
+            to.get("/missed"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/pause"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/resume"));
     var perSource =
@@ -70,6 +71,8 @@ record Forwarding(String service, Backend side) {
             to.get("/acts", "flow_id", "limit", "cursor"),
             to.get("/evicted", "flow_id", "limit", "cursor"),
             to.get("/subscriptions/{name}/flows", "limit", "cursor"),
+            to.act(Role.OPERATE, "POST", "/subscriptions/{name}/replay"),
+            to.act(Role.OPERATE, "POST", "/subscriptions/{name}/acknowledge"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/retry"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/skip"),
             to.act(Role.OPERATE, "POST", "/inbox/{event_id}/void"),

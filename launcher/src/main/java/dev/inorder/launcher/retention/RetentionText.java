@@ -107,6 +107,7 @@ record RetentionText(Servers servers, Terminal terminal, Optional<Duration> prev
     var name = hold.path("name").asText();
     return switch (by) {
       case "relay" -> "the relay's consumer";
+      case "no_reader" -> "the lack of a reader";
       case "restored" -> "a restore";
       case "diverged" -> "diverged flows";
       case "unknown_type" -> "an unknown flow type";
@@ -142,6 +143,8 @@ record RetentionText(Servers servers, Terminal terminal, Optional<Duration> prev
                       "subscriptions show",
                       name,
                       source.map(servers::optionsFor).orElseGet(servers::consumerOptions)));
+      case "no_reader" ->
+          advise("Nobody has received them. They stay until the first reader has fetched.");
       case "restored" ->
           advise(
               "A restored producer deletes nothing until you resume it:",

@@ -53,6 +53,14 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     if (isPaused(subscription)) {
       notes.add("paused: " + subscription.path("reason").asText());
     }
+    if (subscription.path("missed").asLong() > 0) {
+      notes.add(
+          "missed up to %s, which the action show lists"
+              .formatted(MissText.events(subscription.path("missed"))));
+    }
+    if (subscription.has("to_replay")) {
+      notes.add("a replay has yet to queue " + MissText.events(subscription.path("to_replay")));
+    }
     for (var source : subscription.path("unusable_sources")) {
       notes.add(
           "source %s is unusable and not counted; GET /sources has the cause"
@@ -99,6 +107,15 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
                         .formatted(lag, age(progress.path("oldest_unhandled_at")))));
     if (lag > 0) {
       lines.addAll(stall(progress));
+    }
+    if (progress.path("missed").asLong() > 0) {
+      lines.addAll(
+          advice(
+              "It has missed up to %s of this flow."
+                  .formatted(MissText.events(progress.path("missed"))),
+              "Look at the cause, and then replay or acknowledge them:",
+              List.of(
+                  Hint.command("subscriptions show", progress.path("name").asText(), connection))));
     }
     return lines;
   }

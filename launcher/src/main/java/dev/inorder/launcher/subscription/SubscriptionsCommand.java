@@ -15,6 +15,7 @@ import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output.Details;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,19 +31,22 @@ import picocli.CommandLine.Spec;
 @Command(
     header = "List, show or operate subscriptions.",
     description = {
-      "list             state, lag and last error of each subscription",
-      "show NAME        one subscription and its failing flows",
-      "pause NAME       stop delivering; needs --reason",
-      "resume NAME      continue delivering",
-      "retry NAME FLOW  retry the flow's failed event now",
-      "skip NAME FLOW   drop the flow's failed event; needs --seq and --reason",
-      "delete NAME      delete the subscription and its backlog",
+      "list              state, lag and last error of each subscription",
+      "show NAME         one subscription, its failing flows and missed events",
+      "pause NAME        stop delivering; needs --reason",
+      "resume NAME       continue delivering",
+      "retry NAME FLOW   retry the flow's failed event now",
+      "skip NAME FLOW    drop the flow's failed event; needs --seq and --reason",
+      "replay NAME       queue stored events again; needs --reason",
+      "acknowledge NAME  clear the missed events; needs --reason",
+      "delete NAME       delete the subscription and its backlog",
       "",
       "Create one with PUT /subscriptions/NAME or CONSUMER_SUBSCRIPTIONS."
     },
     footer = {"", "Example: ./inorder subscriptions skip mail A --seq 2 --reason \"ticket 42\""})
 public final class SubscriptionsCommand extends ClientCommand {
   static final Query SUBSCRIPTIONS = new Query("/subscriptions");
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
 
   @Spec private CommandSpec command = CommandSpec.create();
 
@@ -54,6 +58,8 @@ public final class SubscriptionsCommand extends ClientCommand {
     RESUME("NAME", "--actor --reason --dry-run"),
     RETRY("NAME FLOW", "--actor --reason --dry-run --source --seq"),
     SKIP("NAME FLOW", "--actor --reason --dry-run --source --seq"),
+    REPLAY("NAME", "--actor --reason --dry-run --source --flow --kinds --missed"),
+    ACKNOWLEDGE("NAME", "--actor --reason --dry-run --source"),
     DELETE("NAME", "--dry-run");
 
     private final String arguments;
@@ -100,7 +106,7 @@ public final class SubscriptionsCommand extends ClientCommand {
       names = "--source",
       paramLabel = "NAME|ID",
       description =
-          "The flow's source. Default: all for show, otherwise the producer's, or the only upstream.")
+          "The flow's source. Default: all for show, replay and acknowledge, otherwise the producer's, or the only upstream.")
   private Optional<String> source = Optional.empty();
 
   @Option(
@@ -110,8 +116,21 @@ public final class SubscriptionsCommand extends ClientCommand {
       description = "Maximum number of failing flows per source. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
+  @Option(names = "--flow", paramLabel = "FLOW", description = "Replay only this flow.")
+  private Optional<String> replayedFlow = Optional.empty();
+
+  @Option(
+      names = "--kinds",
+      paramLabel = "KIND",
+      split = ",",
+      description = "Replay only these kinds, or prefixes such as order.*.")
+  private List<String> replayedKinds = new ArrayList<>();
+
+  @Option(names = "--missed", description = "Replay only the missed events.")
+  private boolean isOnlyMissed;
+
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     checkUsage();
     try {
       switch (action) {
@@ -121,6 +140,8 @@ public final class SubscriptionsCommand extends ClientCommand {
         case RESUME -> change("resumed");
         case DELETE -> change("deleted");
         case RETRY, SKIP -> actOnFlow();
+        case REPLAY -> replay();
+        case ACKNOWLEDGE -> acknowledge();
       }
     } catch (CommandFailed e) {
       throw explained(e, servers.consumer());
@@ -147,7 +168,8 @@ public final class SubscriptionsCommand extends ClientCommand {
     for (var option : command.commandLine().getParseResult().matchedOptions()) {
       require(action.options.contains(option.longestName()), "takes no " + option.longestName());
     }
-    if (action == Action.PAUSE || action == Action.SKIP) {
+    boolean isAccounting = action == Action.REPLAY || action == Action.ACKNOWLEDGE;
+    if (action == Action.PAUSE || action == Action.SKIP || (isAccounting && !isDryRun)) {
       require(reason.isPresent(), "needs a --reason");
     }
     if (action == Action.SKIP && !isDryRun) {
@@ -182,6 +204,15 @@ public final class SubscriptionsCommand extends ClientCommand {
         lines.add("Stopped at --limit %d.".formatted(limit));
       }
     }
+    if (subscription.path("missed").asLong() > 0) {
+      for (var incident : consumer.get(new Query("/missed")).path("items")) {
+        if (incident.path("subscription").asText().equals(name)) {
+          subscription.withArrayProperty("misses").add(incident);
+          lines.addAll(MissText.incident(incident, output.terminal()));
+        }
+      }
+      lines.addAll(MissText.remedies(name, servers.consumerOptions()));
+    }
     output.print(subscription, () -> lines);
   }
 
@@ -204,7 +235,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     output.print(response, () -> List.of(result(response) + "subscription " + name));
   }
 
-  /** The API has a dry run only for retry and skip. */
+  /** The API has no dry run for pause, resume and delete. */
   private void preview(String done) {
     var found = servers.consumer().get(subscription());
     boolean isPaused = found.path("state").asText().equals("paused");
@@ -229,6 +260,57 @@ public final class SubscriptionsCommand extends ClientCommand {
         "seq %d of %s in subscription %s; last error: %s"
             .formatted(response.path("seq").asLong(), flow, name, response.path("error").asText());
     output.print(response, () -> List.of(result(response) + line));
+  }
+
+  private void replay() throws InterruptedException {
+    var request = request().put("missed", isOnlyMissed);
+    replayedFlow.ifPresent(id -> request.put("flow_id", id));
+    replayedKinds.forEach(kind -> request.withArrayProperty("kinds").add(kind));
+    var plan = postToSources(request);
+    var lines =
+        new ArrayList<>(
+            List.of(
+                result(plan) + MissText.events(plan.path("events")) + " for subscription " + name));
+    lines.addAll(MissText.caveats(plan));
+    output.print(plan, () -> lines);
+    if (!isDryRun && plan.path("result").asText().equals("replaying")) {
+      awaitQueued();
+    }
+  }
+
+  /** The consumer does the work, so the replay goes on if the command is interrupted. */
+  private void awaitQueued() throws InterruptedException {
+    var status = servers.consumer().get(subscription());
+    while (status.has("to_replay")) {
+      output.print(List.of("Still to queue: " + MissText.events(status.path("to_replay"))));
+      Thread.sleep(PROGRESS_INTERVAL);
+      status = servers.consumer().get(subscription());
+    }
+    output.print(
+        List.of(
+            "All are queued. The subscription is %s, with a lag of %,d."
+                .formatted(status.path("state").asText(), status.path("lag").asLong())));
+  }
+
+  private void acknowledge() {
+    var response = postToSources(request());
+    output.print(
+        response,
+        () ->
+            List.of(
+                result(response)
+                    + MissText.events(response.path("events"))
+                    + " missed by subscription "
+                    + name));
+  }
+
+  private JsonNode postToSources(ObjectNode request) {
+    return servers
+        .consumer()
+        .post(
+            subscription().below("/" + action.word()).with("source", source),
+            request.put("dry_run", isDryRun))
+        .body();
   }
 
   private String result(JsonNode response) {

@@ -142,4 +142,9 @@ abstract class Network {
       statement.execute(sql);
     }
   }
+
+  static void awaitBase(TestNode producer, String flow, int seq) {
+    eventually(() ->
+        assertThat(producer.producer("/flows/" + flow).at("/base/seq").asInt()).isEqualTo(seq));
+  }
 }

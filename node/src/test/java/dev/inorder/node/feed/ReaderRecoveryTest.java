@@ -29,11 +29,11 @@ class ReaderRecoveryTest extends Network {
     var restore = backUp(orders);
     orders.append("order.noted", "A", 2);
     orders.append("order.noted", "B", 1);
-    awaitBase(shipping, "A", 2);
+    awaitInboxBase(shipping, "A", 2);
     shipping.start(reading);
     orders.append("order.noted", "A", 3, 4);
     orders.append("order.noted", "B", 2);
-    awaitBase(payments, "A", 4);
+    awaitInboxBase(payments, "A", 4);
     eventually(() -> assertThat(shipping.handled("orders", "B")).hasSize(2));
     assertThat(check(payments, orders).ok()).contains("consumer: 5 deleted");
 
@@ -108,7 +108,7 @@ class ReaderRecoveryTest extends Network {
     var payments = reader(Engine.SQLITE, "payments", orders, BEGINNING).start(RETENTION + reading);
     orders.append("order.noted", "B", 1, 2);
     appendMarker(orders, payments);
-    awaitBase(payments, "B", 2);
+    awaitInboxBase(payments, "B", 2);
     eventually(() -> assertThat(orders.producer("/flows/B").at("/base/seq").asInt()).isEqualTo(2));
     orders.start("");
     payments.start(reading);
@@ -180,7 +180,7 @@ class ReaderRecoveryTest extends Network {
     return at(reader, "check --source=orders --producer-db=" + producerDb(upstream));
   }
 
-  private static void awaitBase(TestNode reader, String flow, int seq) {
+  private static void awaitInboxBase(TestNode reader, String flow, int seq) {
     var path = "/projection/" + flow + "?source=orders";
     eventually(() -> assertThat(reader.consumer(path).at("/base/seq").asInt()).isEqualTo(seq));
   }

@@ -169,9 +169,4 @@ class RetentionTest extends Network {
   private TestNode deleting(Engine engine) throws Exception {
     return node(engine, "orders").define("order", STATES).define("refund", "").start(SHORT);
   }
-
-  private static void awaitBase(TestNode producer, String flow, int seq) {
-    eventually(() ->
-        assertThat(producer.producer("/flows/" + flow).at("/base/seq").asInt()).isEqualTo(seq));
-  }
 }

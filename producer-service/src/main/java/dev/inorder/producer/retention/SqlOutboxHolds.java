@@ -36,6 +36,9 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
       FROM flow WHERE flow_id IN (?)\
       """;
 
+  private static final String HAD_READER =
+      "SELECT 1 FROM audit WHERE entry LIKE '%\"act\":\"add_reader\"%' LIMIT 1";
+
   private static final String BEHIND =
       "SELECT flow_id, reader, applied FROM reader_flow WHERE flow_id IN (?)";
 
@@ -93,6 +96,7 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
             ? Map.of()
             : view.map(
                 BEHIND, row -> List.of(row.text(1), row.text(2)), row -> row.integer(3), ids);
+    boolean isUnread = !hasRelay && readers.isEmpty() && !view.exists(HAD_READER);
     var reading = new ReaderHolds(readers, behind);
     Map<FlowId, Prefix> prefixes = new HashMap<>();
     for (var flow : view.list(FLOWS, Found::read, ids)) {
@@ -111,6 +115,7 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
               flow.keptFrom,
               step ->
                   ofRelay(flow, step)
+                      .or(() -> isUnread ? untilFirstReader(flow, step) : Optional.empty())
                       .or(() ->
                           flow.now
                               .type()
@@ -118,6 +123,12 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
                                   type -> reading.hold(type, step, number.applyAsLong(step))))));
     }
     return prefixes;
+  }
+
+  /** An erasure does not wait, nor does an event that an earlier relay has delivered. */
+  private static Optional<Hold> untilFirstReader(Found flow, StoredStep step) {
+    return Optional.of(Hold.By.NO_READER.hold())
+        .filter(ignored -> !flow.now.isErased() && step.seq() > flow.relayed);
   }
 
   /** Only a relay delivers the built-in flow. */

@@ -102,6 +102,27 @@ class StructureTest {
         "model store api source inbox apply subscription.definition subscription.queue subscription.webhook subscription progress retention recovery upstream inspect registry");
   }
 
+  /**
+   * A flow moves past an event only where that leaves an effect, which every subscription then
+   * reads.
+   */
+  @ArchTest
+  static final ArchRule onlyTheApplierMovesAFlow =
+      noClasses()
+          .that(not(named("SqlApplier|SqlArrivals")))
+          .should()
+          .accessTargetWhere(
+              target(owner(named("ProjectionTable"))).and(target(nameMatching("move"))));
+
+  /** The filler needs the gate's verdict on each event. */
+  @ArchTest
+  static final ArchRule onlyTheQueueFillerMovesASubscription =
+      noClasses()
+          .that(not(named("SqlQueueFiller")))
+          .should()
+          .accessTargetWhere(
+              target(owner(named("SubscriptionFeedTable"))).and(target(nameMatching("move"))));
+
   @ArchTest
   static final ArchRule rulesUseNeitherSqlNorTheNetwork =
       noClasses()

@@ -90,13 +90,12 @@ public record Definition(
     return NAME.matcher(text).matches();
   }
 
-  /** No wildcard matches Inorder's own kinds, the only ones with an {@code @}. */
   public boolean matches(String kind) {
-    return kinds.stream()
-        .anyMatch(pattern ->
-            pattern.endsWith("*")
-                ? !kind.contains("@") && kind.regionMatches(0, pattern, 0, pattern.length() - 1)
-                : kind.equals(pattern));
+    return KindPatterns.covers(kinds, kind);
+  }
+
+  Definition withKinds(List<String> others) {
+    return new Definition(name, others, from, webhook, roles);
   }
 
   /** What to hide in a stored error, which an earlier release may have written. */

@@ -34,7 +34,7 @@ public final class DefinitionReader {
   public static final List<String> WEBHOOK_KEYS =
       List.of("url", "secrets", "headers", "rate_limit", "concurrency", "timeout_ms", "temporary");
 
-  private static final int MAX_KINDS = 100;
+  static final int MAX_KINDS = 100;
   private static final int MAX_SECRETS = 4;
   private static final int MAX_ROLES = 32;
   private static final int MAX_ROLE_BYTES = 63;
@@ -70,10 +70,7 @@ public final class DefinitionReader {
    */
   public static Definition read(String name, Json json) {
     var fields = Fields.of(json, Set.copyOf(KEYS));
-    var kinds =
-        fields.has("kinds")
-            ? texts(fields, "kinds", MAX_KINDS, KIND_RULE, DefinitionReader::isPattern)
-            : List.of("*");
+    var kinds = fields.has("kinds") ? kinds(fields) : List.of("*");
     var from = fields.has("from") ? from(fields) : From.NOW;
     Optional<Webhook> webhook =
         fields.has("webhook")
@@ -93,6 +90,11 @@ public final class DefinitionReader {
       case StrictJson.Reading.NotJson(var fault) ->
           throw new InvalidSubscription(name, List.of(fault));
     };
+  }
+
+  /** Reads the member {@code kinds}, and adds its faults to the fields. */
+  public static List<String> kinds(Fields fields) {
+    return texts(fields, "kinds", MAX_KINDS, KIND_RULE, DefinitionReader::isPattern);
   }
 
   /** A slip in YAML can turn a secret into the name of a field. */

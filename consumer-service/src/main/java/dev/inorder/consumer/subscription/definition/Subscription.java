@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.definition;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,5 +37,9 @@ public record Subscription(
 
   public Subscription withOutage(Optional<Condition> now) {
     return new Subscription(id, definition, isDeclared, starts, pause, now);
+  }
+
+  Subscription withKinds(List<String> kinds) {
+    return new Subscription(id, definition.withKinds(kinds), isDeclared, starts, pause, outage);
   }
 }

@@ -9,6 +9,7 @@ import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -78,6 +79,7 @@ public final class SubscriptionStore {
   private record Listed(Optional<String> lastChange, List<Subscription> subscriptions) {}
 
   private volatile Listed listed = new Listed(Optional.empty(), List.of());
+  private final ReplicaKindsTable replicas = new ReplicaKindsTable();
   private final Database database;
   private final InstantSource clock;
 
@@ -128,6 +130,10 @@ public final class SubscriptionStore {
       List<Subscription> subscriptions, BiConsumer<Definition, List<Subscription>> check) {
     return database.write(tx ->
         subscriptions.stream()
+            .map(own ->
+                own.isDeclared() && tx.dialect() == Dialect.POSTGRES
+                    ? own.withKinds(replicas.join(tx, own.definition()))
+                    : own)
             .map(wanted -> {
               var stored = list(tx, "");
               check.accept(wanted.definition(), stored);
@@ -138,6 +144,32 @@ public final class SubscriptionStore {
                   .orElseGet(() -> create(tx, wanted, stored));
             })
             .toList());
+  }
+
+  /**
+   * Renews the kinds of this replica's file on PostgreSQL, and drops those that no replica has any
+   * more.
+   */
+  public void renewKinds(List<Definition> file) {
+    database.write(tx -> {
+      replicas.expire(tx);
+      var stored = list(tx, "");
+      for (var own : file) {
+        var kinds = replicas.renew(tx, own);
+        stored.stream()
+            .filter(old ->
+                old.name().equals(own.name())
+                    && old.isDeclared()
+                    && !KindPatterns.areEquivalent(old.definition().kinds(), kinds))
+            .forEach(old -> update(tx, old.withKinds(kinds), old));
+      }
+      return true;
+    });
+  }
+
+  /** Notes on PostgreSQL that this replica has stopped. */
+  public void leave() {
+    database.writeReadCommitted(replicas::leave);
   }
 
   private Result update(Transaction tx, Subscription wanted, Subscription old) {
@@ -270,6 +302,17 @@ public final class SubscriptionStore {
       OperatorActionTable.add(tx, action, clock.instant());
     }
     return rows == 1;
+  }
+
+  /** Audits an operator's action that takes effect in the sources' databases. */
+  public void audit(String action, Subscription subscription, String events, Signature by) {
+    var entry =
+        new AuditTable.Entry(
+            action, "subscription " + subscription.name() + ", " + events, by.actor(), by.reason());
+    database.write(tx -> {
+      AuditTable.add(tx, clock.instant(), entry);
+      return true;
+    });
   }
 
   private void audit(Transaction tx, String action, Subscription subscription) {

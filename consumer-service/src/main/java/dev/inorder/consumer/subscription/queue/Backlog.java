@@ -15,13 +15,17 @@ import java.util.stream.Stream;
  *     {@link #COUNTED_UP_TO} per source
  * @param oldest when the oldest of them was applied
  * @param maxAttempts the most that any failing flow has had
+ * @param missed the events that it did not get, which are not part of the lag
+ * @param toReplay the part of the lag that a replay has yet to queue
  */
 public record Backlog(
     long lag,
     Optional<Instant> oldest,
     long failingFlows,
     long maxAttempts,
-    Optional<Failure> lastFailure) {
+    Optional<Failure> lastFailure,
+    long missed,
+    long toReplay) {
 
   public static final int COUNTED_UP_TO = 1_000_000;
   public static final Backlog NONE = of(0, Optional.empty());
@@ -41,7 +45,7 @@ public record Backlog(
 
   /** Events without failures. */
   public static Backlog of(long lag, Optional<Instant> oldest) {
-    return new Backlog(lag, oldest, 0, 0, Optional.empty());
+    return new Backlog(lag, oldest, 0, 0, Optional.empty(), 0, 0);
   }
 
   public Backlog plus(Backlog other) {
@@ -50,7 +54,8 @@ public record Backlog(
         Stream.concat(oldest.stream(), other.oldest.stream()).min(Comparator.naturalOrder()),
         failingFlows + other.failingFlows,
         Math.max(maxAttempts, other.maxAttempts),
-        Stream.concat(lastFailure.stream(), other.lastFailure.stream())
-            .max(comparing(Failure::at)));
+        Stream.concat(lastFailure.stream(), other.lastFailure.stream()).max(comparing(Failure::at)),
+        missed + other.missed,
+        toReplay + other.toReplay);
   }
 }

@@ -5,10 +5,12 @@ import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.OperatorActionTable;
+import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
 import dev.inorder.consumer.subscription.queue.SubscriptionEventTable.SqlFutureFailures;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
@@ -23,12 +25,15 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Queues one source's applied events for each subscription, and records which are handled. Webhooks
  * read the queue here, and workers through the SQL function {@code take}.
  */
 public final class QueueStore {
+  private static final Logger LOG = LoggerFactory.getLogger("inorder");
   private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
 
   /** In place of an incarnation, so that it differs from every real one. */
@@ -66,6 +71,11 @@ public final class QueueStore {
     return origin.source();
   }
 
+  /** The source's name, or its ID if it has none. */
+  public Optional<String> label() {
+    return database.read(SourceTable::label);
+  }
+
   /** The position of the last effect. */
   public long position() {
     return database.read(view -> view.find(LAST_EFFECT, row -> row.integer(1))).orElseThrow();
@@ -81,34 +91,63 @@ public final class QueueStore {
       Subscription subscription, List<Attempt> attempts, Supplier<Optional<Definition>> stored) {
     long id = subscription.id();
     var seen = SubscriptionFeedTable.peek(database, id);
-    boolean isCaughtUp = seen.filter(feed -> feed.position() >= feed.end()).isPresent();
+    boolean isCaughtUp =
+        seen.filter(feed -> feed.isCaughtUp(subscription.definition())).isPresent();
     if (attempts.isEmpty() && isCaughtUp && !isRewound(seen.orElseThrow())) {
       return Feed.CAUGHT_UP;
     }
     long end = seen.map(SubscriptionFeedTable.Feed::end).orElseGet(this::position);
     var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
-    record Advanced(Feed feed, int added) {}
-    var advanced =
+    definition.ifPresent(current -> noteKinds(subscription, seen, current));
+    var filled =
         database.writeReadCommitted(tx -> {
           tx.reusePlans();
           var feed = lock(tx, subscription);
           SubscriptionEventTable.record(tx, id, attempts);
           if (isRewound(feed) || definition.isEmpty()) {
-            return new Advanced(isRewound(feed) ? Feed.REWOUND : Feed.CAUGHT_UP, 0);
+            return new Filled(isRewound(feed) ? Feed.REWOUND : Feed.CAUGHT_UP, false);
           }
-          var page = SubscriptionFeedTable.next(tx, id, feed.position(), end);
-          var wanted =
-              page.stream()
-                  .filter(each -> each.kind().filter(definition.get()::matches).isPresent())
-                  .toList();
-          SubscriptionEventTable.add(tx, id, wanted);
-          return new Advanced(
-              SubscriptionFeedTable.isFull(page) ? Feed.BEHIND : Feed.CAUGHT_UP, wanted.size());
+          // A failover may have lost effects since the end was read.
+          return feed.hasKindsOf(definition.get())
+              ? filler(tx, subscription, feed).fill(definition.get(), Math.min(end, feed.end()))
+              : new Filled(Feed.BEHIND, false);
         });
-    if (advanced.added > 0) {
+    if (filled.hasNews()) {
       queued.accept(subscription);
     }
-    return advanced.feed;
+    return filled.left();
+  }
+
+  /**
+   * Records a change of the kinds, unless another replica has done so since the row was seen. That
+   * one may have a newer definition.
+   */
+  private void noteKinds(
+      Subscription subscription, Optional<SubscriptionFeedTable.Feed> seen, Definition definition) {
+    if (seen.filter(feed -> feed.hasKindsOf(definition)).isPresent()) {
+      return;
+    }
+    List<String> before =
+        database.writeReadCommitted(tx -> {
+          var feed = lock(tx, subscription);
+          return feed.kinds().equals(seen.map(SubscriptionFeedTable.Feed::kinds).orElse(""))
+              ? filler(tx, subscription, feed).changeKinds(definition)
+              : List.of();
+        });
+    long history =
+        before.isEmpty() ? 0 : accounting(subscription).history(before, definition.kinds());
+    if (history > 0) {
+      LOG.info(
+          "subscription {} has new kinds, whose {} stored events{} are not queued; inorder subscriptions replay queues them",
+          subscription.name(),
+          history,
+          label().map(" from "::concat).orElse(""));
+    }
+  }
+
+  public AccountingStore accounting(Subscription subscription) {
+    return new AccountingStore(
+        database, subscription.id(), start(subscription), tx -> lock(tx, subscription));
   }
 
   /**
@@ -142,7 +181,7 @@ public final class QueueStore {
   /** Whether nothing is left to queue or to handle. It is a cheap hint, for polling. */
   public boolean isIdle(Subscription subscription) {
     return SubscriptionFeedTable.peekIfEmpty(database, subscription.id())
-        .filter(feed -> feed.position() >= feed.end() && !isRewound(feed))
+        .filter(feed -> feed.isCaughtUp(subscription.definition()) && !isRewound(feed))
         .isPresent();
   }
 
@@ -220,7 +259,10 @@ public final class QueueStore {
       if (!SubscriptionEventTable.isEmpty(tx, id)) {
         return SubscriptionEventTable.purgeEvents(tx, id);
       }
-      if (!SubscriptionEventTable.purgeCursors(tx, id)) {
+      if (!SubscriptionEventTable.purgeCursors(tx, id)
+          && !MissTable.deleteSome(tx, id, Long.MAX_VALUE)) {
+        KindHistoryTable.delete(tx, id);
+        ReplayTable.delete(tx, id);
         SubscriptionFeedTable.delete(tx, id);
       }
       return true;
@@ -270,7 +312,12 @@ public final class QueueStore {
 
   private SubscriptionFeedTable.Feed lock(Transaction tx, Subscription subscription) {
     return SubscriptionFeedTable.lock(
-        tx, subscription.id(), start(subscription), incarnation.get());
+        tx, subscription.id(), start(subscription), incarnation.get(), clock.instant());
+  }
+
+  private SqlQueueFiller filler(
+      Transaction tx, Subscription subscription, SubscriptionFeedTable.Feed feed) {
+    return new SqlQueueFiller(tx, subscription.id(), feed, start(subscription), clock.instant());
   }
 
   private boolean isRewound(SubscriptionFeedTable.Feed feed) {
@@ -290,6 +337,8 @@ public final class QueueStore {
   public enum Feed {
     CAUGHT_UP,
     BEHIND,
+    /** A replay has come to a flow that a worker holds. */
+    AWAITING_WORKER,
     /** The database was restored or is being refilled. Nothing is queued until that is accepted. */
     REWOUND
   }

@@ -23,7 +23,8 @@ public record QueuedEvent(
     long previousSeq,
     int attempts,
     EventContext context,
-    Optional<String> sourceName) {
+    Optional<String> sourceName,
+    Optional<Instant> replayedAt) {
 
   /** Events up to this size are limited by their number alone. */
   public static final int SMALL_BYTES = 4_096;

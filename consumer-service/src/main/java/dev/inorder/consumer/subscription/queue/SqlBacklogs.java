@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.event.FlowId;
@@ -56,8 +57,8 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
       """;
   private static final String NOT_QUEUED =
       """
-      SELECT count(*), min(at), kind FROM (
-        SELECT kind, at, flow_id, seq, voided_to FROM effect WHERE position > ?1 %s LIMIT (SELECT ?2)
+      SELECT count(*), min(at), kind, min(position) FROM (
+        SELECT kind, at, position, flow_id, seq, voided_to FROM effect WHERE position > ?1 %s LIMIT (SELECT ?2)
       ) AS effect WHERE %s GROUP BY kind\
       """;
 
@@ -80,7 +81,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
   Backlog ofAll() {
     var last = failures(LAST_FAILURE, subscription.id(), 0, 1).stream().findFirst();
     Row.Reader<Backlog> failed =
-        row -> new Backlog(0, row.time(2), row.integer(1), row.integer(3), last);
+        row -> new Backlog(0, row.time(2), row.integer(1), row.integer(3), last, 0, 0);
     return view.find(QUEUED, SqlBacklogs::counted, subscription.id(), Backlog.COUNTED_UP_TO)
         .orElseThrow()
         .plus(view.find(FAILED, failed, subscription.id()).orElseThrow())
@@ -91,7 +92,8 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
     long id = subscription.id();
     var failed =
         failure(flow)
-            .map(last -> new Backlog(0, Optional.empty(), 1, last.attempts(), Optional.of(last)));
+            .map(last ->
+                new Backlog(0, Optional.empty(), 1, last.attempts(), Optional.of(last), 0, 0));
     return new Backlog.OfFlow(
         view.find(HANDLED, row -> row.integer(1), id, flow.value()).orElse(0L),
         view.find(QUEUED_OF_FLOW, SqlBacklogs::counted, id, flow.value(), Backlog.COUNTED_UP_TO)
@@ -109,20 +111,43 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
     return failures(FAILURE_OF_FLOW, subscription.id(), flow.value()).stream().findFirst();
   }
 
-  /** Of one flow, or of all. */
+  /**
+   * The events of one flow or of all that are not in the queue: those still to be queued, and the
+   * missed ones.
+   */
   private Backlog notQueued(Optional<FlowId> flow) {
-    long position =
-        SubscriptionFeedTable.find(view, subscription.id())
-            .map(SubscriptionFeedTable.Feed::position)
-            .orElse(start);
+    long id = subscription.id();
+    var feed = SubscriptionFeedTable.find(view, id);
+    long position = feed.map(SubscriptionFeedTable.Feed::position).orElse(start);
+    boolean hasWork = feed.filter(row -> !row.isPlain(subscription.definition())).isPresent();
+    var history = hasWork ? KindHistoryTable.find(view, id) : KindHistory.of(List.of());
+    long toReplay =
+        hasWork && flow.isEmpty()
+            ? ReplayTable.find(view, id).map(ReplayTable.Job::left).orElse(0L)
+            : 0;
+    // The lag is not 0 until all misses of a returning kind are recorded.
+    long unrecorded = flow.isEmpty() ? history.absences().size() : 0;
+    var accounted =
+        new Backlog(
+            toReplay + unrecorded,
+            Optional.empty(),
+            0,
+            0,
+            Optional.empty(),
+            MissTable.count(view, id, flow),
+            toReplay);
     Row.Reader<Backlog> matching =
-        row -> subscription.definition().matches(row.text(3)) ? counted(row) : Backlog.NONE;
+        row ->
+            subscription.definition().matches(row.text(3))
+                    || KindPatterns.covers(history.at(row.integer(4)), row.text(3))
+                ? counted(row)
+                : Backlog.NONE;
     int limit = Backlog.COUNTED_UP_TO;
     return flow
-        .map(id -> view.list(FLOW_NOT_QUEUED, matching, position, limit, id.value()))
+        .map(only -> view.list(FLOW_NOT_QUEUED, matching, position, limit, only.value()))
         .orElseGet(() -> view.list(ALL_NOT_QUEUED, matching, position, limit))
         .stream()
-        .reduce(Backlog.NONE, Backlog::plus);
+        .reduce(accounted, Backlog::plus);
   }
 
   private List<Failure> failures(String sql, Object... arguments) {

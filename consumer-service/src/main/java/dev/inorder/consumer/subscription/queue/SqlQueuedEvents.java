@@ -40,7 +40,7 @@ public final class SqlQueuedEvents {
         (SELECT moved_to FROM effect WHERE position = own.position),
         (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = own.flow_id),
         (SELECT committed_at FROM inbox WHERE flow_id = own.flow_id AND seq = own.seq),
-        (SELECT name FROM source WHERE one = 1)
+        (SELECT name FROM source WHERE one = 1), replayed_at
       FROM subscription_event AS own
       WHERE subscription = ?1 AND %s AND flow_id NOT IN (SELECT value FROM json_each(?2)) AND %s
       ORDER BY %s LIMIT (SELECT ?3)\
@@ -79,7 +79,8 @@ public final class SqlQueuedEvents {
       Optional<Stored> small,
       Optional<String> state,
       long previousSeq,
-      Optional<String> sourceName) {
+      Optional<String> sourceName,
+      Optional<Instant> replayedAt) {
 
     static Found read(Row row) {
       return new Found(
@@ -89,7 +90,8 @@ public final class SqlQueuedEvents {
           row.optionalText(4).map(body -> Stored.of(body, row.optionalText(5), row.time(8))),
           row.optionalText(6),
           row.integer(7),
-          row.optionalText(9));
+          row.optionalText(9),
+          row.time(10));
     }
   }
 
@@ -130,7 +132,8 @@ public final class SqlQueuedEvents {
         found.previousSeq,
         found.attempts,
         stored.context,
-        found.sourceName);
+        found.sourceName,
+        found.replayedAt);
   }
 
   /** For an effect without {@code moved_to}. */

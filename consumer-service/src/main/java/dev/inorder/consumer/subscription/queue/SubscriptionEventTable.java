@@ -2,7 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
-import dev.inorder.consumer.subscription.queue.SubscriptionFeedTable.AppliedEvent;
+import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;

@@ -3,7 +3,9 @@ package dev.inorder.consumer.subscription.queue;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.consumer.model.Projection.Effect;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Database;
@@ -12,17 +14,17 @@ import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The table {@code subscription_feed}: how far each subscription has read the effects. */
 final class SubscriptionFeedTable {
-  private static final int PAGE = 1_000;
 
   private static final String FIND =
       """
-      SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect)
+      SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work, created_at
       FROM subscription_feed WHERE subscription = ?\
       """;
   private static final String FIND_IF_EMPTY =
@@ -33,26 +35,23 @@ final class SubscriptionFeedTable {
   /** A restored database can end before the subscription's start. */
   private static final String CREATE =
       """
-      INSERT INTO subscription_feed (subscription, position, incarnation)
-      VALUES (?1, (SELECT coalesce(max(position), 0) FROM effect WHERE position <= ?2), ?3)
+      INSERT INTO subscription_feed (subscription, position, incarnation, created_at)
+      VALUES (?1, (SELECT coalesce(max(position), 0) FROM effect WHERE position <= ?2), ?3, ?4)
       ON CONFLICT DO NOTHING\
       """;
 
   private static final String MOVE =
       "UPDATE subscription_feed SET position = ? WHERE subscription = ?";
+  private static final String SET_KINDS =
+      "UPDATE subscription_feed SET kinds = ?, has_work = 1 WHERE subscription = ?";
+  private static final String SET_HAS_WORK =
+      "UPDATE subscription_feed SET has_work = ? WHERE subscription = ?";
   private static final String SET_INCARNATION =
       "UPDATE subscription_feed SET incarnation = ? WHERE subscription = ?";
 
   /** Whether a row of {@code effect} can reach a subscription. */
   static final String IS_HANDED_ON =
       "voided_to IS NULL AND seq > coalesce((SELECT seq FROM flow_start WHERE flow_start.flow_id = effect.flow_id), 0)";
-
-  private static final String EFFECTS =
-      """
-      SELECT flow_id, seq, position, CASE WHEN %s THEN kind END FROM effect
-      WHERE position > ? AND position <= ? ORDER BY position LIMIT (SELECT ?)\
-      """
-          .formatted(IS_HANDED_ON);
 
   /**
    * Queues this transaction's ?3 effects if they follow the feed's position without a hole, which
@@ -64,7 +63,7 @@ final class SubscriptionFeedTable {
       WITH moved AS (
         UPDATE subscription_feed SET position = position + ?3 WHERE subscription = (
           SELECT subscription FROM subscription_feed
-          WHERE subscription = ?1 AND incarnation = ?2 AND position + ?3 = (SELECT max(position) FROM effect)
+          WHERE subscription = ?1 AND incarnation = ?2 AND kinds = ?6 AND has_work = 0 AND position + ?3 = (SELECT max(position) FROM effect)
           AND NOT EXISTS (SELECT FROM unnest(?5::text[]) AS id WHERE (
             SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = id AND seq > coalesce((
               SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = id ORDER BY seq DESC LIMIT 1), 0)
@@ -94,14 +93,36 @@ final class SubscriptionFeedTable {
   private SubscriptionFeedTable() {}
 
   /** A row, and the position of the last effect. */
-  record Feed(long position, String incarnation, long end) {
+  record Feed(
+      long position,
+      String incarnation,
+      long end,
+      String kinds,
+      boolean hasWork,
+      Instant createdAt) {
     static Feed read(Row row) {
-      return new Feed(row.integer(1), row.text(2), row.integer(3));
+      return new Feed(
+          row.integer(1),
+          row.text(2),
+          row.integer(3),
+          row.optionalText(4).orElse(""),
+          row.flag(5),
+          row.time(6).orElse(Instant.EPOCH));
+    }
+
+    boolean hasKindsOf(Definition definition) {
+      return kinds.equals(digest(definition));
+    }
+
+    /** Whether the definition alone decides on the next events. */
+    boolean isPlain(Definition definition) {
+      return !hasWork && hasKindsOf(definition);
+    }
+
+    boolean isCaughtUp(Definition definition) {
+      return position >= end && isPlain(definition);
     }
   }
-
-  /** An applied event; one that reaches no subscription has no kind. */
-  record AppliedEvent(String flow, long seq, long position, Optional<String> kind) {}
 
   static Optional<Feed> peek(Database database, long id) {
     return database.peek(FIND, Feed::read, id);
@@ -117,33 +138,33 @@ final class SubscriptionFeedTable {
   }
 
   /** Creates the row if it is missing. Consumers lock it before they change the queue. */
-  static Feed lock(Transaction tx, long id, long start, String incarnation) {
+  static Feed lock(Transaction tx, long id, long start, String incarnation, Instant now) {
     return tx.find(LOCK.in(tx), Feed::read, id)
         .orElseGet(() -> {
           // Deletion must either see this row, or be over before the first effect is queued.
           tx.lock("deletion");
-          tx.change(CREATE, id, start, incarnation);
+          tx.change(CREATE, id, start, incarnation, now.toEpochMilli());
           return tx.find(LOCK.in(tx), Feed::read, id).orElseThrow();
         });
   }
 
-  /** Reads the next page of effects and moves past it. Their positions are in commit order. */
-  static List<AppliedEvent> next(Transaction tx, long id, long after, long last) {
-    var page =
-        tx.list(
-            EFFECTS,
-            row ->
-                new AppliedEvent(row.text(1), row.integer(2), row.integer(3), row.optionalText(4)),
-            after,
-            last,
-            PAGE);
-    if (!page.isEmpty()) {
-      tx.defer(MOVE, page.getLast().position, id);
-    }
-    return page;
+  /** Moves past effects on which {@link SubscriptionGate} has decided. */
+  static void move(Transaction tx, long id, long position) {
+    tx.defer(MOVE, position, id);
   }
 
-  /** The result has a row if the subscription had caught up. */
+  static void setKinds(Transaction tx, long id, Definition definition) {
+    tx.defer(SET_KINDS, digest(definition), id);
+  }
+
+  static void setHasWork(Transaction tx, long id, boolean hasWork) {
+    tx.defer(SET_HAS_WORK, hasWork, id);
+  }
+
+  /**
+   * The result has a row if the subscription had caught up. Nothing can be missed here, because
+   * bases and erasures are not applied on arrival.
+   */
   static Supplier<List<QueueStore.CaughtUp>> follow(
       Transaction tx, Subscription subscription, String incarnation, List<Effect> effects) {
     var kinds =
@@ -168,16 +189,13 @@ final class SubscriptionFeedTable {
         incarnation,
         effects.size(),
         TextArray.of(kinds, Kind::value),
-        TextArray.of(flows, FlowId::value));
+        TextArray.of(flows, FlowId::value),
+        digest(subscription.definition()));
   }
 
   /** Waits for whoever is queueing, and keeps others from it. */
   static void lockIfPresent(Transaction tx, long id) {
     tx.exists(LOCK.in(tx), id);
-  }
-
-  static boolean isFull(List<AppliedEvent> page) {
-    return page.size() == PAGE;
   }
 
   static void setIncarnation(Transaction tx, long id, String incarnation) {
@@ -190,5 +208,9 @@ final class SubscriptionFeedTable {
 
   static void delete(Transaction tx, long id) {
     tx.defer(DELETE.in(tx), id);
+  }
+
+  private static String digest(Definition definition) {
+    return Digest.of(String.join(" ", definition.kinds())).value();
   }
 }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubscriptionRunner implements AutoCloseable {
   private static final Duration TICK = Duration.ofSeconds(1);
+  private static final Duration AWAIT_WORKER = Duration.ofMillis(100);
 
   /** How long after its last wake-up a runner looks whether it is idle. */
   private static final Duration QUIET = Duration.ofSeconds(5);
@@ -157,13 +158,16 @@ public final class SubscriptionRunner implements AutoCloseable {
       return wait;
     }
     var queues = context.sources.queues();
-    boolean isBehind = context.sources.each(queues, this::advance).contains(true);
+    var left = context.sources.each(queues, this::advance);
+    if (left.contains(Feed.AWAITING_WORKER)) {
+      wait = AWAIT_WORKER;
+    }
     if (sender.isPresent()) {
       sender.get().takeGone().ifPresent(this::pause);
       reportOutage(sender.get().outage());
       wait = Collections.min(List.of(wait, sender.get().send(queues)));
     }
-    return isBehind ? Duration.ZERO : wait;
+    return left.contains(Feed.BEHIND) || left.contains(Feed.REWOUND) ? Duration.ZERO : wait;
   }
 
   /** An idle runner lets its lease expire, so whichever consumer has the next event takes it. */
@@ -247,8 +251,7 @@ public final class SubscriptionRunner implements AutoCloseable {
     return true;
   }
 
-  /** Returns whether there is more to queue. */
-  private boolean advance(QueueStore queue) {
+  private Feed advance(QueueStore queue) {
     if (outdated.contains(queue)) {
       queue.forgetFailures(subscription);
       outdated.remove(queue);
@@ -263,7 +266,7 @@ public final class SubscriptionRunner implements AutoCloseable {
       }
       queue.acceptRewind(subscription);
     }
-    return feed != Feed.CAUGHT_UP;
+    return feed;
   }
 
   /** Read anew, because this consumer learns late of a change at another one. */

@@ -135,7 +135,7 @@ final class WebhookClient implements AutoCloseable {
   /**
    * The content of a webhook request.
    *
-   * @param id the same for every attempt, also after the consumer was rebuilt
+   * @param id the same for every attempt, also after the consumer was rebuilt; a replay has its own
    */
   @SuppressWarnings("ArrayRecordComponent") // Messages are sent, never compared.
   record Message(String id, byte[] body) {
@@ -145,7 +145,8 @@ final class WebhookClient implements AutoCloseable {
       var event = queued.event().orElseThrow();
       // A name may be given to another producer later, so the ID is made from the producer's.
       var origin = quoted(source.map(SourceId::value).or(queued::sourceName));
-      var hash = Digest.of(origin + event.body()).value();
+      var replay = member("replayed_at", queued.replayedAt().map(Timestamp::of));
+      var hash = Digest.of(origin + event.body() + replay).value();
       var context = queued.context();
       var body =
           "{\"source\":"
@@ -160,6 +161,7 @@ final class WebhookClient implements AutoCloseable {
               + member(TraceParent.NAME, context.trace().map(TraceParent::value))
               + ",\"attempt\":"
               + (queued.attempts() + 1)
+              + replay
               + "}";
       return new Message("msg_" + hash.substring(hash.length() - ID_DIGITS), body.getBytes(UTF_8));
     }

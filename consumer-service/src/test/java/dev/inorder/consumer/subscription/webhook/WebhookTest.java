@@ -75,7 +75,8 @@ class WebhookTest extends SubscriptionFixture {
     assertThat(summaries()).containsExactlyInAnyOrder("A1 open 0", "A3 settled 1", "C1 reserved 0");
     assertThat(consumer.get("/projection/A").body().path("subscriptions"))
         .isEqualTo(
-            Reply.parse("[{\"name\":\"mail\",\"state\":\"active\",\"lag\":0,\"handled_seq\":3}]"));
+            Reply.parse(
+                "[{\"name\":\"mail\",\"state\":\"active\",\"lag\":0,\"missed\":0,\"handled_seq\":3}]"));
     assertThat(consumer.get("/projection/B").body().has("subscriptions")).isFalse();
   }
 

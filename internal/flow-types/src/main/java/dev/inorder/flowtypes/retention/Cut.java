@@ -98,6 +98,8 @@ public record Cut(long fromSeq, List<StoredStep> steps, Base base, boolean isFin
     public enum By implements Word {
       RELAY,
       READER,
+      /** The producer has no relay, and has never had a reader. */
+      NO_READER,
       SUBSCRIPTION,
       /** The producer waits for {@code resume}. */
       RESTORED,

@@ -79,11 +79,16 @@ class RecoveryAfterDeletionTest extends CommandStack {
     deleteAllOf("D", 4, "A", 3);
     restore(CONSUMER);
     awaitJson(consumer, "/projection/D", "history_gone");
+    // On PostgreSQL the dump goes back into the same database, which the consumer takes for the
+    // original.
+    if (engine == Engine.SQLITE) {
+      voidBase("A");
+      voidBase("L");
+    }
     awaitJson(consumer, "/projection/A", "'last_seq':3");
     awaitJson(consumer, "/projection/L", "'last_seq':2");
     check().ok();
-    var base = json(consumer, "/projection/D").at("/blocked/event_id").asText();
-    assertThat(act(consumer, "/inbox/" + base + "/void", "")).startsWith("200");
+    voidBase("D");
     advance("D", "D5", "door.opened", "");
     advance("D", "D6", "door.closed", "");
     awaitApplied("D", 6, "A", 3);
@@ -270,5 +275,11 @@ class RecoveryAfterDeletionTest extends CommandStack {
     var all = new ArrayList<>(List.of(arguments));
     all.addFirst("--dbname=" + jdbcUrl(database).replaceAll("^jdbc:|&currentSchema=.*", ""));
     return PostgresServer.shared().client(program, all.toArray(String[]::new));
+  }
+
+  private void voidBase(String flow) throws Exception {
+    awaitJson(consumer, "/projection/" + flow, "history_gone");
+    var base = json(consumer, "/projection/" + flow).at("/blocked/event_id").asText();
+    assertThat(act(consumer, "/inbox/" + base + "/void", "")).startsWith("200");
   }
 }

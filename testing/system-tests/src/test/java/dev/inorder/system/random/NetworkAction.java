@@ -209,6 +209,8 @@ enum NetworkAction {
     var inbox = network.upstreamsOf(network.audit).getFirst().inbox();
     var marked = network.application().bookMarked(network.random);
     network.awaitReached(inbox, Map.of(marked, 1L));
+    // A base that the backup has yet to apply would block after the restore.
+    awaitCatchUp(network, network.audit);
     network.audit.run("backup", backup);
     network.application().erase(marked);
     network.awaitErased(inbox, marked);

@@ -1,0 +1,57 @@
+package dev.inorder.consumer.subscription;
+
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.AccountingStore;
+import dev.inorder.consumer.subscription.queue.Miss;
+import dev.inorder.consumer.subscription.queue.Replay;
+import dev.inorder.event.Intervention;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Replays a subscription's events and acknowledges its misses, in some sources. Each source has a
+ * database of its own, so an action is audited before it takes effect in any. A source that fails
+ * makes the action fail.
+ */
+record Accounting(
+    Subscriptions subscriptions, Subscription subscription, List<AccountingStore> sources) {
+  /** Returns what the replay covers, or nothing if another one is still queueing. */
+  Optional<Replay.Plan> replay(Replay replay, Intervention request) {
+    if (sources.stream().anyMatch(AccountingStore::isReplaying)) {
+      return Optional.empty();
+    }
+    var plans = sources.stream().map(source -> source.plan(replay)).toList();
+    var total = plans.stream().reduce(Replay.Plan.NOTHING, Replay.Plan::plus);
+    if (!request.isDryRun() && !total.isEmpty()) {
+      subscriptions
+          .store()
+          .audit("replay", subscription, total.events() + " " + replay.describe(), request.by());
+      for (int i = 0; i < sources.size(); i++) {
+        if (!plans.get(i).isEmpty()
+            && !subscriptions.announce(sources.get(i).start(replay, plans.get(i)))) {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.of(total);
+  }
+
+  /** Returns the number of missed events. They stay if the operator expects another number. */
+  long acknowledge(Optional<Long> expected, Intervention request) {
+    var incidents = sources.stream().map(AccountingStore::incidents).toList();
+    long events = incidents.stream().flatMap(List::stream).mapToLong(Miss.Incident::events).sum();
+    if (!request.isDryRun() && events > 0 && expected.orElse(events) == events) {
+      subscriptions
+          .store()
+          .audit("acknowledge_missed", subscription, events + " missed events", request.by());
+      for (int i = 0; i < sources.size(); i++) {
+        incidents.get(i).stream()
+            .map(Miss.Incident::lastAt)
+            .max(Comparator.naturalOrder())
+            .ifPresent(sources.get(i)::acknowledge);
+      }
+    }
+    return events;
+  }
+}

@@ -1,0 +1,167 @@
+package dev.inorder.consumer.subscription;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.source.SourceRoutes;
+import dev.inorder.consumer.subscription.definition.DefinitionReader;
+import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.Replay;
+import dev.inorder.event.Fault;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Intervention;
+import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.HttpInterventions;
+import dev.inorder.flowtypes.JsonRequests;
+import dev.inorder.kit.http.Problem;
+import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Route.Role;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Lists the missed events, and replays or acknowledges them. Without {@code source}, an action
+ * covers all sources.
+ */
+public record AccountingRoutes(Subscriptions subscriptions) {
+  public List<Route> routes() {
+    return List.of(
+        Route.get(Role.READ, "/missed", ignored -> list()),
+        action("replay", this::replay),
+        action("acknowledge", this::acknowledge));
+  }
+
+  private static Route action(String name, Route.Endpoint endpoint) {
+    return Route.post(Role.OPERATE, "/subscriptions/{name}/" + name, endpoint)
+        .with(SourceRoutes.SOURCE, endpoint);
+  }
+
+  private Response list() {
+    var body = ConsumerJson.object();
+    var items = body.putArray("items");
+    var sources = subscriptions.sources();
+    var queues = sources.discoverQueues();
+    for (var subscription : subscriptions.list()) {
+      sources.each(queues, queue -> queue.accounting(subscription).incidents()).stream()
+          .flatMap(List::stream)
+          .forEach(incident -> items.add(SubscriptionJson.incident(subscription, incident)));
+    }
+    subscriptions
+        .unusableSources()
+        .forEach(source -> body.withArray("unusable_sources").add(source));
+    return Response.json(200, body);
+  }
+
+  private Response replay(Request request) {
+    var fields =
+        JsonRequests.fields(request, HttpInterventions.members("flow_id", "kinds", "missed"));
+    Optional<FlowId> flow = fields.has("flow_id") ? fields.flowId("flow_id") : Optional.empty();
+    List<String> kinds = fields.has("kinds") ? DefinitionReader.kinds(fields) : List.of();
+    boolean isOnlyMissed = fields.has("missed") && fields.flag("missed").orElse(false);
+    var intervention = HttpInterventions.read(fields);
+    var accounting = accounting(request);
+    var subscription = accounting.subscription();
+    return accounting
+        .replay(new Replay(flow, ownKinds(subscription, kinds), isOnlyMissed), intervention)
+        .map(plan ->
+            Response.json(
+                200,
+                result(plan.isEmpty() ? "unchanged" : "replaying", subscription, intervention)
+                    .put("events", plan.events())
+                    .put("after_later_events", plan.late())
+                    .put("not_stored", plan.notStored())
+                    .put("counted_all", plan.isComplete())))
+        .orElseGet(() ->
+            new Problem(
+                    409,
+                    "replay_running",
+                    "A replay is running",
+                    "another replay is still queueing events for subscription %s; retry when the subscription no longer shows to_replay"
+                        .formatted(subscription.name()))
+                .answer());
+  }
+
+  /** The subscription's kinds among the requested ones. Its handlers know no others. */
+  private static List<String> ownKinds(Subscription subscription, List<String> requested) {
+    var own = subscription.definition().kinds();
+    for (var kind : requested) {
+      if (KindPatterns.intersection(own, List.of(kind)).isEmpty()) {
+        throw new Refused(
+            JsonRequests.invalid(
+                List.of(
+                    new Fault(
+                        "/kinds/" + requested.indexOf(kind),
+                        "is %s, but subscription %s has only %s; add the kind to it first"
+                            .formatted(kind, subscription.name(), String.join(", ", own))))));
+      }
+    }
+    return requested.isEmpty() ? own : KindPatterns.intersection(own, requested);
+  }
+
+  private Response acknowledge(Request request) {
+    var fields = JsonRequests.fields(request, HttpInterventions.members("events"));
+    Optional<Long> expected =
+        fields.has("events")
+            ? fields.whole("events", "must be the number of missed events", number -> number >= 0)
+            : Optional.empty();
+    var intervention = HttpInterventions.read(fields);
+    var accounting = accounting(request);
+    var subscription = accounting.subscription();
+    long events = accounting.acknowledge(expected, intervention);
+    if (events > 0 && expected.orElse(events) != events) {
+      return new Problem(
+              409,
+              "missed_changed",
+              "The missed events have changed",
+              "subscription %s has missed %d events, not %d; look at them again"
+                  .formatted(subscription.name(), events, expected.orElseThrow()))
+          .answer();
+    }
+    return Response.json(
+        200,
+        result(events == 0 ? "unchanged" : "acknowledged", subscription, intervention)
+            .put("events", events));
+  }
+
+  private Accounting accounting(Request request) {
+    var subscription = new SubscriptionRoutes(subscriptions).named(request);
+    var sources = subscriptions.sources();
+    var queues = sources.discoverQueues();
+    var key = Optional.ofNullable(request.query().get(SourceRoutes.SOURCE));
+    sources
+        .unusable()
+        .forEach((source, cause) -> {
+          if (key.orElse(source).equals(source)) {
+            throw SourceRoutes.unusable(source, cause);
+          }
+        });
+    var chosen =
+        queues.stream()
+            .filter(queue ->
+                key.isEmpty()
+                    || sources
+                        .attempt(
+                            queue,
+                            each ->
+                                each.label().equals(key)
+                                    || each.source().map(SourceId::value).equals(key))
+                        .orElse(false))
+            .toList();
+    if (chosen.isEmpty()) {
+      throw Request.invalid(
+          SourceRoutes.SOURCE, "must be the name or ID of a source that GET /sources lists");
+    }
+    return new Accounting(
+        subscriptions,
+        subscription,
+        chosen.stream().map(queue -> queue.accounting(subscription)).toList());
+  }
+
+  private static ObjectNode result(String result, Subscription subscription, Intervention request) {
+    return SubscriptionRoutes.result(result, subscription.name())
+        .put("dry_run", request.isDryRun());
+  }
+}

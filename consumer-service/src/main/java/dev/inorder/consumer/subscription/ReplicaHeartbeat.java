@@ -1,0 +1,57 @@
+package dev.inorder.consumer.subscription;
+
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.kit.service.Loop;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** Tells the other replicas on PostgreSQL that this one still needs the kinds in its file. */
+public final class ReplicaHeartbeat implements AutoCloseable {
+  private static final Duration INTERVAL = Duration.ofSeconds(15);
+
+  /** An unreachable database must not delay the stop. The kinds then expire as after a crash. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+
+  private final SubscriptionStore store;
+  private final Consumer<Throwable> failures;
+  private final Loop loop;
+
+  public ReplicaHeartbeat(
+      SubscriptionStore store, List<Definition> file, Consumer<Throwable> failures) {
+    this.store = store;
+    this.failures = failures;
+    // Declaring the file was the first renewal.
+    var isDue = new AtomicBoolean();
+    this.loop =
+        Loop.start(
+            "replica heartbeat",
+            () -> {
+              if (isDue.getAndSet(true)) {
+                store.renewKinds(file);
+              }
+              return INTERVAL;
+            },
+            failures);
+  }
+
+  @Override
+  public void close() {
+    try {
+      Thread.startVirtualThread(this::leave).join(STOP_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void leave() {
+    loop.close();
+    try {
+      store.leave();
+    } catch (RuntimeException e) {
+      failures.accept(e);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.inorder.consumer.subscription.definition;
+
+import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
+import dev.inorder.storage.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * PostgreSQL's table {@code replica_kinds}, as one replica uses it. A subscription from a file has
+ * the kinds of all replicas' files, so that an old replica which restarts during a rollout takes no
+ * kind away.
+ */
+final class ReplicaKindsTable {
+
+  /** A replica's kinds outlast it by this long, in case it is only restarting. */
+  private static final Duration GRACE = Duration.ofMinutes(5);
+
+  private static final String NOW = "CAST(date_part('epoch', clock_timestamp()) * 1000 AS bigint)";
+
+  /**
+   * This update makes replicas that start at once conflict, so that one runs again and sees the
+   * other.
+   */
+  private static final String LOCK = "UPDATE subscription SET declared = declared WHERE name = ?";
+
+  private static final String RENEW =
+      """
+      INSERT INTO replica_kinds (subscription, replica, kinds, seen_at) VALUES (?, ?, ?, %s)
+      ON CONFLICT (subscription, replica) DO UPDATE SET seen_at = excluded.seen_at\
+      """
+          .formatted(NOW);
+  private static final String FORGET_IF_ALONE =
+      "DELETE FROM replica_kinds WHERE subscription = ?1 AND NOT EXISTS (SELECT FROM replica_kinds WHERE subscription = ?1 AND NOT has_stopped)";
+
+  /**
+   * Age is measured at this replica's previous renewal, so that after an outage the others have one
+   * interval to renew.
+   */
+  private static final String EXPIRE =
+      "DELETE FROM replica_kinds WHERE seen_at + ? < (SELECT min(seen_at) FROM replica_kinds WHERE replica = ?)";
+
+  private static final String LEAVE =
+      "UPDATE replica_kinds SET has_stopped = true, seen_at = " + NOW + " WHERE replica = ?";
+  private static final String KINDS =
+      "SELECT DISTINCT unnest(string_to_array(kinds, ' ')) FROM replica_kinds WHERE subscription = ? ORDER BY 1";
+
+  private final String replica = UUID.randomUUID().toString();
+
+  /**
+   * Does the first renewal. If all other replicas have stopped cleanly, their kinds are dropped.
+   */
+  List<String> join(Transaction tx, Definition own) {
+    tx.defer(LOCK, own.name());
+    tx.defer(FORGET_IF_ALONE, own.name());
+    return renew(tx, own);
+  }
+
+  /**
+   * Renews this replica's kinds, and returns them followed by those of the others.
+   *
+   * @throws InvalidSubscription if they are too many for one definition
+   */
+  List<String> renew(Transaction tx, Definition own) {
+    tx.defer(RENEW, own.name(), replica, String.join(" ", own.kinds()));
+    var kinds = new ArrayList<>(own.kinds());
+    tx.list(KINDS, row -> row.text(1), own.name()).stream()
+        .filter(kind -> !own.matches(kind))
+        .forEach(kinds::add);
+    if (kinds.size() > DefinitionReader.MAX_KINDS) {
+      throw new InvalidSubscription(
+          own.name(),
+          "/kinds",
+          "would have %d entries with those of the other replicas, but may have %d; use prefixes such as order.*, or stop those replicas first"
+              .formatted(kinds.size(), DefinitionReader.MAX_KINDS));
+    }
+    return List.copyOf(kinds);
+  }
+
+  void expire(Transaction tx) {
+    tx.defer(EXPIRE, GRACE.toMillis(), replica);
+  }
+
+  int leave(Transaction tx) {
+    return tx.change(LEAVE, replica);
+  }
+}

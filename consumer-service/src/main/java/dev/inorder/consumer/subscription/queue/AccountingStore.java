@@ -1,0 +1,80 @@
+package dev.inorder.consumer.subscription.queue;
+
+import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Lists and clears the misses of one subscription in one source, and starts its replays there. */
+public final class AccountingStore {
+  private final Database database;
+  private final long id;
+  private final long start;
+  private final Consumer<Transaction> lock;
+
+  /** Takes the position after which the subscription begins, and the way to lock its queue. */
+  AccountingStore(Database database, long id, long start, Consumer<Transaction> lock) {
+    this.database = database;
+    this.id = id;
+    this.start = start;
+    this.lock = lock;
+  }
+
+  public List<Miss.Incident> incidents() {
+    return database.read(view -> MissTable.incidents(view, id));
+  }
+
+  /** Clears the misses that were recorded by a time, in short transactions. */
+  public void acknowledge(Instant upTo) {
+    for (boolean hasMore = true; hasMore; ) {
+      hasMore =
+          database.writeReadCommitted(tx -> {
+            SubscriptionFeedTable.lockIfPresent(tx, id);
+            return MissTable.deleteSome(tx, id, upTo.toEpochMilli());
+          });
+    }
+  }
+
+  public Replay.Plan plan(Replay replay) {
+    return database.read(view -> events(view).plan(replay));
+  }
+
+  /**
+   * Counts the latest stored events that the subscription has passed, and that only its new kinds
+   * include.
+   */
+  public long history(List<String> oldKinds, List<String> newKinds) {
+    return newKinds.stream().allMatch(kind -> KindPatterns.covers(oldKinds, kind))
+        ? 0
+        : database.read(view ->
+            events(view)
+                .countLatest(kind ->
+                    KindPatterns.covers(newKinds, kind) && !KindPatterns.covers(oldKinds, kind)));
+  }
+
+  public boolean isReplaying() {
+    return database.read(view -> ReplayTable.find(view, id).isPresent());
+  }
+
+  /** Stores a replay for the subscription's runner. Returns false if another is still queueing. */
+  public boolean start(Replay replay, Replay.Plan plan) {
+    return database.writeReadCommitted(tx -> {
+      lock.accept(tx);
+      tx.lock("deletion");
+      SubscriptionFeedTable.setHasWork(tx, id, true);
+      return ReplayTable.add(tx, id, events(tx).start(replay, plan.events()));
+    });
+  }
+
+  private SqlReplayEvents events(Snapshot view) {
+    return new SqlReplayEvents(
+        view,
+        id,
+        SubscriptionFeedTable.find(view, id)
+            .map(SubscriptionFeedTable.Feed::position)
+            .orElse(start));
+  }
+}

@@ -1,0 +1,125 @@
+package dev.inorder.consumer.subscription.queue;
+
+import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Word;
+import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The table {@code subscription_miss}. Its writers hold the subscription's row in {@code
+ * subscription_feed}.
+ */
+final class MissTable {
+  private static final int DELETED_AT_ONCE = 5_000;
+
+  private static final String ADD =
+      """
+      INSERT INTO subscription_miss (subscription, flow_id, first_seq, last_seq, cause, at) VALUES (?, ?, ?, ?, ?, ?)
+      ON CONFLICT (subscription, flow_id, last_seq) DO UPDATE SET first_seq = excluded.first_seq, cause = excluded.cause, at = excluded.at
+      WHERE subscription_miss.first_seq > excluded.first_seq\
+      """;
+
+  private static final String EVENTS = "CAST(sum(last_seq - first_seq + 1) AS bigint)";
+  private static final String COUNTED =
+      " FROM (SELECT * FROM subscription_miss WHERE subscription = ? ORDER BY flow_id, last_seq LIMIT (SELECT ?)) AS own";
+  private static final String COUNT = "SELECT " + EVENTS + COUNTED;
+  private static final String COUNT_OF_FLOW =
+      "SELECT " + EVENTS + " FROM subscription_miss WHERE subscription = ? AND flow_id = ?";
+  private static final String BY_CAUSE =
+      "SELECT cause, min(at), max(at), " + EVENTS + COUNTED + " GROUP BY cause ORDER BY 2, 1";
+  private static final String OF_CAUSE =
+      "SELECT flow_id, first_seq, last_seq FROM subscription_miss WHERE subscription = ? AND cause = ? ORDER BY flow_id, last_seq LIMIT (SELECT ?)";
+
+  private static final String DELETE_QUEUED =
+      """
+      DELETE FROM subscription_miss AS own WHERE subscription = ?1 AND flow_id IN (?2) AND first_seq = last_seq
+        AND (SELECT 1 FROM subscription_event WHERE subscription = ?1 AND flow_id = own.flow_id AND seq = own.last_seq) = 1\
+      """;
+
+  private static final String OLDER =
+      " FROM subscription_miss WHERE subscription = ?1 AND at <= ?2 ORDER BY flow_id, last_seq LIMIT (SELECT ?3)";
+  private static final Sql DELETE_OLDER =
+      new Sql(
+          "DELETE FROM subscription_miss WHERE subscription = ?1 AND (flow_id, last_seq) IN (SELECT flow_id, last_seq"
+              + OLDER
+              + ")",
+          "DELETE FROM subscription_miss WHERE ctid = ANY (ARRAY(SELECT ctid" + OLDER + "))");
+
+  private MissTable() {}
+
+  static void add(Transaction tx, long id, List<Miss> misses, Instant now) {
+    if (!misses.isEmpty()) {
+      tx.changeEach(
+          ADD,
+          misses.stream()
+              .map(miss ->
+                  List.of(
+                      id,
+                      miss.flow(),
+                      miss.firstSeq(),
+                      miss.lastSeq(),
+                      miss.cause().word(),
+                      now.toEpochMilli()))
+              .toList());
+    }
+  }
+
+  /** The missed events of one flow, or of the first {@link Backlog#COUNTED_UP_TO} rows. */
+  static long count(Snapshot view, long id, Optional<FlowId> flow) {
+    return flow.isPresent()
+        ? view.one(COUNT_OF_FLOW, row -> row.integer(1), id, flow.get().value())
+        : view.one(COUNT, row -> row.integer(1), id, Backlog.COUNTED_UP_TO);
+  }
+
+  static List<Miss.Incident> incidents(Snapshot view, long id) {
+    record Total(Miss.Cause cause, Instant firstAt, Instant lastAt, long events) {}
+    return view
+        .list(
+            BY_CAUSE,
+            row ->
+                new Total(
+                    Word.parse(Miss.Cause.class, row.text(1)).orElseThrow(),
+                    row.time(2).orElseThrow(),
+                    row.time(3).orElseThrow(),
+                    row.integer(4)),
+            id,
+            Backlog.COUNTED_UP_TO)
+        .stream()
+        .map(total ->
+            new Miss.Incident(
+                SourceTable.label(view),
+                total.cause,
+                total.firstAt,
+                total.lastAt,
+                total.events,
+                list(view, id, total.cause)))
+        .toList();
+  }
+
+  /** Deletes the misses of some flows whose events are now in the queue. */
+  static void deleteQueued(Transaction tx, long id, Collection<String> flows) {
+    tx.defer(DELETE_QUEUED, id, flows);
+  }
+
+  /**
+   * Deletes some of the misses that were recorded by a time, and returns whether there were any.
+   */
+  static boolean deleteSome(Transaction tx, long id, long epochMillis) {
+    return tx.change(DELETE_OLDER.in(tx), id, epochMillis, DELETED_AT_ONCE) > 0;
+  }
+
+  private static List<Miss> list(Snapshot view, long id, Miss.Cause cause) {
+    return view.list(
+        OF_CAUSE,
+        row -> new Miss(cause, row.text(1), row.integer(2), row.integer(3)),
+        id,
+        cause.word(),
+        Miss.Incident.LISTED);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.inorder.consumer.subscription.queue;
+
+import dev.inorder.consumer.store.RestoredTypeTable;
+import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
+import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
+import dev.inorder.consumer.subscription.queue.SubscriptionGate.Excused;
+import dev.inorder.consumer.subscription.queue.SubscriptionGate.Missed;
+import dev.inorder.consumer.subscription.queue.SubscriptionGate.Passing;
+import dev.inorder.consumer.subscription.queue.SubscriptionGate.Queued;
+import dev.inorder.consumer.subscription.queue.SubscriptionGate.Verdict;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/**
+ * Does the next page of work for one subscription's queue. It first records what a returning kind
+ * has missed, then continues a replay, and only then moves past new events.
+ *
+ * @param feed the subscription's row, which the transaction has locked
+ * @param start the position after which the subscription begins
+ */
+record SqlQueueFiller(
+    Transaction tx, long id, SubscriptionFeedTable.Feed feed, long start, Instant now) {
+  /** What is left to do, and whether the queue has got events. */
+  record Filled(Feed left, boolean hasNews) {}
+
+  /** Adds a change of the kinds to their history, and returns the kinds before it. */
+  List<String> changeKinds(Definition definition) {
+    var history = KindHistoryTable.find(tx, id);
+    var restored = RestoredTypeTable.firstPosition(tx).map(position -> Math.max(position, start));
+    KindHistoryTable.put(
+        tx, id, history.changedTo(definition.kinds(), feed.position(), feed.end(), restored));
+    SubscriptionFeedTable.setKinds(tx, id, definition);
+    return history.current();
+  }
+
+  /** Works on the effects up to a position, which were applied before the definition was read. */
+  Filled fill(Definition definition, long end) {
+    if (feed.isPlain(definition)) {
+      return next(ignored -> definition.kinds(), end);
+    }
+    var history = KindHistoryTable.find(tx, id);
+    if (!history.absences().isEmpty()) {
+      recordAbsence(history);
+      return new Filled(Feed.BEHIND, false);
+    }
+    var replay = ReplayTable.find(tx, id);
+    if (replay.isPresent()) {
+      return new SqlReplayPage(tx, id, now).queue(replay.get(), feed.position());
+    }
+    if (!history.hasRemovedKindAfter(feed.position())) {
+      SubscriptionFeedTable.setHasWork(tx, id, false);
+    }
+    return next(history::at, end);
+  }
+
+  private Filled next(LongFunction<List<String>> kindsAt, long end) {
+    var page = SqlEffectPage.read(tx, feed.position(), end, start);
+    boolean hasNews =
+        account(
+            page,
+            each ->
+                SubscriptionGate.decide(each, kindsAt.apply(each.position()), feed.createdAt()));
+    if (page.last() > feed.position()) {
+      SubscriptionFeedTable.move(tx, id, page.last());
+    }
+    return new Filled(page.last() < end ? Feed.BEHIND : Feed.CAUGHT_UP, hasNews);
+  }
+
+  private void recordAbsence(KindHistory history) {
+    tx.lock("deletion");
+    var absence = history.absences().getFirst();
+    var page = SqlEffectPage.read(tx, absence.after(), absence.last(), 0);
+    account(
+        page,
+        each ->
+            SubscriptionGate.reconsider(
+                each, absence.kind(), history.at(each.position()), feed.createdAt()));
+    KindHistoryTable.put(tx, id, history.recordedTo(page.last()));
+  }
+
+  /** Writes the verdict on everything in a page, and returns whether an event was queued. */
+  private boolean account(SqlEffectPage page, Function<Passing, Verdict> gate) {
+    List<AppliedEvent> queued = new ArrayList<>();
+    List<Miss> missed = new ArrayList<>();
+    for (var passing : page.items()) {
+      switch (gate.apply(passing)) {
+        case Queued(var event) -> queued.add(event);
+        case Missed(var miss) -> missed.add(miss);
+        case Excused ignored -> {}
+      }
+    }
+    SubscriptionEventTable.add(tx, id, queued);
+    MissTable.add(tx, id, missed, now);
+    return !queued.isEmpty();
+  }
+}

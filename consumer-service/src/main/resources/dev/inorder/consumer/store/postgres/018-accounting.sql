@@ -1,0 +1,65 @@
+-- sqlite/017-accounting.sql describes these columns and tables, except for the last.
+ALTER TABLE subscription_feed
+  ADD COLUMN kinds text, ADD COLUMN has_work smallint NOT NULL DEFAULT 0, ADD COLUMN created_at bigint;
+ALTER TABLE subscription_event ADD COLUMN replayed_at bigint;
+
+CREATE TABLE subscription_kind (
+  subscription   bigint   NOT NULL,
+  after_position bigint   NOT NULL,
+  last_position  bigint   NOT NULL,
+  is_absence     smallint NOT NULL,
+  kind           text COLLATE "C" NOT NULL,
+  PRIMARY KEY (subscription, kind, is_absence, after_position)
+);
+
+CREATE TABLE subscription_miss (
+  subscription bigint NOT NULL,
+  last_seq     bigint NOT NULL,
+  first_seq    bigint NOT NULL,
+  at           bigint NOT NULL,
+  flow_id      text COLLATE "C" NOT NULL,
+  cause        text COLLATE "C" NOT NULL,
+  PRIMARY KEY (subscription, flow_id, last_seq)
+);
+
+CREATE TABLE subscription_replay (
+  subscription bigint   NOT NULL PRIMARY KEY,
+  only_flow    text COLLATE "C",
+  only_missed  smallint NOT NULL,
+  kinds        text     NOT NULL,
+  flow_id      text COLLATE "C" NOT NULL,
+  seq          bigint   NOT NULL,
+  events       bigint   NOT NULL,
+  queued       bigint   NOT NULL
+);
+
+CREATE TABLE erased_range (
+  flow_id   text COLLATE "C" NOT NULL PRIMARY KEY,
+  first_seq bigint NOT NULL,
+  last_seq  bigint NOT NULL
+);
+
+CREATE TABLE restored_type (
+  type        text COLLATE "C" NOT NULL,
+  incarnation text COLLATE "C" NOT NULL,
+  position    bigint NOT NULL,
+  PRIMARY KEY (type, incarnation)
+);
+
+-- The kinds that each replica's file gives a subscription, separated by spaces. A running replica renews seen_at.
+CREATE TABLE replica_kinds (
+  subscription text COLLATE "C" NOT NULL,
+  replica      text COLLATE "C" NOT NULL,
+  kinds        text   NOT NULL,
+  seen_at      bigint NOT NULL,
+  has_stopped  boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (subscription, replica)
+);
+
+-- The new tables belong to the owner of the older ones, whichever role runs this migration.
+DO $$ BEGIN
+  EXECUTE format('ALTER TABLE subscription_kind OWNER TO %s; ALTER TABLE subscription_miss OWNER TO %1$s;'
+    ' ALTER TABLE subscription_replay OWNER TO %1$s; ALTER TABLE erased_range OWNER TO %1$s;'
+    ' ALTER TABLE restored_type OWNER TO %1$s; ALTER TABLE replica_kinds OWNER TO %1$s',
+    (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
+END $$;

@@ -1,0 +1,60 @@
+-- kinds is a digest of the kinds that subscription_kind has as current. has_work is 1 while the next events cannot
+-- simply be compared with them, as during a replay. created_at is NULL in a row of an earlier release.
+ALTER TABLE subscription_feed ADD COLUMN kinds TEXT;
+ALTER TABLE subscription_feed ADD COLUMN has_work INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE subscription_feed ADD COLUMN created_at INTEGER;
+
+-- When a replay queued the event.
+ALTER TABLE subscription_event ADD COLUMN replayed_at INTEGER;
+
+-- The effect positions for which a subscription has had each kind or prefix. A row with is_absence = 1 is a range in
+-- which it lacked the kind, and whose events have yet to be recorded as missed.
+CREATE TABLE subscription_kind (
+  subscription   INTEGER NOT NULL,
+  kind           TEXT    NOT NULL,
+  is_absence     INTEGER NOT NULL,
+  after_position INTEGER NOT NULL,
+  last_position  INTEGER NOT NULL,
+  PRIMARY KEY (subscription, kind, is_absence, after_position)
+) STRICT, WITHOUT ROWID;
+
+-- The events that a subscription has missed, until an operator replays or acknowledges them. An event that was stored
+-- when its miss was recorded has a row of its own.
+CREATE TABLE subscription_miss (
+  subscription INTEGER NOT NULL,
+  flow_id      TEXT    NOT NULL,
+  last_seq     INTEGER NOT NULL,
+  first_seq    INTEGER NOT NULL,
+  cause        TEXT    NOT NULL,
+  at           INTEGER NOT NULL,
+  PRIMARY KEY (subscription, flow_id, last_seq)
+) STRICT, WITHOUT ROWID;
+
+-- A replay that is still queueing. It reads the effects backwards by flow and seq, and continues at flow_id and seq.
+-- kinds is separated by spaces.
+CREATE TABLE subscription_replay (
+  subscription INTEGER PRIMARY KEY,
+  only_flow    TEXT,
+  only_missed  INTEGER NOT NULL,
+  kinds        TEXT    NOT NULL,
+  flow_id      TEXT    NOT NULL,
+  seq          INTEGER NOT NULL,
+  events       INTEGER NOT NULL,
+  queued       INTEGER NOT NULL
+) STRICT;
+
+-- The events that a flow went past because the producer had already erased them.
+CREATE TABLE erased_range (
+  flow_id   TEXT    NOT NULL PRIMARY KEY,
+  first_seq INTEGER NOT NULL,
+  last_seq  INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+
+-- For each restore of this database, the flow types that the backup had and its last effect position. The built-in
+-- flow is called @built-in.
+CREATE TABLE restored_type (
+  type        TEXT    NOT NULL,
+  incarnation TEXT    NOT NULL,
+  position    INTEGER NOT NULL,
+  PRIMARY KEY (type, incarnation)
+) STRICT, WITHOUT ROWID;

@@ -1,0 +1,150 @@
+package dev.inorder.consumer.subscription.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.consumer.RunningConsumer;
+import dev.inorder.consumer.subscription.SubscriptionFixture;
+import dev.inorder.fixtures.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What a subscription gets and misses when its kinds change. */
+@ParameterizedClass
+@MethodSource("dev.inorder.fixtures.Engine#all")
+class KindChangeTest extends SubscriptionFixture {
+  private final Engine engine;
+
+  KindChangeTest(Engine engine) {
+    this.engine = engine;
+  }
+
+  @Override
+  public Engine engine() {
+    return engine;
+  }
+
+  @Test
+  void returningKindIsMissedInEachSourceUntilReplayedOrAcknowledged() {
+    var sources = List.of("?source=" + SOURCE, "?source=" + OTHER_SOURCE);
+    Stream.of(SOURCE, OTHER_SOURCE).forEach(id -> consumer.put("/sources/" + id, "{}"));
+    kinds("log.a", "log.b");
+    kinds("log.a");
+    sources.forEach(source ->
+        applyTo(
+            source,
+            event("A", 1, "log.b", "{}"),
+            event("A", 2, "log.c", "{}"),
+            event("A", 3, "log.a", "{}")));
+    awaitHandled("s");
+    assertThat(status("s").path("missed").asInt(-1)).isZero();
+
+    assertThat(kinds("log.*").path("stored_events").asInt()).isEqualTo(4);
+
+    awaitStatus("s", "/missed", 2);
+    eventually(() ->
+        assertThat(
+                consumer
+                    .get("/retention" + sources.getLast() + "&retention=1s")
+                    .body()
+                    .at("/held/0/name")
+                    .asText())
+            .isEqualTo("s"));
+    var missed = consumer.get("/missed").body();
+    assertThat(missed.findValuesAsText("source")).containsExactly(SOURCE, OTHER_SOURCE);
+    assertThat(missed.findValuesAsText("cause")).containsOnly("kind_absent");
+    assertThat(missed.findValuesAsText("last_seq")).containsExactly("1", "1");
+    assertThat(
+            act("s/replay" + sources.getFirst(), ",'missed':true")
+                .path("after_later_events")
+                .asInt())
+        .isEqualTo(1);
+    awaitHandled("s");
+    assertThat(receiver.steps()).containsExactly("A3", "A3", "A1");
+    assertThat(act("s/acknowledge", ",'events':2").path("code").asText())
+        .isEqualTo("missed_changed");
+    assertThat(act("s/acknowledge", ",'dry_run':true").path("events").asInt()).isEqualTo(1);
+    assertThat(act("s/acknowledge", ",'events':1").path("result").asText())
+        .isEqualTo("acknowledged");
+
+    kinds("log.a");
+    kinds("log.*");
+    applyTo(sources.getLast(), event("A", 4, "log.b", "{}"));
+    awaitHandled("s");
+    assertThat(consumer.get("/missed").body().path("items")).isEmpty();
+    assertThat(consumer.tables().rows("SELECT entry FROM audit WHERE entry LIKE '%tester%'"))
+        .hasSize(2);
+  }
+
+  @Test
+  void eventsThatWereDeletedWhileTheirKindWasAbsentAreMissed() {
+    settings.put("CONSUMER_RETENTION", "1s");
+    restart();
+    kinds("log.*");
+    kinds("order.*");
+    apply(logged("A", 1), logged("A", 2));
+    apply(event("Z", 1, "order.placed", "{}"));
+    eventually(() ->
+        assertThat(consumer.get("/projection/A").body().at("/base/seq").asInt()).isEqualTo(2));
+
+    kinds("log.*");
+
+    awaitStatus("s", "/missed", 2);
+    var plan = act("s/replay", ",'missed':true");
+    assertThat(plan.path("result").asText()).isEqualTo("unchanged");
+    assertThat(plan.path("not_stored").asInt()).isEqualTo(2);
+    consumer.delete("/subscriptions/s");
+    eventually(() ->
+        assertThat(
+                consumer
+                    .tables()
+                    .rows("SELECT 1 FROM subscription_miss UNION SELECT 1 FROM subscription_kind"))
+            .isEmpty());
+  }
+
+  @Test
+  void loneInstanceNarrowsAtOnceButReplicasKeepEachOthersKinds() throws IOException {
+    declare("log.a, log.b");
+    restart();
+    declare("log.a");
+    restart();
+    assertThat(status("s").path("kinds")).hasSize(1);
+
+    if (engine == Engine.POSTGRES) {
+      declare("log.a, log.b");
+      try (var newer = RunningConsumer.with(settings, InstantSource.system())) {
+        declare("log.a");
+        restart();
+        apply(event("A", 1, "log.b", "{}"));
+      }
+      RunningConsumer.with(settings, InstantSource.system()).close();
+      apply(event("A", 2, "log.b", "{}"));
+      eventually(() -> assertThat(receiver.steps()).contains("A1", "A2"));
+
+      consumer.tables().change("UPDATE replica_kinds SET seen_at = 0 WHERE kinds LIKE '%log.b'");
+      eventually(() -> assertThat(status("s").path("kinds")).hasSize(1));
+    }
+  }
+
+  private JsonNode kinds(String... kinds) {
+    return consumer
+        .put(
+            "/subscriptions/s",
+            "{\"kinds\":[\"%s\"],%s}".formatted(String.join("\",\"", kinds), receiver.webhook("")))
+        .body();
+  }
+
+  private void declare(String kinds) throws IOException {
+    var file =
+        Files.writeString(
+            folder.resolve("subscriptions.yaml"),
+            "s: {kinds: [%s], %s}".formatted(kinds, receiver.webhook("")));
+    settings.put("CONSUMER_SUBSCRIPTIONS", file.toString());
+  }
+}

@@ -1,0 +1,42 @@
+package dev.inorder.consumer.subscription.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.consumer.subscription.queue.KindHistory.Span;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class KindHistoryTest {
+  private static final List<String> NARROW = List.of("a.x");
+  private static final List<String> WIDE = List.of("a.x", "a.y");
+
+  @Test
+  void removedKindCountsUpToTheLastAppliedEvent() {
+    var history = KindHistory.of(WIDE).changedTo(NARROW, 5, 500_000, Optional.empty());
+
+    assertThat(history.at(500_000)).isEqualTo(WIDE);
+    assertThat(history.at(500_001)).isEqualTo(NARROW);
+    assertThat(history.changedTo(WIDE, 400_000, 600_000, Optional.empty()))
+        .isEqualTo(KindHistory.of(WIDE));
+  }
+
+  @Test
+  void newKindWasAbsentOnlySinceARestore() {
+    assertThat(KindHistory.of(NARROW).changedTo(WIDE, 9, 9, Optional.empty()).absences()).isEmpty();
+    assertThat(KindHistory.of(NARROW).changedTo(WIDE, 9, 9, Optional.of(4L)).absences())
+        .containsExactly(new Span("a.y", 4, 9));
+  }
+
+  @Test
+  void recordedAbsenceLeavesNoTrace() {
+    var history =
+        KindHistory.of(WIDE)
+            .changedTo(NARROW, 2, 2, Optional.empty())
+            .changedTo(WIDE, 9, 9, Optional.empty())
+            .recordedTo(5);
+
+    assertThat(history.absences()).containsExactly(new Span("a.y", 5, 9));
+    assertThat(history.recordedTo(9)).isEqualTo(KindHistory.of(WIDE));
+  }
+}

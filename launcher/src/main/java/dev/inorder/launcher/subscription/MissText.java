@@ -1,0 +1,88 @@
+package dev.inorder.launcher.subscription;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.launcher.terminal.Hint;
+import dev.inorder.launcher.terminal.Table;
+import dev.inorder.launcher.terminal.Table.Column;
+import dev.inorder.launcher.terminal.Terminal;
+import dev.inorder.launcher.terminal.Text;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes missed events and replays for people. */
+final class MissText {
+  private static final int FLOWS_SHOWN = 10;
+
+  private MissText() {}
+
+  /** Describes one item of {@code GET /missed}. */
+  static List<String> incident(JsonNode incident, Terminal terminal) {
+    var cause = incident.path("cause").asText();
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(
+        Text.wrapped(
+            "Missed %s%s%s, recorded at %s: %s. %s"
+                .formatted(
+                    incident.path("upper_bound").asBoolean() ? "up to " : "",
+                    events(incident.path("events")),
+                    incident.has("source") ? " from " + incident.path("source").asText() : "",
+                    incident.path("at").asText(),
+                    cause,
+                    explanation(cause)),
+            terminal.columns(),
+            ""));
+    var flows = incident.path("flows");
+    lines.addAll(
+        new Table(
+                Column.id("flow").at("/flow_id"),
+                Column.number("first seq").at("/first_seq"),
+                Column.number("last seq").at("/last_seq"))
+            .add(flows.valueStream().limit(FLOWS_SHOWN).toList())
+            .lines(terminal));
+    if (flows.size() > FLOWS_SHOWN) {
+      lines.add("--json lists more.");
+    }
+    return lines;
+  }
+
+  private static String explanation(String cause) {
+    return switch (cause) {
+      case "kind_absent" -> "They were applied while the subscription lacked their kind.";
+      case "deleted_at_producer" -> "The producer deleted them before this consumer had them.";
+      case "deleted_at_consumer" ->
+          "This consumer deleted them before the subscription asked for them.";
+      case "erased" -> "The producer erased them before this consumer had them.";
+      default -> "";
+    };
+  }
+
+  static List<String> remedies(String name, String options) {
+    return List.of(
+        "Replay those that are still stored, and then acknowledge the rest:",
+        Hint.command("subscriptions replay", name, options + " --missed --dry-run"),
+        Hint.command("subscriptions acknowledge", name, options + " --reason TEXT"));
+  }
+
+  /** What an operator should know about a replay, besides its size. */
+  static List<String> caveats(JsonNode plan) {
+    List<String> lines = new ArrayList<>();
+    if (plan.path("after_later_events").asLong() > 0) {
+      lines.add(
+          "The handler gets %s after it has handled a later event of the same flow."
+              .formatted(events(plan.path("after_later_events"))));
+    }
+    if (plan.path("not_stored").asLong() > 0) {
+      lines.add(
+          "No longer stored, and so not replayed: up to %s."
+              .formatted(events(plan.path("not_stored"))));
+    }
+    if (!plan.path("counted_all").asBoolean()) {
+      lines.add("Counting stopped at its limit, so the real numbers may be higher.");
+    }
+    return lines;
+  }
+
+  static String events(JsonNode count) {
+    return "%,d %s".formatted(count.asLong(), count.asLong() == 1 ? "event" : "events");
+  }
+}

@@ -1,0 +1,173 @@
+package dev.inorder.node.feed;
+
+import static dev.inorder.node.feed.CommandRun.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.PostgresServer;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Deleted events that a reader lacks. A flow Z is appended last, because the newest event always
+ * stays.
+ */
+class MissedEventsTest extends Network {
+  private static final String SHORT = "retention: 1s\n";
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void firstReaderGetsEverythingAndALaterOneRecordsWhatItMissed(Engine engine) throws Exception {
+    var orders = deleting(engine);
+    orders.append("order.noted", "A", 1, 2);
+    orders.append("order.noted", "E", 1);
+    at(orders, "erase E --reason=r").ok();
+    orders.append("order.noted", "Z", 1);
+    awaitBase(orders, "E", 1);
+    eventually(() ->
+        assertThat(orders.producer("/retention").at("/held/0").toString())
+            .contains("\"by\":\"no_reader\",\"events\":2"));
+
+    var first = reader(engine, "first", orders, BEGINNING);
+    eventually(() -> assertThat(first.handled("orders", "A")).containsExactly("A-1", "A-2"));
+    awaitBase(orders, "A", 2);
+    var late = reader(engine, "late", orders, BEGINNING);
+
+    awaitMissed(late, "all deleted_at_producer A 1-2");
+    eventually(() ->
+        assertThat(late.consumer("/projection/E").path("erasure").asText()).isEqualTo("erased"));
+    orders.append("order.noted", "A", 3);
+    eventually(() -> assertThat(late.handled("orders", "A")).containsExactly("A-3"));
+    eventually(() ->
+        assertThat(late.consumer("/metrics").asText())
+            .containsPattern("inorder_events_missed\\{.*} 2"));
+    awaitMissed(first);
+    for (var command : List.of("subscriptions", "explain A", "check")) {
+      assertThat(at(late, command).ok()).contains("missed up to 2 events");
+    }
+    var shown = at(late, "subscriptions show all");
+    assertThat(shown.paste("subscriptions replay").ok()).contains("not replayed: up to 2 events");
+    assertThat(shown.paste("subscriptions acknowledge").ok()).startsWith("acknowledged: 2 events");
+    awaitMissed(late);
+    assertThat(at(late, "subscriptions replay all --flow=A --kinds=order.* --reason=r").ok())
+        .contains("replaying: 1 event", "up to 2 events", "All are queued");
+    assertThat(at(late, "check").ok()).doesNotContain("missed");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void lateSubscriptionMissesDeletedEventsOnlyIfItWantsThem(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = node(engine, "mail").start(SHORT + upstreams(orders.asUpstream(BEGINNING)));
+    orders.append("order.noted", "A", 1, 2);
+    orders.append("order.noted", "Z", 1);
+    eventually(
+        () -> assertThat(mail.consumer("/projection/A").at("/base/seq").asInt()).isEqualTo(2));
+
+    subscribe(mail, "fresh", "'kinds':['order.*']");
+    subscribe(mail, "other", "'kinds':['refund.*'],'from':'beginning'");
+    subscribe(mail, "late", "'kinds':['order.noted'],'from':'beginning'");
+
+    awaitMissed(mail, "late deleted_at_consumer A 1-2");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void restoredReaderBlocksANewerFlowAndMissesAnErasedOneAndAnAddedKind(Engine engine)
+      throws Exception {
+    var orders = deleting(engine);
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    subscribe(mail, "refunds", "'kinds':['refund.asked']");
+    var restore = engine == Engine.SQLITE ? backUpByCommand(mail) : backUp(mail);
+    orders.append("order.noted", "A", 1, 2);
+    orders.append("order.noted", "E", 1);
+    at(orders, "erase E --reason=r").ok();
+    orders.append("refund.made", "Z", 1);
+    awaitBase(orders, "A", 2);
+    awaitBase(orders, "E", 1);
+
+    restore.call();
+
+    eventually(() ->
+        assertThat(mail.consumer("/projection/A").at("/blocked/reason").asText())
+            .isEqualTo("history_gone"));
+    awaitMissed(mail, "all erased E 1-1");
+    eventually(() ->
+        assertThat(mail.consumer("/subscriptions/refunds").path("state").asText())
+            .isEqualTo("paused"));
+    at(mail, "explain A").paste("void").ok();
+    subscribe(mail, "refunds", "'kinds':['refund.*']");
+    awaitMissed(mail, "all erased E 1-1", "refunds kind_absent Z 1-1");
+    if (engine == Engine.SQLITE && PostgresServer.isInstalled()) {
+      migrate(mail);
+      awaitMissed(mail.restart(), "all erased E 1-1", "refunds kind_absent Z 1-1");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void readerFromNowMissesTheBaseOfAFlowThatBeganAfterItsStart(Engine engine) throws Exception {
+    var orders = deleting(engine);
+    var mail = reader(engine, "mail", orders, "from: now, types: [refund]");
+    orders.append("order.noted", "A", 1, 2, 3);
+    orders.append("refund.made", "Z", 1);
+    awaitBase(orders, "A", 3);
+
+    mail.start(upstreams(orders.asUpstream("from: now")));
+
+    awaitMissed(mail, "all deleted_at_producer A 1-3");
+  }
+
+  private TestNode deleting(Engine engine) throws Exception {
+    return node(engine, "orders").define("order", "").define("refund", "").start(SHORT);
+  }
+
+  private Callable<TestNode> backUpByCommand(TestNode node) {
+    var backup = folder.resolve("backup");
+    at(node, "backup " + backup).exit(0);
+    return () -> {
+      node.stop();
+      at(node, "restore consumer " + backup).exit(0);
+      return node.restart();
+    };
+  }
+
+  private static void subscribe(TestNode node, String name, String members) {
+    var url = node.consumer("/subscriptions/all").at("/webhook/url").asText();
+    var reply =
+        node.consumer(
+            "PUT",
+            "/subscriptions/" + name,
+            "{%s,'webhook':{'url':'%s','secrets':['whsec_%s']}}"
+                .formatted(members, url, "A".repeat(32)));
+    assertThat(reply.status()).as("%s", reply).isIn(200, 201);
+  }
+
+  private static void awaitMissed(TestNode node, String... expected) {
+    eventually(() ->
+        assertThat(
+                node.consumer("/missed")
+                    .path("items")
+                    .valueStream()
+                    .flatMap(MissedEventsTest::ranges))
+            .containsExactly(expected));
+  }
+
+  private static Stream<String> ranges(JsonNode incident) {
+    return incident
+        .path("flows")
+        .valueStream()
+        .map(flow ->
+            "%s %s %s %s-%s"
+                .formatted(
+                    incident.path("subscription").asText(),
+                    incident.path("cause").asText(),
+                    flow.path("flow_id").asText(),
+                    flow.path("first_seq"),
+                    flow.path("last_seq")));
+  }
+}
