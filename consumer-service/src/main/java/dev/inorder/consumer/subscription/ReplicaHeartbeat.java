@@ -13,7 +13,7 @@ public final class ReplicaHeartbeat implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
   /** An unreachable database must not delay the stop. The kinds then expire as after a crash. */
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   private final SubscriptionStore store;
   private final Consumer<Throwable> failures;

@@ -61,15 +61,19 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     var body = JsonRequests.parse(request.json(Limits.BODY_BYTES));
     try {
       var definition = DefinitionReader.read(name, body);
-      var before = subscriptions.find(name);
+      long history =
+          subscriptions
+              .find(name)
+              .map(old -> subscriptions.history(old, definition.kinds()))
+              .orElse(0L);
       var result = subscriptions.put(definition);
-      long history = before.map(old -> subscriptions.history(old, definition.kinds())).orElse(0L);
+
       var json = result(result.word(), name);
       if (history > 0) {
         json.put("stored_events", history)
             .put(
                 "detail",
-                "the stored events of the added kinds are not queued; POST /subscriptions/%s/replay queues them"
+                "the stored events of the added kinds are not queued; POST /subscriptions/%s/replay with those kinds queues them"
                     .formatted(name));
       }
       return Response.json(result == SubscriptionStore.Result.CREATED ? 201 : 200, json);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * What users and operators can do with subscriptions, across all sources.
@@ -57,11 +58,11 @@ public record Subscriptions(
    * included.
    */
   long history(Subscription old, List<String> kinds) {
-    return sources
-        .each(
-            sources.queues(),
-            queue -> queue.accounting(old).history(old.definition().kinds(), kinds))
-        .stream()
+    if (kinds.stream().allMatch(old.definition()::matches)) {
+      return 0;
+    }
+    recordKinds(old);
+    return sources.each(sources.queues(), queue -> queue.accounting(old).history(kinds)).stream()
         .mapToLong(Long::longValue)
         .sum();
   }
@@ -144,7 +145,9 @@ public record Subscriptions(
     withOtherKinds.forEach(this::recordKinds);
     var results = store.put(subscriptions, this::check);
     try {
-      withOtherKinds.forEach(old -> store.find(old.id()).ifPresent(this::recordKinds));
+      // Only a subscription that was just created is stored under the ID that it came with.
+      Stream.concat(withOtherKinds.stream(), subscriptions.stream())
+          .forEach(each -> store.find(each.id()).ifPresent(this::recordKinds));
       redirected.forEach(this::forgetFailures);
     } finally {
       changed.run();

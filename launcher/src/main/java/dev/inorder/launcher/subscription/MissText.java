@@ -58,8 +58,9 @@ final class MissText {
 
   static List<String> remedies(String name, String options) {
     return List.of(
-        "Replay those that are still stored, and then acknowledge the rest:",
+        "Preview and replay those that are still stored, and then acknowledge the rest:",
         Hint.command("subscriptions replay", name, options + " --missed --dry-run"),
+        Hint.command("subscriptions replay", name, options + " --missed --reason TEXT"),
         Hint.command("subscriptions acknowledge", name, options + " --reason TEXT"));
   }
 

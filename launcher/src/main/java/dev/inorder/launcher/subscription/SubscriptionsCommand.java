@@ -271,6 +271,11 @@ public final class SubscriptionsCommand extends ClientCommand {
         new ArrayList<>(
             List.of(
                 result(plan) + MissText.events(plan.path("events")) + " for subscription " + name));
+    if (plan.path("result").asText().equals("unchanged")) {
+      lines.add("No stored event matches; check the filters.");
+    } else if (!isOnlyMissed) {
+      lines.add("Events that were already handled take effect again.");
+    }
     lines.addAll(MissText.caveats(plan));
     output.print(plan, () -> lines);
     if (!isDryRun && plan.path("result").asText().equals("replaying")) {
@@ -282,7 +287,11 @@ public final class SubscriptionsCommand extends ClientCommand {
   private void awaitQueued() throws InterruptedException {
     var status = servers.consumer().get(subscription());
     while (status.has("to_replay")) {
-      output.print(List.of("Still to queue: " + MissText.events(status.path("to_replay"))));
+      output.print(
+          List.of(
+              "Still to queue: at least %s. The lag is %,d."
+                  .formatted(
+                      MissText.events(status.path("to_replay")), status.path("lag").asLong())));
       Thread.sleep(PROGRESS_INTERVAL);
       status = servers.consumer().get(subscription());
     }

@@ -96,9 +96,12 @@ class MissedEventsTest extends Network {
         assertThat(mail.consumer("/projection/A").at("/blocked/reason").asText())
             .isEqualTo("history_gone"));
     awaitMissed(mail, "all erased E 1-1");
-    eventually(() ->
-        assertThat(mail.consumer("/subscriptions/refunds").path("state").asText())
-            .isEqualTo("paused"));
+    orders.append("refund.asked", "Z", 2);
+    // The restore of each source pauses it. Once it has the next event, it is past the first.
+    eventually(() -> {
+      mail.consumer("POST", "/subscriptions/refunds/resume", SIGNED);
+      assertThat(mail.handled("orders", "Z")).contains("Z-2");
+    });
     at(mail, "explain A").paste("void").ok();
     subscribe(mail, "refunds", "'kinds':['refund.*']");
     awaitMissed(mail, "all erased E 1-1", "refunds kind_absent Z 1-1");

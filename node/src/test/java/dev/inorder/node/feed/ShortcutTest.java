@@ -59,6 +59,8 @@ class ShortcutTest extends Network {
     subscribe(idle, "'order.placed'");
     awaitShortcut(orders, mail);
 
+    eventually(() ->
+        assertThat(idle.consumer("GET", "/overview?source=orders", "").status()).isEqualTo(200));
     for (int i = 0; i < 10; i++) {
       subscribe(idle, "'order.k%d'".formatted(i));
       orders.append("order.k" + (i - 1), "A", "unwanted" + i);

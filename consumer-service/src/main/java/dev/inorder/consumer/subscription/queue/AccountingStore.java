@@ -46,13 +46,18 @@ public final class AccountingStore {
    * Counts the latest stored events that the subscription has passed, and that only its new kinds
    * include.
    */
-  public long history(List<String> oldKinds, List<String> newKinds) {
+  long history(List<String> oldKinds, List<String> newKinds) {
     return newKinds.stream().allMatch(kind -> KindPatterns.covers(oldKinds, kind))
         ? 0
         : database.read(view ->
             events(view)
                 .countLatest(kind ->
                     KindPatterns.covers(newKinds, kind) && !KindPatterns.covers(oldKinds, kind)));
+  }
+
+  /** Counts the same for kinds that the subscription is about to get. */
+  public long history(List<String> newKinds) {
+    return history(database.read(view -> KindHistoryTable.find(view, id)).ever(), newKinds);
   }
 
   public boolean isReplaying() {

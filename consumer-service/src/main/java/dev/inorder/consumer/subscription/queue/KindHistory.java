@@ -35,8 +35,12 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
     return new KindHistory(kinds.stream().map(kind -> new Span(kind, 0, OPEN)).toList(), List.of());
   }
 
-  List<String> current() {
+  private List<String> current() {
     return accounted.stream().filter(Span::isOpen).map(Span::kind).toList();
+  }
+
+  List<String> ever() {
+    return accounted.stream().map(Span::kind).toList();
   }
 
   List<String> at(long position) {

@@ -138,7 +138,7 @@ public final class QueueStore {
         before.isEmpty() ? 0 : accounting(subscription).history(before, definition.kinds());
     if (history > 0) {
       LOG.info(
-          "subscription {} has new kinds, whose {} stored events{} are not queued; inorder subscriptions replay queues them",
+          "subscription {} has new kinds, whose {} stored events{} are not queued; inorder subscriptions replay with --kinds queues them",
           subscription.name(),
           history,
           label().map(" from "::concat).orElse(""));

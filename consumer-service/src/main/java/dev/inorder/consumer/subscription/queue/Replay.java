@@ -13,9 +13,9 @@ public record Replay(Optional<FlowId> flow, List<String> kinds, boolean isOnlyMi
   /**
    * What a replay would do.
    *
-   * @param late those of the events whose flow has a later event that is already handled
+   * @param late those of the events that precede the event which their flow handled last
    * @param notStored an upper bound for the requested events that are deleted
-   * @param isComplete false if counting stopped at {@link Backlog#COUNTED_UP_TO} rows
+   * @param isComplete false if counting stopped at its limit
    */
   public record Plan(long events, long late, long notStored, boolean isComplete) {
     public static final Plan NOTHING = new Plan(0, 0, 0, true);

@@ -28,14 +28,14 @@ record SqlQueueFiller(
   /** What is left to do, and whether the queue has got events. */
   record Filled(Feed left, boolean hasNews) {}
 
-  /** Adds a change of the kinds to their history, and returns the kinds before it. */
+  /** Adds a change of the kinds to their history, and returns all kinds that it had before. */
   List<String> changeKinds(Definition definition) {
     var history = KindHistoryTable.find(tx, id);
     var restored = RestoredTypeTable.firstPosition(tx).map(position -> Math.max(position, start));
     KindHistoryTable.put(
         tx, id, history.changedTo(definition.kinds(), feed.position(), feed.end(), restored));
     SubscriptionFeedTable.setKinds(tx, id, definition);
-    return history.current();
+    return history.ever();
   }
 
   /** Works on the effects up to a position, which were applied before the definition was read. */

@@ -5,9 +5,9 @@ import dev.inorder.consumer.subscription.queue.ReplayTable.Job;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
-import dev.inorder.storage.Row;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,8 +27,9 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
   private static final String CANDIDATES =
       """
       SELECT position, flow_id, seq, CASE WHEN position <= ?2 AND %s
-        AND seq >= coalesce((SELECT seq FROM erasure WHERE flow_id = effect.flow_id), 0) THEN kind ELSE '' END AS kind
-      FROM (%%s LIMIT (SELECT ?6)) AS effect\
+        AND seq >= coalesce((SELECT seq FROM erasure WHERE flow_id = effect.flow_id), 0) THEN kind ELSE '' END,
+        (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = effect.flow_id ORDER BY seq DESC LIMIT 1) AS handled
+      FROM (%%s LIMIT (SELECT ?6)) AS effect ORDER BY flow_id DESC, seq DESC\
       """
           .formatted(SubscriptionFeedTable.IS_HANDED_ON);
 
@@ -45,12 +46,14 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
           ORDER BY miss.flow_id DESC, last_seq DESC\
           """);
 
-  private static final String COUNT_FROM =
-      """
-      SELECT kind, count(*), count(CASE WHEN seq < (
-        SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = found.flow_id ORDER BY seq DESC LIMIT 1
-      ) THEN 1 END), CAST(sum(seq) AS bigint) FROM \
-      """;
+  /** Without statistics, as after a restore, PostgreSQL would sort all effects for each page. */
+  private static final String IN_INDEX_ORDER =
+      "SELECT set_config('enable_sort', 'off', true), set_config('enable_bitmapscan', 'off', true)";
+
+  private static final int COUNTED_AT_ONCE = 10_000;
+
+  /** A request waits for the count. */
+  private static final Duration LONGEST_COUNT = Duration.ofSeconds(10);
 
   private static final String DELETED =
       """
@@ -69,7 +72,7 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
 
   private static final String LAST_FLOW = "SELECT coalesce(max(flow_id), '') FROM projection";
 
-  private record KindCount(String kind, long events, long late, long seqs) {}
+  private record Candidate(AppliedEvent event, long handledSeq) {}
 
   private record DeletedCount(Optional<String> type, long flows, long events) {}
 
@@ -79,15 +82,6 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
         replay.flow().map(FlowId::value).orElseGet(() -> view.one(LAST_FLOW, row -> row.text(1))),
         Long.MAX_VALUE,
         events);
-  }
-
-  /** The next effects, whatever their kinds. */
-  List<AppliedEvent> next(Job job, int limit) {
-    return list(
-        candidates(job) + " ORDER BY flow_id DESC, seq DESC",
-        row -> new AppliedEvent(row.integer(1), row.text(2), row.integer(3), row.text(4)),
-        job,
-        limit);
   }
 
   /** Counts the events of some kinds among the latest effects. */
@@ -101,61 +95,89 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
         Long::longValue);
   }
 
+  /** The next effects, whatever their kinds. */
+  List<AppliedEvent> next(Job job, int limit) {
+    return candidates(job, limit).stream().map(Candidate::event).toList();
+  }
+
   Replay.Plan plan(Replay replay) {
+    long deadline = System.nanoTime() + LONGEST_COUNT.toNanos();
     var job = start(replay, 0);
-    var found =
-        list(
-            COUNT_FROM + "(" + candidates(job) + ") AS found GROUP BY kind",
-            row -> new KindCount(row.text(1), row.integer(2), row.integer(3), row.integer(4)),
-            job,
-            Backlog.COUNTED_UP_TO + 1);
-    var wanted = found.stream().filter(each -> isWanted(replay, each.kind)).toList();
-    var stored =
-        new Replay.Plan(
-            sum(wanted, KindCount::events),
-            sum(wanted, KindCount::late),
-            0,
-            sum(found, KindCount::events) <= Backlog.COUNTED_UP_TO);
-    return stored.plus(replay.isOnlyMissed() ? deletedMisses(replay, found) : deleted(job, found));
+    var plan =
+        replay.isOnlyMissed()
+            ? notStored(MissTable.count(view, id, replay.flow()), true)
+            : deleted(job);
+    for (int counted = COUNTED_AT_ONCE; ; counted += COUNTED_AT_ONCE) {
+      var page = candidates(job, COUNTED_AT_ONCE + 1);
+      plan =
+          page.stream()
+              .limit(COUNTED_AT_ONCE)
+              .map(each -> share(replay, each))
+              .reduce(plan, Replay.Plan::plus);
+      boolean isComplete = page.size() <= COUNTED_AT_ONCE;
+      if (isComplete || counted >= Backlog.COUNTED_UP_TO || System.nanoTime() - deadline > 0) {
+        return plan.plus(notStored(0, isComplete));
+      }
+      job = new Job(replay, page.getLast().event.flow(), page.getLast().event.seq(), 0);
+    }
   }
 
   static boolean isWanted(Replay replay, String kind) {
     return !kind.isEmpty() && KindPatterns.covers(replay.kinds(), kind);
   }
 
-  private Replay.Plan deletedMisses(Replay replay, List<KindCount> found) {
-    long stored = sum(found, each -> each.kind.isEmpty() ? 0 : each.events);
-    return new Replay.Plan(
-        0, 0, Math.max(0, MissTable.count(view, id, replay.flow()) - stored), true);
-  }
-
-  /** Counts what this consumer has deleted, and what the producer's bases stand for. */
-  private Replay.Plan deleted(Job job, List<KindCount> found) {
-    var counts =
-        new ArrayList<>(
-            view.list(
-                DELETED,
-                row -> new DeletedCount(row.optionalText(1), row.integer(2), row.integer(3)),
-                firstFlow(job),
-                job.flow(),
-                Backlog.COUNTED_UP_TO + 1));
-    boolean isComplete = sum(counts, DeletedCount::flows) <= Backlog.COUNTED_UP_TO;
-    for (var each : found) {
-      Kind.parse(each.kind)
-          .filter(Kind::isBase)
-          .ifPresent(base -> counts.add(new DeletedCount(base.type(), each.events, each.seqs)));
+  /** What one effect adds to a plan. Every miss counts as deleted until its event is found. */
+  private static Replay.Plan share(Replay replay, Candidate candidate) {
+    var event = candidate.event;
+    if (event.kind().endsWith("@base")) {
+      return notStored(hasType(replay, new Kind(event.kind()).type()) ? event.seq() : 0, true);
     }
-    counts.removeIf(each ->
-        KindPatterns.intersection(job.replay().kinds(), KindPatterns.ofType(each.type)).isEmpty());
-    return new Replay.Plan(0, 0, sum(counts, DeletedCount::events), isComplete);
+    int events = isWanted(replay, event.kind()) ? 1 : 0;
+    return new Replay.Plan(
+        events,
+        event.seq() < candidate.handledSeq ? events : 0,
+        replay.isOnlyMissed() && !event.kind().isEmpty() ? -1 : 0,
+        true);
   }
 
-  private <T> List<T> list(String sql, Row.Reader<T> reader, Job job, int limit) {
-    return view.list(sql, reader, id, read, firstFlow(job), job.flow(), job.seq(), limit);
+  /** Counts what this consumer has deleted. */
+  private Replay.Plan deleted(Job job) {
+    var counts =
+        view.list(
+            DELETED,
+            row -> new DeletedCount(row.optionalText(1), row.integer(2), row.integer(3)),
+            firstFlow(job),
+            job.flow(),
+            Backlog.COUNTED_UP_TO + 1);
+    return notStored(
+        sum(counts, each -> hasType(job.replay(), each.type) ? each.events : 0),
+        sum(counts, DeletedCount::flows) <= Backlog.COUNTED_UP_TO);
   }
 
-  private static String candidates(Job job) {
-    return job.replay().isOnlyMissed() ? MISSED : ALL;
+  private static Replay.Plan notStored(long events, boolean isComplete) {
+    return new Replay.Plan(0, 0, events, isComplete);
+  }
+
+  private static boolean hasType(Replay replay, Optional<String> type) {
+    return !KindPatterns.intersection(replay.kinds(), KindPatterns.ofType(type)).isEmpty();
+  }
+
+  private List<Candidate> candidates(Job job, int limit) {
+    if (view.dialect() == Dialect.POSTGRES) {
+      view.exists(IN_INDEX_ORDER);
+    }
+    return view.list(
+        job.replay().isOnlyMissed() ? MISSED : ALL,
+        row ->
+            new Candidate(
+                new AppliedEvent(row.integer(1), row.text(2), row.integer(3), row.text(4)),
+                row.integer(5)),
+        id,
+        read,
+        firstFlow(job),
+        job.flow(),
+        job.seq(),
+        limit);
   }
 
   private static String firstFlow(Job job) {

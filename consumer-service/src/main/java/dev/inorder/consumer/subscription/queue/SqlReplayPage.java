@@ -75,7 +75,7 @@ record SqlReplayPage(Transaction tx, long id, Instant now) {
   /** Queues the next page, or its part before a flow that a worker holds. */
   Filled queue(ReplayTable.Job job, long read) {
     // A worker may hold the flow for long, so each retry has to be cheap.
-    if (!lock(firstRows(Stream.of(job.flow()))).isEmpty()) {
+    if (job.seq() < Long.MAX_VALUE && !lock(firstRows(Stream.of(job.flow()))).isEmpty()) {
       return new Filled(Feed.AWAITING_WORKER, false);
     }
     tx.lock("deletion");

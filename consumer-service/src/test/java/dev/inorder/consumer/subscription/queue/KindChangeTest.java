@@ -45,7 +45,7 @@ class KindChangeTest extends SubscriptionFixture {
     awaitHandled("s");
     assertThat(status("s").path("missed").asInt(-1)).isZero();
 
-    assertThat(kinds("log.*").path("stored_events").asInt()).isEqualTo(4);
+    assertThat(kinds("log.*").path("stored_events").asInt()).isEqualTo(2);
 
     awaitStatus("s", "/missed", 2);
     eventually(() ->

@@ -160,6 +160,7 @@ class OpenApiTest {
   private static void stallReplay(Path database) throws SQLException {
     try (var connection = DriverManager.getConnection("jdbc:sqlite:" + database);
         var statement = connection.createStatement()) {
+      statement.execute("PRAGMA busy_timeout = 120000");
       statement.execute("BEGIN IMMEDIATE");
       statement.execute("UPDATE subscription_feed SET has_work = 0");
       statement.execute(
