@@ -116,7 +116,8 @@ class FollowingTest {
       consumer.get("/health/live");
       long start = System.nanoTime();
       consumer.stop();
-      assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)).isLessThan(5);
+      // A stop that waited for the polls would give up after ten seconds.
+      assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)).isLessThan(10);
       await().untilAsserted(() -> assertThat(waiting).allMatch(poll -> poll.isDone()));
     }
   }

@@ -62,7 +62,7 @@ class SourcesTest {
     assertThat(consumer.get("/inbox/" + same.eventId() + OTHER).body().path("event").toString())
         .isEqualTo(same.body());
     assertThat(consumer.get("/progress" + OTHER).body().path("applied")).hasSize(1);
-    assertThat(Metrics.of(consumer).value("inorder_events_accepted")).isEqualTo(3);
+    await().until(() -> Metrics.of(consumer).value("inorder_events_accepted") == 3);
   }
 
   @Test

@@ -36,8 +36,10 @@ class StalledReaderTest extends Network {
     eventually(
         () -> assertThat(orders.producer("GET", "/outbox/old-1", "").status()).isEqualTo(404));
     assertThat(mail.handled("orders", "old")).containsExactly("old-1");
-    assertThat(orders.producer("/retention").at("/held/0/events").asInt()).isEqualTo(600);
-    assertThat(orders.producer("/readers/mail").path("stalled_flows").asInt()).isEqualTo(600);
+    eventually(() -> {
+      assertThat(orders.producer("/retention").at("/held/0/events").asInt()).isEqualTo(600);
+      assertThat(orders.producer("/readers/mail").path("stalled_flows").asInt()).isEqualTo(600);
+    });
     assertThat(applied(orders, "P99")).isZero();
   }
 

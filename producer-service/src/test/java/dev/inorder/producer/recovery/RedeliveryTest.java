@@ -43,9 +43,11 @@ class RedeliveryTest {
     assertThat(quarantined("&flow_id=B")).isEmpty();
     assertThat(producer.get("/health/ready").body())
         .isEqualTo("{\"status\":\"ready\",\"quarantined_flows\":1}");
-    assertThat(producer.get("/metrics").body())
-        .contains("inorder_flows_quarantined{reason=\"id_conflict\"} 1.0")
-        .contains("inorder_flows_quarantined{reason=\"invalid_event\"} 0.0");
+    await()
+        .untilAsserted(() ->
+            assertThat(producer.get("/metrics").body())
+                .contains("inorder_flows_quarantined{reason=\"id_conflict\"} 1.0")
+                .contains("inorder_flows_quarantined{reason=\"invalid_event\"} 0.0"));
   }
 
   @Test

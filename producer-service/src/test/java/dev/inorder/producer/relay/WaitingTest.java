@@ -3,10 +3,14 @@ package dev.inorder.producer.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.RunningProducer.Answer;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -135,10 +139,10 @@ class WaitingTest {
   }
 
   @Test
-  void whoeverWaitsIsLetGoByAStop() {
+  void whoeverWaitsIsLetGoByAStop(@TempDir Path dumps) {
     producer.commit("A", 1);
     var waiting = getting("/flows/A?wait=applied:1&timeout_ms=30000");
-    await().until(() -> inProgress("/flows/{flow_id}"));
+    await().until(() -> isAFlowAwaited(dumps.resolve("threads.txt")));
     var stop = producer.stop();
     assertThat(waiting.join().status()).isEqualTo(202);
     stop.join();
@@ -165,9 +169,12 @@ class WaitingTest {
     assertThat(producer.rows()).isEmpty();
   }
 
-  /** A request is counted once it is answered, so one that is not counted yet is under way. */
-  private boolean inProgress(String route) {
-    return !producer.get("/metrics").body().contains("route=\"" + route + "\"");
+  /** Virtual threads show up only in a full dump. */
+  private static boolean isAFlowAwaited(Path dump) throws IOException {
+    Files.deleteIfExists(dump);
+    ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+        .dumpThreads(dump.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+    return Files.readString(dump).contains("FlowRoutes.await");
   }
 
   private CompletableFuture<Answer> advancing(String query) {

@@ -52,7 +52,7 @@ class SharedTimeoutTest {
 
       producer.awaitEvents("other", "placed", "expired");
       await().until(() -> producer.metric("inorder_timeouts_fired_total") == 1);
-      assertThat(producer.metric("inorder_timeouts_overdue_seconds")).isGreaterThan(2_000);
+      await().until(() -> producer.metric("inorder_timeouts_overdue_seconds") > 2_000);
       assertThat(producer.why("commits")).contains("is overdue", "open transaction");
       commits.commit();
       aborts.rollback();

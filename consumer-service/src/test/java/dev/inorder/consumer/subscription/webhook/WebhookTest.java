@@ -387,7 +387,8 @@ class WebhookTest extends SubscriptionFixture {
       eventually(() ->
           assertThat(consumer.tables().rows("SELECT 1 FROM subscription_" + table)).isEmpty());
     }
-    assertThat(Metrics.of(consumer).series().keySet()).noneMatch(name -> name.contains("mail"));
+    eventually(() ->
+        assertThat(Metrics.of(consumer).series().keySet()).noneMatch(key -> key.contains("mail")));
   }
 
   private void failForAnHour() {

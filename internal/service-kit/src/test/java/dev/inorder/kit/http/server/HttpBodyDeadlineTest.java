@@ -37,6 +37,8 @@ class HttpBodyDeadlineTest {
 
   @Test
   void aBodyThatDripsIsAnsweredAtTheDeadlineAndHoldsUpNobody() throws IOException {
+    // The first request of a JVM loads classes, which can take longer than the deadline.
+    RawClient.ask(things.port(), head("GET /things/b HTTP/1.1", "Host: x"));
     try (var client = RawClient.to(things.port());
         var dripping = Executors.newSingleThreadScheduledExecutor()) {
       client.send(POST + "Content-Length: 100\r\n\r\n");

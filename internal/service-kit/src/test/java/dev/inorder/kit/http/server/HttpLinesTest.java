@@ -88,8 +88,9 @@ class HttpLinesTest {
   @Test
   void theSilenceOfAClientEndsTheStream() throws IOException {
     restartWithSilenceOf(Duration.ofMillis(500));
-    try (var client = open()) {
-      client.sendChunk("a\nb").readHead();
+    try (var client = RawClient.to(things.port())) {
+      // In one write, so that the silence cannot begin before the first line.
+      client.send(OPEN + "3\r\na\nb\r\n").readHead();
       assertThat(client.readChunk()).isEqualTo("\"a\"\n");
       assertEnds(client, 408, "request_timeout");
     }
