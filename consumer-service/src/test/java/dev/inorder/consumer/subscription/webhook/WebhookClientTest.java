@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
@@ -211,19 +213,41 @@ class WebhookClientTest {
   @ParameterizedTest
   @MethodSource("firstResponses")
   void strayResponseDoesNotAcknowledgeTheNextRequest(Scheme scheme, List<String> parts)
-      throws IOException {
+      throws Exception {
+    var written = new CountDownLatch(1);
     start(
         scheme,
         (number, socket) -> {
-          for (var part : number == 1 ? parts : List.of(ERROR)) {
-            write(socket, part);
-            Thread.sleep(20);
+          try {
+            for (var part : number == 1 ? parts : List.of(ERROR)) {
+              write(socket, part);
+              Thread.sleep(20);
+            }
+          } finally {
+            written.countDown();
           }
         });
 
     assertThat(send()).isEqualTo(Response.SUCCESS);
+    written.await();
     assertThat(send().error()).isEqualTo("status 500");
     assertThat(receiver.requests).hasSize(2);
+  }
+
+  @Test
+  void connectionIsWatchedForStrayBytesBeforeItsFirstReuse() throws IOException {
+    List<Long> times = new CopyOnWriteArrayList<>();
+    start(
+        Scheme.HTTP,
+        (ignored, socket) -> {
+          times.add(System.nanoTime());
+          write(socket, OK);
+        });
+
+    assertThat(List.of(send(), send())).containsOnly(Response.SUCCESS);
+
+    assertThat(Duration.ofNanos(times.getLast() - times.getFirst()))
+        .isGreaterThan(Duration.ofMillis(200));
   }
 
   @ParameterizedTest
