@@ -5,6 +5,7 @@ import dev.inorder.consumer.subscription.queue.AccountingStore;
 import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.consumer.subscription.queue.Replay;
 import dev.inorder.event.Intervention;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,17 +17,25 @@ import java.util.Optional;
  */
 record Accounting(
     Subscriptions subscriptions, Subscription subscription, List<AccountingStore> sources) {
+  /** The response has to reach the command line and the console before their timeouts. */
+  private static final Duration LONGEST_COUNT = Duration.ofSeconds(4);
+
   /** Returns what the replay covers, or nothing if another one is still queueing. */
   Optional<Replay.Plan> replay(Replay replay, Intervention request) {
     if (sources.stream().anyMatch(AccountingStore::isReplaying)) {
       return Optional.empty();
     }
-    var plans = sources.stream().map(source -> source.plan(replay)).toList();
+    long deadline = System.nanoTime() + LONGEST_COUNT.toNanos();
+    var plans = sources.stream().map(source -> source.plan(replay, deadline)).toList();
     var total = plans.stream().reduce(Replay.Plan.NOTHING, Replay.Plan::plus);
     if (!request.isDryRun() && !total.isEmpty()) {
       subscriptions
           .store()
-          .audit("replay", subscription, total.events() + " " + replay.describe(), request.by());
+          .audit(
+              "replay",
+              subscription,
+              (total.isComplete() ? "" : "at least ") + total.events() + " " + replay.describe(),
+              request.by());
       for (int i = 0; i < sources.size(); i++) {
         if (!plans.get(i).isEmpty()
             && !subscriptions.announce(sources.get(i).start(replay, plans.get(i)))) {

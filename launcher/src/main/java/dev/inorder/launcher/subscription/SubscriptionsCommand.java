@@ -289,7 +289,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     while (status.has("to_replay")) {
       output.print(
           List.of(
-              "Still to queue: at least %s. The lag is %,d."
+              "Still to queue: up to %s. The lag is %,d."
                   .formatted(
                       MissText.events(status.path("to_replay")), status.path("lag").asLong())));
       Thread.sleep(PROGRESS_INTERVAL);

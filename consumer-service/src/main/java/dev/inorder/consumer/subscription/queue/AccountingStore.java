@@ -38,8 +38,9 @@ public final class AccountingStore {
     }
   }
 
-  public Replay.Plan plan(Replay replay) {
-    return database.read(view -> events(view).plan(replay));
+  /** Counts one page of a replay, and more until a {@link System#nanoTime}. */
+  public Replay.Plan plan(Replay replay, long deadline) {
+    return database.read(view -> events(view).plan(replay, deadline));
   }
 
   /**
@@ -70,7 +71,9 @@ public final class AccountingStore {
       lock.accept(tx);
       tx.lock("deletion");
       SubscriptionFeedTable.setHasWork(tx, id, true);
-      return ReplayTable.add(tx, id, events(tx).start(replay, plan.events()));
+      var events = events(tx);
+      return ReplayTable.add(
+          tx, id, events.start(replay, plan.isComplete() ? plan.events() : events.stored()));
     });
   }
 

@@ -7,7 +7,6 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -52,9 +51,6 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
 
   private static final int COUNTED_AT_ONCE = 10_000;
 
-  /** A request waits for the count. */
-  private static final Duration LONGEST_COUNT = Duration.ofSeconds(10);
-
   private static final String DELETED =
       """
       SELECT type, count(*), CAST(sum(base_seq) AS bigint) FROM (
@@ -70,6 +66,7 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
           + SubscriptionFeedTable.IS_HANDED_ON
           + " GROUP BY kind";
 
+  private static final String FIRST_POSITION = "SELECT min(position) FROM effect";
   private static final String LAST_FLOW = "SELECT coalesce(max(flow_id), '') FROM projection";
 
   private record Candidate(AppliedEvent event, long handledSeq) {}
@@ -100,8 +97,12 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
     return candidates(job, limit).stream().map(Candidate::event).toList();
   }
 
-  Replay.Plan plan(Replay replay) {
-    long deadline = System.nanoTime() + LONGEST_COUNT.toNanos();
+  /** An upper bound for the events of any replay. */
+  long stored() {
+    return read + 1 - view.one(FIRST_POSITION, row -> row.integer(1));
+  }
+
+  Replay.Plan plan(Replay replay, long deadline) {
     var job = start(replay, 0);
     var plan =
         replay.isOnlyMissed()
