@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Handover;
+import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore.Result;
@@ -58,7 +59,7 @@ public record Subscriptions(
    * included.
    */
   long history(Subscription old, List<String> kinds) {
-    if (kinds.stream().allMatch(old.definition()::matches)) {
+    if (KindPatterns.coversAll(old.definition().kinds(), kinds)) {
       return 0;
     }
     recordKinds(old);

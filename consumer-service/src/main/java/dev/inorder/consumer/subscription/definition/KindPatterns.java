@@ -25,9 +25,12 @@ public final class KindPatterns {
     return patterns.stream().anyMatch(pattern -> covers(pattern, kind));
   }
 
+  public static boolean coversAll(List<String> patterns, List<String> kinds) {
+    return kinds.stream().allMatch(kind -> covers(patterns, kind));
+  }
+
   static boolean areEquivalent(List<String> some, List<String> others) {
-    return some.stream().allMatch(kind -> covers(others, kind))
-        && others.stream().allMatch(kind -> covers(some, kind));
+    return coversAll(others, some) && coversAll(some, others);
   }
 
   /** The pattern for the kinds that both include, if there are any. */

@@ -48,7 +48,7 @@ public final class AccountingStore {
    * include.
    */
   long history(List<String> oldKinds, List<String> newKinds) {
-    return newKinds.stream().allMatch(kind -> KindPatterns.covers(oldKinds, kind))
+    return KindPatterns.coversAll(oldKinds, newKinds)
         ? 0
         : database.read(view ->
             events(view)

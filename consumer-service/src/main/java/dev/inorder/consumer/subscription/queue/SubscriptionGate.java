@@ -83,8 +83,7 @@ final class SubscriptionGate {
   /** A range that never arrived was recorded if the subscription had any kind of its type. */
   private static boolean isAccounted(Gone gone, String absent, List<String> had) {
     return gone.range.cause() == Miss.Cause.DELETED_AT_CONSUMER
-        ? possibleKinds(gone, List.of(absent)).stream()
-            .allMatch(kind -> KindPatterns.covers(had, kind))
+        ? KindPatterns.coversAll(had, possibleKinds(gone, List.of(absent)))
         : !possibleKinds(gone, had).isEmpty();
   }
 
