@@ -3,6 +3,10 @@ ALTER TABLE subscription_feed
   ADD COLUMN kinds text, ADD COLUMN has_work smallint NOT NULL DEFAULT 0, ADD COLUMN created_at bigint;
 ALTER TABLE subscription_event ADD COLUMN replayed_at bigint;
 
+-- The default fills the existing rows without rewriting them.
+ALTER TABLE projection ADD COLUMN base_committed_at bigint DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
+ALTER TABLE projection ALTER COLUMN base_committed_at DROP DEFAULT;
+
 CREATE TABLE subscription_kind (
   subscription   bigint   NOT NULL,
   after_position bigint   NOT NULL,

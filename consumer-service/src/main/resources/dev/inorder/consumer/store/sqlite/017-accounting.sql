@@ -58,3 +58,7 @@ CREATE TABLE restored_type (
   position    INTEGER NOT NULL,
   PRIMARY KEY (type, incarnation)
 ) STRICT, WITHOUT ROWID;
+
+-- When the flow's last deleted event was committed. For an older base, this migration's time is an upper bound.
+ALTER TABLE projection ADD COLUMN base_committed_at INTEGER;
+UPDATE projection SET base_committed_at = unixepoch() * 1000 WHERE base_seq IS NOT NULL;
