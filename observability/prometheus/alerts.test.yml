@@ -513,3 +513,36 @@ tests:
               summary: "Events missed by subscription mail: up to 3. Replay or acknowledge them."
               runbook: docs/operate/alerts.md#inordereventsmissed
       - {alertname: InorderEventsMissed, eval_time: 16m, exp_alerts: []}
+
+  - name: a refused consumer takes over until the first returns
+    interval: 15s
+    input_series:
+      - {series: 'inorder_consumer_displaced{service="orders",instance="a:8081"}', values: '0x7 1x15 0x8'}
+      - {series: 'inorder_consumer_displaced{service="orders",instance="b:8081"}', values: '0x7 1x15 0x8'}
+    alert_rule_test:
+      - {alertname: InorderConsumerDisplaced, eval_time: 1m45s, exp_alerts: []}
+      - alertname: InorderConsumerDisplaced
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: orders}
+            exp_annotations:
+              summary: "A refused consumer has taken over. If that is a mistake, start the first one's relay within 30 minutes."
+              scope: "Not on a node without a relay. There, InorderReaderCopied takes its place."
+              runbook: docs/operate/alerts.md#inorderconsumerdisplaced
+      - {alertname: InorderConsumerDisplaced, eval_time: 6m, exp_alerts: []}
+
+  - name: a flow's last row is deleted and put back
+    interval: 15s
+    input_series:
+      - {series: 'inorder_flows_truncated{service="orders",instance="a:8081"}', values: '0x7 1x15 0x8'}
+      - {series: 'inorder_flows_truncated{service="orders",instance="b:8081"}', values: '0x7 1x15 0x8'}
+    alert_rule_test:
+      - {alertname: InorderFlowsTruncated, eval_time: 1m45s, exp_alerts: []}
+      - alertname: InorderFlowsTruncated
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: orders}
+            exp_annotations:
+              summary: "Flows whose last event is missing from the outbox: 1. The producer's log names them."
+              runbook: docs/operate/alerts.md#inorderflowstruncated
+      - {alertname: InorderFlowsTruncated, eval_time: 6m, exp_alerts: []}

@@ -97,6 +97,19 @@ groups:
             The consumer lost accepted events. They are resent automatically. Check which database
             the consumer is using.
           runbook: docs/operate/alerts.md#inordereventslost
+      - alert: InorderConsumerDisplaced
+        expr: max by (service) (inorder_consumer_displaced) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "A refused consumer has taken over. If that is a mistake, start the first one's relay within 30 minutes."
+          scope: "Not on a node without a relay. There, InorderReaderCopied takes its place."
+          runbook: docs/operate/alerts.md#inorderconsumerdisplaced
+      - alert: InorderFlowsTruncated
+        expr: max by (service) (inorder_flows_truncated) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Flows whose last event is missing from the outbox: {{ $value }}. The producer's log names them."
+          runbook: docs/operate/alerts.md#inorderflowstruncated
 
   # Replicas report the same gauges, so these rules take the maximum.
   - name: inorder-network
@@ -135,6 +148,20 @@ groups:
             Flows stalled at reader {{ $labels.reader }}: {{ $value }}. Read the causes in the console
             or in GET /readers/{{ $labels.reader }}.
           runbook: docs/operate/alerts.md#inorderreaderflowsstalled
+      - alert: InorderReaderCopied
+        expr: max by (service, reader, copy) (inorder_reader_copy) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "Reader {{ $labels.reader }} and its copy {{ $labels.copy }} have both fetched. Stop the wrong one."
+          scope: "Not for a node's reader of its own events, which is copied together with its producer."
+          runbook: docs/operate/alerts.md#inorderreadercopied
+      - alert: InorderReaderNarrowed
+        expr: max by (service, reader) (inorder_reader_narrowed) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The token of reader {{ $labels.reader }} has lost types. Widen it, or list the reader's types."
+          runbook: docs/operate/alerts.md#inorderreadernarrowed
       - alert: InorderUpstreamFailing
         expr: max by (service, source) (inorder_upstream_failing) == 1
         for: 2m

@@ -142,3 +142,36 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="InorderGaugesUnreadable",service="orders"}', value: 1}
+
+  - name: a copy of a reader fetches and is deleted
+    interval: 15s
+    input_series:
+      - {series: 'inorder_reader_copy{service="orders",reader="billing",copy="billing~3fa85f64",instance="a:8081"}', values: '_x8 1x15 stale'}
+      - {series: 'inorder_reader_copy{service="orders",reader="billing",copy="billing~3fa85f64",instance="b:8081"}', values: '_x8 1x15 stale'}
+    alert_rule_test:
+      - {alertname: InorderReaderCopied, eval_time: 1m45s, exp_alerts: []}
+      - alertname: InorderReaderCopied
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: orders, reader: billing, copy: billing~3fa85f64}
+            exp_annotations:
+              summary: "Reader billing and its copy billing~3fa85f64 have both fetched. Stop the wrong one."
+              scope: "Not for a node's reader of its own events, which is copied together with its producer."
+              runbook: docs/operate/alerts.md#inorderreadercopied
+      - {alertname: InorderReaderCopied, eval_time: 6m, exp_alerts: []}
+
+  - name: a reader's token is narrowed and widened again
+    interval: 15s
+    input_series:
+      - {series: 'inorder_reader_narrowed{service="orders",reader="billing",instance="a:8081"}', values: '0x7 1x15 0x8'}
+      - {series: 'inorder_reader_narrowed{service="orders",reader="billing",instance="b:8081"}', values: '0x7 1x15 0x8'}
+    alert_rule_test:
+      - {alertname: InorderReaderNarrowed, eval_time: 2m45s, exp_alerts: []}
+      - alertname: InorderReaderNarrowed
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: orders, reader: billing}
+            exp_annotations:
+              summary: "The token of reader billing has lost types. Widen it, or list the reader's types."
+              runbook: docs/operate/alerts.md#inorderreadernarrowed
+      - {alertname: InorderReaderNarrowed, eval_time: 6m, exp_alerts: []}
