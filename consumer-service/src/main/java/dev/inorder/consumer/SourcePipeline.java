@@ -221,6 +221,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     Consumer<String> unknownPosition =
         position -> {
           if (changes.lacks(position)) {
+            changes.recordRollback(position);
             subscriptions.refillBegins(queue);
           }
         };

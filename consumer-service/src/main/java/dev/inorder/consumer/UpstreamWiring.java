@@ -6,6 +6,7 @@ import dev.inorder.consumer.upstream.FeedPuller;
 import dev.inorder.consumer.upstream.FeedPuller.UpstreamEvent;
 import dev.inorder.consumer.upstream.HttpFeed;
 import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
+import dev.inorder.consumer.upstream.ReplicaStore;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.consumer.upstream.UpstreamRoutes;
 import dev.inorder.consumer.upstream.UpstreamStore;
@@ -57,7 +58,9 @@ final class UpstreamWiring implements AutoCloseable {
           new FeedPuller(
               upstream,
               new HttpFeed(caller, own),
-              () -> targets.computeIfAbsent(pipelines.of(upstream), this::target),
+              () ->
+                  targets.computeIfAbsent(
+                      pipelines.of(upstream), pipeline -> target(pipeline, upstream)),
               shared.clock(),
               event -> log(upstream.name(), event));
       pullers.add(puller);
@@ -99,12 +102,20 @@ final class UpstreamWiring implements AutoCloseable {
     pullers.forEach(FeedPuller::close);
   }
 
-  private FeedPuller.Target target(SourcePipeline pipeline) {
-    return new PipelineTarget(pipelines, pipeline, pipeline.upstreamInbox(subscriptions));
+  private FeedPuller.Target target(SourcePipeline pipeline, Upstream upstream) {
+    var engine = pipeline.engine;
+    return new PipelineTarget(
+        pipelines,
+        pipeline,
+        pipeline.upstreamInbox(subscriptions),
+        new ReplicaStore(engine.storage(), engine.database(), engine.id(), upstream.types()));
   }
 
   private record PipelineTarget(
-      SourceRegistry<SourcePipeline> all, SourcePipeline own, UpstreamStore inbox)
+      SourceRegistry<SourcePipeline> all,
+      SourcePipeline own,
+      UpstreamStore inbox,
+      ReplicaStore replica)
       implements FeedPuller.Target {
     @Override
     public FlowTypes types() {

@@ -10,6 +10,7 @@ import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.feed.FeedHead.Numbering;
 import dev.inorder.producer.model.AdvanceOutcome;
+import dev.inorder.producer.relay.PairingStore;
 import dev.inorder.producer.retention.ErasureRoutes;
 import dev.inorder.producer.retention.ErasureStore;
 import dev.inorder.producer.retention.SqlOutboxHolds;
@@ -35,7 +36,13 @@ record DeletionWiring(EventDeleter loop, ErasureStore erasures, InstantSource cl
               // A base keeps the number of its last event, also for readers that come later.
               engine.numbering().ifPresent(Numbering::catchUp);
               return new SqlOutboxLedger(
-                  database, clock, new SqlOutboxHolds(settings.hasRelay(), recovery.isRestored()));
+                  database,
+                  clock,
+                  new SqlOutboxHolds(
+                      settings.hasRelay(),
+                      recovery.isRestored(),
+                      settings.hasRelay()
+                          && new PairingStore(database, engine.sharedClock()).awaitsDisplaced()));
             });
     var telemetry = new DeletionTelemetry(kit);
     var loop = new EventDeleter(deletions, settings.retention(), clock, telemetry);

@@ -164,7 +164,7 @@ public final class ProducerService implements AutoCloseable {
               deliveryRoutes(engine.sharedClock()),
               feedRoutes(fetchHandler, settings.entrance(), kit),
               deletion.routes(flows, notifier),
-              monitoring(hasRelay ? overview : readersOnly, kit));
+              monitoring(hasRelay ? overview : readersOnly, engine.sharedClock(), kit));
       server = HttpServer.start(settings.entrance().ofSource(database.identity()), routes, kit::on);
     } catch (RuntimeException e) {
       deletion.loop().close();
@@ -228,7 +228,7 @@ public final class ProducerService implements AutoCloseable {
             pairing.routes());
     return Route.join(
         hasRelay ? ofRelay : ofRelay.stream().map(RelayRoutes::switchedOff).toList(),
-        new EpochRoutes(recovery, source, deletion.loop()::wake).routes(),
+        new EpochRoutes(recovery, source, clock, deletion.loop()::wake).routes(),
         new OutboxRoutes(outbox, watches, clock, notifier::released).routes(),
         new InterventionRoutes(interventions).routes());
   }
@@ -252,16 +252,18 @@ public final class ProducerService implements AutoCloseable {
   }
 
   /** Registers the gauges, and returns the routes for the console, metrics and health. */
-  private List<Route> monitoring(Overview overview, KitTelemetry kit) {
+  private List<Route> monitoring(Overview overview, InstantSource sharedClock, KitTelemetry kit) {
     var gauges = new ProducerGauges(kit.registry(), clock);
     gauges.show(overview);
     if (hasRelay) {
       gauges.show(backlog);
       gauges.show(dispatch);
+      gauges.show(new PairingStore(database, sharedClock));
     } else {
       gauges.showSlowestReader(overview);
     }
     gauges.show(recovery);
+    gauges.showTruncatedFlows(database, kit.log());
     DatabaseGauges.register(kit, () -> List.of(database));
     return Route.join(
         new OverviewRoutes(overview, dispatch, recovery, clock, hasRelay).routes(),

@@ -15,6 +15,7 @@ import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.inspect.Overview;
 import dev.inorder.producer.inspect.Overview.Totals;
+import dev.inorder.producer.inspect.SqlTruncatedFlows;
 import dev.inorder.producer.inspect.Timeline;
 import dev.inorder.producer.inspect.TimelineEntry;
 import dev.inorder.producer.model.Advance;
@@ -23,7 +24,9 @@ import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Dispatch.ReportResult;
+import dev.inorder.producer.relay.PairingStore;
 import dev.inorder.producer.relay.ProgressStore;
+import dev.inorder.storage.Database;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -250,6 +253,29 @@ final class ProducerTelemetry {
               "inorder.restored",
               "1 while a restored producer rejects new events, otherwise 0",
               isRestored -> isRestored ? 1 : 0);
+    }
+
+    void show(PairingStore pairings) {
+      new Gauges<>(registry, pairings::awaitsDisplaced)
+          .show(
+              "inorder.consumer.displaced",
+              "1 if a refused consumer has recently taken over",
+              isDisplaced -> isDisplaced ? 1 : 0);
+    }
+
+    void showTruncatedFlows(Database database, Logger log) {
+      var flows =
+          new SqlTruncatedFlows(
+              database,
+              flow ->
+                  LogMembers.of(log.atError(), flow)
+                      .log(
+                          "truncated: the last event of flow {} is missing from the outbox", flow));
+      new Gauges<>(registry, flows::checkNextPage)
+          .show(
+              "inorder.flows.truncated",
+              "Flows whose last event was manually deleted from the outbox",
+              Integer::doubleValue);
     }
 
     void show(Dispatch dispatch) {

@@ -5,8 +5,11 @@ import static java.util.stream.Collectors.toMap;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.producer.feed.ReaderStore;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,7 @@ final class ReaderGauges {
 
   private final MeterRegistry registry;
   private final InstantSource clock;
+  private final MultiGauge copies;
   private final Gauges<Map<String, ReaderStore.Status>> gauges;
   private final Set<String> shown = new HashSet<>();
 
@@ -30,6 +34,10 @@ final class ReaderGauges {
       MeterRegistry registry, InstantSource clock, Supplier<List<ReaderStore.Status>> statuses) {
     this.registry = registry;
     this.clock = clock;
+    this.copies =
+        MultiGauge.builder("inorder.reader.copy")
+            .description("1 for each copy of a reader's database that has fetched beside it")
+            .register(registry);
     this.gauges =
         new Gauges<>(
             registry,
@@ -38,6 +46,7 @@ final class ReaderGauges {
                   statuses.get().stream()
                       .collect(toMap(status -> status.reader().name(), status -> status));
               show(byName.keySet());
+              showCopies(byName.values());
               return byName;
             });
     gauges.show("inorder.readers", "Readers of the feed", Map::size);
@@ -50,7 +59,25 @@ final class ReaderGauges {
     names.stream().filter(shown::add).forEach(this::show);
   }
 
+  private void showCopies(Collection<ReaderStore.Status> statuses) {
+    List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    for (var status : statuses) {
+      status.copies().stream()
+          .filter(status.reader()::overlaps)
+          .forEach(copy ->
+              rows.add(
+                  MultiGauge.Row.of(
+                      Tags.of(LABEL, status.reader().name(), "copy", copy.name()), 1)));
+    }
+    copies.register(rows);
+  }
+
   private void show(String name) {
+    show(
+        name,
+        "narrowed",
+        "1 if the reader's token has taken away a type that it still requests",
+        status -> status.reader().isNarrowed() ? 1 : 0);
     show(name, "lag", "Events after the reader's cursor", ReaderStore.Status::lag);
     show(
         name,

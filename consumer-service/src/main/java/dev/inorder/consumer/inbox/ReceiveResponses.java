@@ -41,8 +41,13 @@ final class ReceiveResponses {
       }
       case SequenceConflict(var event, var holder) -> {
         var detail =
-            "seq %d of flow %s is already taken by event %s"
-                .formatted(event.seq(), event.flowId(), holder);
+            "seq %d of flow %s is already taken by %s"
+                .formatted(
+                    event.seq(),
+                    event.flowId(),
+                    holder.equals(event.eventId())
+                        ? "an event that has since been deleted"
+                        : "event " + holder);
         yield problem(outcome, "Sequence conflict", detail).answer();
       }
       case InboxFull(var event) -> {

@@ -17,6 +17,7 @@ import dev.inorder.event.InboxState;
 import dev.inorder.event.StoredBody;
 import dev.inorder.types.FlowType;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -60,14 +61,21 @@ public final class ReceiveRule {
    * deleted.
    *
    * @param applied the event's flow, if that is applied up to its seq
+   * @param isSeqReused whether the producer has resumed between the deleted event and this one
    */
   static Optional<ReceiveOutcome> ofDeleted(
-      Event event, Optional<EventId> holder, Optional<Projection> applied) {
+      Event event,
+      Optional<EventId> holder,
+      Optional<Projection> applied,
+      BooleanSupplier isSeqReused) {
     boolean isDeleted = applied.isPresent() && holder.filter(id -> !Base.isId(id)).isEmpty();
     if (isDeleted
         && event.kind().isErasure()
         && !applied.get().standing().equals(FlowType.ERASED)) {
       // The flow went on with other events here, so nothing would be erased.
+      return Optional.of(new SequenceConflict(event, holder.orElse(event.eventId())));
+    }
+    if (isDeleted && !event.kind().isBase() && isSeqReused.getAsBoolean()) {
       return Optional.of(new SequenceConflict(event, holder.orElse(event.eventId())));
     }
     if (isDeleted || (holder.isPresent() && Base.of(event).isPresent())) {

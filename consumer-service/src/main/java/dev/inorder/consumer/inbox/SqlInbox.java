@@ -11,6 +11,7 @@ import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
 import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.EvictedTable;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.OperatorActionTable;
@@ -39,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongBiFunction;
 
 /**
@@ -115,17 +117,22 @@ public record SqlInbox(
       var capacity = capacity(tx, batch, event.flowId(), waiting);
       var recorded = batch.recorded(tx, event);
       var holder = batch.holder(event);
+      var context = contexts.getOrDefault(event.eventId(), EventContext.UNKNOWN);
+      BooleanSupplier isSeqReused =
+          () ->
+              from.resumeBefore(context)
+                  .filter(resume ->
+                      BaseTable.wasCommittedBefore(tx, event.flowId(), event.seq(), resume))
+                  .isPresent();
       var outcome =
-          ReceiveRule.ofDeleted(event, holder, batch.applied(event))
+          ReceiveRule.ofDeleted(event, holder, batch.applied(event), isSeqReused)
               .orElseGet(() -> ReceiveRule.decide(event, recorded, holder, capacity));
       if (outcome instanceof ReceiveOutcome.IdConflict
           && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
         outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
       }
       if (outcome instanceof Accepted(var accepted)) {
-        var entry =
-            SqlReceiveBatch.pending(
-                accepted, contexts.getOrDefault(accepted.eventId(), EventContext.UNKNOWN), now);
+        var entry = SqlReceiveBatch.pending(accepted, context, now);
         boolean isApplied = inOrder.filter(page -> page.applies.test(accepted, entry)).isPresent();
         batch.add(isApplied ? entry.applied() : entry);
         waiting += isApplied ? 0 : 1;

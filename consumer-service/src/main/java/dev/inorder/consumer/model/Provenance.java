@@ -4,6 +4,7 @@ import dev.inorder.event.Event;
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,12 +14,28 @@ import java.util.Optional;
  * @param source the producer's database
  * @param mark the latest place in its outbox among them
  * @param voided those that an operator voided after an earlier delivery
+ * @param epoch the producer's; after a resume, this is the second at which it began
  */
 public record Provenance(
-    Optional<SourceId> source, Optional<Mark> mark, Map<Event, Signature> voided) {
+    Optional<SourceId> source,
+    Optional<Mark> mark,
+    Map<Event, Signature> voided,
+    Optional<Long> epoch) {
   /** Of events whose sender says nothing of it. */
   public static final Provenance UNKNOWN =
       new Provenance(Optional.empty(), Optional.empty(), Map.of());
+
+  public Provenance(Optional<SourceId> source, Optional<Mark> mark, Map<Event, Signature> voided) {
+    this(source, mark, voided, mark.map(Mark::epoch));
+  }
+
+  /** When the producer last resumed, if it committed an event after that. */
+  public Optional<Instant> resumeBefore(InboxEntry.EventContext event) {
+    return event
+        .committedAt()
+        .flatMap(at -> epoch.filter(second -> second > 1 && second <= at.getEpochSecond()))
+        .map(Instant::ofEpochSecond);
+  }
 
   /** Events are not from where those of the inbox are from; the message says what is wrong. */
   public static final class UnknownSource extends RuntimeException {

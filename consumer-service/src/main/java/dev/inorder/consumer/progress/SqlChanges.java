@@ -8,12 +8,15 @@ import dev.inorder.consumer.progress.ChangeFeed.Changes;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -84,6 +87,21 @@ public final class SqlChanges implements Changes {
     // The cursors of interventions and unhandled flows may follow.
     return parts.lookingAt()
         && !database.read(view -> holds(view, Long.parseLong(parts.group(2)), parts.group(3)));
+  }
+
+  /**
+   * Records a restore that this database has not noticed, if it gave a position that it {@link
+   * #lacks}.
+   */
+  public void recordRollback(String position) {
+    var own = incarnation.get();
+    if (position.startsWith(own + ".")) {
+      database.writeReadCommitted(tx -> {
+        // The day bounds the rows that mistyped positions can add.
+        RestoredTypeTable.add(tx, own + " " + LocalDate.now(ZoneOffset.UTC));
+        return true;
+      });
+    }
   }
 
   /** The newest effect is never deleted, so any deleted one leaves a hole before a later one. */

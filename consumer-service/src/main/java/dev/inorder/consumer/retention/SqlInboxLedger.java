@@ -184,6 +184,7 @@ public record SqlInboxLedger(
               .map(cut -> List.of(cut.base().flowId().value(), cut.base().seq()))
               .toList());
     }
+    BaseTable.put(tx, cuts);
     tx.changeEach(DELETE_EVENTS, ranges);
     erased.forEach(base -> tx.change(KEEP_POSITION, last, base.flowId().value()));
     SqlCuts.deleteArchived(tx, cuts, SEQ_IN_PACKED_STEP);
@@ -192,7 +193,6 @@ public record SqlInboxLedger(
         .map(Cut::base)
         .filter(Base::isErased)
         .forEach(base -> tx.defer(HIDE_LEFT_EFFECT, base.flowId().value(), base.seq()));
-    BaseTable.put(tx, cuts);
   }
 
   @Override

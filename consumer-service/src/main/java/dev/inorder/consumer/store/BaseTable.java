@@ -9,6 +9,7 @@ import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,19 +29,42 @@ public final class BaseTable {
       ORDER BY base_position LIMIT (SELECT ?)\
       """;
 
+  /**
+   * The time of applying is an upper bound for an event that came without its commit time, as a
+   * base does.
+   */
+  private static final String COMMITTED_AT =
+      """
+      coalesce(
+        (SELECT committed_at FROM inbox WHERE flow_id = projection.flow_id AND seq = %1$s),
+        (SELECT committed_at FROM typed_archive WHERE flow_id = projection.flow_id AND seq = %1$s),
+        (SELECT at FROM effect WHERE flow_id = projection.flow_id AND seq = %1$s), 0)\
+      """;
+
+  /**
+   * An event that this inbox has not deleted itself was replaced by the base in the next effect.
+   */
+  private static final String WAS_COMMITTED_BEFORE =
+      """
+      SELECT 1 FROM projection WHERE flow_id = ?1 AND ?3 > CASE WHEN base_seq >= ?2 THEN base_committed_at
+        ELSE (SELECT at FROM effect WHERE flow_id = ?1 AND seq >= ?2 ORDER BY seq LIMIT 1) END\
+      """;
+
   /** Without a join, which might read the whole table. */
   private static final Sql PUT =
       new Sql(
           """
-          UPDATE projection SET base_seq = ?2, base_position = ?3, base_state = ?4, base_history = ?5
+          UPDATE projection SET base_seq = ?2, base_position = ?3, base_state = ?4, base_history = ?5, base_committed_at = %s
           WHERE flow_id = ?1 AND coalesce(base_seq, 0) < ?2\
-          """,
           """
-          UPDATE projection SET (base_seq, base_position, base_state, base_history) = (
-            SELECT (?2::bigint[])[place], (?3::bigint[])[place], (?4::text[])[place], (?5::text[])[place]
+              .formatted(COMMITTED_AT.formatted("?2")),
+          """
+          UPDATE projection SET (base_seq, base_position, base_state, base_history, base_committed_at) = (
+            SELECT (?2::bigint[])[place], (?3::bigint[])[place], (?4::text[])[place], (?5::text[])[place], %s
             FROM array_position(?1::text[], flow_id) AS place)
           WHERE flow_id = ANY (?1::text[]) AND coalesce(base_seq, 0) < (?2::bigint[])[array_position(?1::text[], flow_id)]\
-          """);
+          """
+              .formatted(COMMITTED_AT.formatted("(?2::bigint[])[place]")));
 
   private BaseTable() {}
 
@@ -69,6 +93,12 @@ public final class BaseTable {
         flows.stream().map(FlowId::value).toList());
   }
 
+  /** Whether the deleted event at a seq is known to be older than some time. */
+  public static boolean wasCommittedBefore(Snapshot view, FlowId flow, long seq, Instant time) {
+    return view.exists(WAS_COMMITTED_BEFORE, flow.value(), seq, time.toEpochMilli());
+  }
+
+  /** Moves the bases. Their events must still be stored. */
   public static void put(Transaction tx, List<Cut> cuts) {
     tx.changeEach(
         PUT,

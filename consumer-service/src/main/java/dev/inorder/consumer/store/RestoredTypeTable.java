@@ -2,6 +2,7 @@ package dev.inorder.consumer.store;
 
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -44,5 +45,9 @@ public final class RestoredTypeTable {
   /** The last effect position of the earliest restored backup. */
   public static Optional<Long> firstPosition(Snapshot view) {
     return view.find(FIRST_POSITION, row -> row.integer(1));
+  }
+
+  public static void add(Transaction tx, String key) {
+    tx.change(ADD, key);
   }
 }

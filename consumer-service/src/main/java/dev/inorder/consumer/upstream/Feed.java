@@ -3,18 +3,21 @@ package dev.inorder.consumer.upstream;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.ParkedFlow;
+import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.BehindFlow;
+import dev.inorder.types.FlowType;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** A producer's feed, as its reader sees it. */
 public interface Feed extends AutoCloseable {
@@ -24,10 +27,18 @@ public interface Feed extends AutoCloseable {
    * @return empty if the request was too large, and {@link #capacity} is now lower
    * @throws dev.inorder.peer.PeerFailed with the cause and the remedy
    */
-  Optional<Page> fetch(Fetch request) throws InterruptedException;
+  Optional<Page> fetch(Fetch request, Replica from) throws InterruptedException;
 
   /** What a request may carry in addition to this. */
-  Spare capacity(Fetch bare);
+  Spare capacity(Fetch bare, Replica from);
+
+  /**
+   * The process that fetches.
+   *
+   * @param instance tells its database from a copy
+   * @param otherTypes the types that only other replicas list, where {@code *} means all
+   */
+  record Replica(String instance, List<String> otherTypes) {}
 
   /** A number of bytes, and how many of them each element of a request takes. */
   record Spare(
@@ -99,6 +110,7 @@ public interface Feed extends AutoCloseable {
    * @param isRewound whether it begins before the cursor that was given
    * @param hasForgotten whether the producer may lack operator actions that it was told of
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
+   * @param isRolledBack whether this inbox has lost events that it had reported
    */
   record Page(
       SourceId source,
@@ -109,7 +121,9 @@ public interface Feed extends AutoCloseable {
       List<Definition> definitions,
       List<Entry> entries,
       Map<FlowId, Long> ends,
-      Optional<Receipt> receipt) {}
+      Optional<Receipt> receipt,
+      Optional<Long> epoch,
+      boolean isRolledBack) {}
 
   /** A flow type as the producer stores it. */
   record Definition(String type, String digest, String json) {}
@@ -119,6 +133,7 @@ public interface Feed extends AutoCloseable {
    *
    * @param event empty if the producer's row is damaged
    * @param history the producer's history of the flow after it
+   * @param isOnlyIfStored whether it matters only to an inbox that has other events of the flow
    */
   record Entry(
       FlowId flow,
@@ -126,5 +141,37 @@ public interface Feed extends AutoCloseable {
       Optional<Event> event,
       Optional<Signature> voided,
       History history,
-      EventContext context) {}
+      EventContext context,
+      boolean isOnlyIfStored) {
+    /**
+     * Makes this erasure applicable without the events before it, which the reader no longer reads.
+     */
+    Stream<Entry> withBase() {
+      var base =
+          event
+              .filter(erasure -> erasure.kind().isErasure() && seq > 1)
+              .map(erasure ->
+                  new Base(
+                          flow,
+                          erasure.kind().type(),
+                          seq - 1,
+                          FlowType.START,
+                          History.UNKNOWN,
+                          /* isErased= */ true)
+                      .event())
+              .map(each ->
+                  new Entry(
+                      flow,
+                      each.seq(),
+                      Optional.of(each),
+                      Optional.empty(),
+                      History.UNKNOWN,
+                      EventContext.UNKNOWN,
+                      /* isOnlyIfStored= */ true));
+      return Stream.concat(
+          base.stream(),
+          Stream.of(
+              new Entry(flow, seq, event, voided, history, context, /* isOnlyIfStored= */ true)));
+    }
+  }
 }

@@ -19,6 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -40,6 +43,7 @@ public final class FeedPuller implements AutoCloseable {
   private static final Duration STANDBY = Duration.ofSeconds(2);
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
   private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(3);
+  private static final int LEAVE_SECONDS = 3;
   private static final int MESSAGE_CHARACTERS = 1_000;
 
   private final String owner = UUID.randomUUID().toString();
@@ -67,6 +71,8 @@ public final class FeedPuller implements AutoCloseable {
   /** The pipeline that an upstream's events go into. */
   public interface Target {
     UpstreamStore inbox();
+
+    ReplicaStore replica();
 
     FlowTypes types();
 
@@ -144,6 +150,14 @@ public final class FeedPuller implements AutoCloseable {
     if (System.nanoTime() - leasedUntil < 0) {
       release();
     }
+    try {
+      CompletableFuture.runAsync(() -> target.get().replica().leave(), Thread::startVirtualThread)
+          .orTimeout(LEAVE_SECONDS, TimeUnit.SECONDS)
+          .join();
+    } catch (CompletionException e) {
+      // An unusable database must not delay the stop. The replica's types then expire as after a
+      // crash.
+    }
   }
 
   private Duration step() throws InterruptedException {
@@ -159,17 +173,23 @@ public final class FeedPuller implements AutoCloseable {
 
   private Duration read(Target into) throws InterruptedException {
     var inbox = into.inbox();
+    into.replica().renewIfDue();
     var longest = isBusy ? BUSY_WAIT : IDLE_WAIT;
     if (!hold(inbox, longest)) {
       return STANDBY;
     }
-    var request = request(inbox.state(reporter.scope()), longest);
-    var fetched = feed.fetch(request);
+    var stored = inbox.state(reporter.scope());
+    var replica = into.replica().describe();
+    var request = request(stored, replica, longest);
+    var fetched = feed.fetch(request, replica);
     if (fetched.isEmpty()) {
       return Duration.ZERO;
     }
     var page = fetched.get();
     reporter.served(request, page);
+    if (page.isRolledBack()) {
+      into.replica().recordRollback();
+    }
     var state = request.state();
     if (state.source().isEmpty()) {
       into.requireOnly(page.source());
@@ -197,7 +217,7 @@ public final class FeedPuller implements AutoCloseable {
   }
 
   /** Parked flows and the feed take turns, so that neither starves. */
-  private Feed.Fetch request(UpstreamStore.State state, Duration longest) {
+  private Feed.Fetch request(UpstreamStore.State state, Feed.Replica replica, Duration longest) {
     if (state.version() != version) {
       // The database may have been restored to a state without them.
       definitions.clear();
@@ -210,7 +230,7 @@ public final class FeedPuller implements AutoCloseable {
             state,
             wasBySeq ? state.due() : List.of(),
             List.copyOf(definitions.values()),
-            feed::capacity);
+            bare -> feed.capacity(bare, replica));
     boolean isUrgent =
         !state.due().isEmpty()
             || !request.state().actions().isEmpty()

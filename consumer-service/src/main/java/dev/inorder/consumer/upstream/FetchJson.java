@@ -23,12 +23,13 @@ import dev.inorder.peer.PeerFailed;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes a fetch and reads its page (network.md, The fetch). */
 final class FetchJson {
   private FetchJson() {}
 
-  static ObjectNode write(HttpFeed.Caller caller, Feed.Fetch request) {
+  static ObjectNode write(HttpFeed.Caller caller, Feed.Fetch request, Feed.Replica from) {
     var upstream = caller.upstream();
     var state = request.state();
     var body = ConsumerJson.object().put("consumer", state.consumer());
@@ -40,6 +41,9 @@ final class FetchJson {
     body.put("from", state.from().orElse(upstream.from()).word()).put("cursor", state.cursor());
     body.put("wait_ms", request.longestWait().toMillis());
     upstream.types().forEach(body.putArray("types")::add);
+    from.otherTypes().forEach(type -> body.withArrayProperty("replica_types").add(type));
+    // A node's own producer is copied together with its inbox.
+    upstream.remote().ifPresent(ignored -> body.put("instance", from.instance()));
     request.definitions().forEach(body.putArray("definitions")::add);
     body.putArray("flows").addAll(request.flows().stream().map(FetchJson::bySeq).toList());
     var report = request.report();
@@ -109,6 +113,13 @@ final class FetchJson {
     var definitions =
         JsonRequests.objects(fields, "definitions", Limits.BATCH_EVENTS, FetchJson::definition);
     var entries = JsonRequests.objects(fields, "events", FeedLimits.PAGE_EVENTS, FetchJson::entry);
+    var erasures =
+        JsonRequests.objects(fields, "erasures", FeedLimits.PAGE_EVENTS, FetchJson::entry);
+    var epoch =
+        fields.has("epoch")
+            ? fields.whole("epoch", "must be positive", number -> number > 0)
+            : Optional.<Long>empty();
+    boolean isRolledBack = fields.has("rolled_back") && fields.flag("rolled_back").orElse(false);
     var ends = JsonRequests.objects(fields, "ends", FeedLimits.FLOWS_BY_SEQ, FetchJson::end);
     if (!fields.faults().isEmpty()) {
       var fault = fields.faults().getFirst();
@@ -123,11 +134,13 @@ final class FetchJson {
         isRewound.orElseThrow(),
         hasForgotten.orElseThrow(),
         definitions,
-        entries,
+        Stream.concat(entries.stream(), erasures.stream().flatMap(Feed.Entry::withBase)).toList(),
         ends.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max)),
         fields.has("part")
             ? fields.value("part").map(Fields::ofAnswer).flatMap(FetchJson::receipt)
-            : Optional.empty());
+            : Optional.empty(),
+        epoch,
+        isRolledBack);
   }
 
   private static Optional<Feed.Receipt> receipt(Fields fields) {
@@ -168,7 +181,8 @@ final class FetchJson {
                     .filter(event -> event.flowId().equals(id) && event.seq() == at),
                 delivered.flatMap(DeliveredEvent::voided),
                 history,
-                new EventContext(fields.trace(TraceParent.NAME), committedAt))));
+                new EventContext(fields.trace(TraceParent.NAME), committedAt),
+                /* isOnlyIfStored= */ false)));
   }
 
   private static Optional<Map.Entry<FlowId, Long>> end(Fields fields) {

@@ -53,14 +53,14 @@ public final class HttpFeed implements Feed {
   }
 
   @Override
-  public Spare capacity(Fetch bare) {
+  public Spare capacity(Fetch bare, Replica from) {
     return FetchJson.spare(
-        sizes.capacity(FetchJson.bytes(FetchJson.write(caller, bare)), System.nanoTime()));
+        sizes.capacity(FetchJson.bytes(FetchJson.write(caller, bare, from)), System.nanoTime()));
   }
 
   @Override
-  public Optional<Page> fetch(Fetch request) throws InterruptedException {
-    var body = FetchJson.write(caller, request).put("max", sizes.events()).toString();
+  public Optional<Page> fetch(Fetch request, Replica from) throws InterruptedException {
+    var body = FetchJson.write(caller, request, from).put("max", sizes.events()).toString();
     int sent = body.getBytes(UTF_8).length;
     long waitedUntil = System.nanoTime() + request.longestWait().toNanos();
     Supplier<Duration> took = () -> Duration.ofNanos(System.nanoTime() - waitedUntil);

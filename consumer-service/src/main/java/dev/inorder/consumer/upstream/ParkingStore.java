@@ -9,7 +9,10 @@ import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.consumer.store.SqlInboxPages;
+import dev.inorder.event.Base;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.InboxState;
 import dev.inorder.event.Intervention;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -55,7 +58,7 @@ public record ParkingStore(Database database, InstantSource clock) {
         parked.reason() == ParkedFlow.Reason.DIVERGED && parked.seq() > 1
             ? parked.seq() - 1
             : parked.seq();
-    var own = eventAt(tx, parked.flow(), seq);
+    var own = eventAt(tx, parked.flow(), seq).or(() -> deletedAt(tx, parked.flow(), seq));
     if (own.isEmpty()) {
       return new Intervention.NotApplicable(
           "no_rival",
@@ -96,5 +99,26 @@ public record ParkingStore(Database database, InstantSource clock) {
     return SqlInboxPages.listBySeq(view, flow, seq - 1, 1).stream()
         .filter(entry -> entry.seq() == seq)
         .findFirst();
+  }
+
+  /** A deleted event has no ID any more, so a base stands in for it in the audit log. */
+  private static Optional<InboxEntry> deletedAt(Snapshot view, FlowId id, long seq) {
+    return Optional.of(ProjectionTable.get(view, id))
+        .filter(flow -> flow.lastSeq() >= seq)
+        .map(flow ->
+            new Base(id, flow.type(), seq, flow.standing(), History.UNKNOWN, /* isErased= */ false)
+                .event())
+        .map(base ->
+            new InboxEntry(
+                0,
+                base.eventId(),
+                id,
+                seq,
+                base.body(),
+                InboxEntry.EventContext.UNKNOWN,
+                InboxState.APPLIED,
+                Optional.empty(),
+                Optional.empty(),
+                /* isVoided= */ false));
   }
 }

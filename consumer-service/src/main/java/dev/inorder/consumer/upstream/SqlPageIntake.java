@@ -91,7 +91,7 @@ public final class SqlPageIntake {
       check(page.entries(), requested.isEmpty());
     }
     if (!events.isEmpty()) {
-      var origin = new Provenance(Optional.empty(), Optional.empty(), voided);
+      var origin = new Provenance(Optional.empty(), Optional.empty(), voided, page.epoch());
       var arrivals = shortcut.map(each -> each.applier().arrivals(tx, projections));
       outcomes =
           inbox.receiveInOrder(
@@ -170,7 +170,12 @@ public final class SqlPageIntake {
     for (var entry : entries) {
       var flow = entry.flow();
       long kept = acknowledged.getOrDefault(flow, 0L);
-      if (parked.contains(flow) || stopped.containsKey(flow)) {
+      boolean isIrrelevant =
+          entry.isOnlyIfStored()
+              && isFromFeed
+              && !projections.containsKey(flow)
+              && !unapplied.contains(flow);
+      if (isIrrelevant || parked.contains(flow) || stopped.containsKey(flow)) {
         continue;
       }
       var link =

@@ -68,7 +68,8 @@ class ProgressReporterTest {
   }
 
   private static int bytes(Feed.Fetch request) {
-    return FetchJson.bytes(FetchJson.write(CALLER, request));
+    return FetchJson.bytes(
+        FetchJson.write(CALLER, request, new Feed.Replica("a.b.c.d", List.of())));
   }
 
   private static BehindFlow failing(String flow) {

@@ -28,10 +28,7 @@ public record NetworkText(Terminal terminal) {
                         : seconds(each.path("oldest_unread_seconds"))),
             Column.text("last contact").of(each -> seconds(each.path("silent_seconds")) + " ago"),
             Column.number("stalled flows").at("/stalled_flows"))
-        .withNote(each ->
-            each.path("ahead").asBoolean()
-                ? Hint.of("has events that the restored producer lacks; run ./inorder resume")
-                : "")
+        .withNote(NetworkText::readerNote)
         .add(readers)
         .linesOr(
             "No readers. A service becomes one when it names this producer in its upstreams.",
@@ -160,5 +157,17 @@ public record NetworkText(Terminal terminal) {
 
   private static String ago(JsonNode time) {
     return Text.ago(time.asText(), Instant.now());
+  }
+
+  private static String readerNote(JsonNode reader) {
+    if (reader.path("ahead").asBoolean()) {
+      return Hint.of("has events that the restored producer lacks; run ./inorder resume");
+    }
+    if (reader.has("copies")) {
+      return "has copies: " + String.join(", ", reader.path("copies").findValuesAsText("name"));
+    }
+    return reader.path("narrowed_by_token").asBoolean()
+        ? "its token no longer permits all types that it has read"
+        : "";
   }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "list         lag, oldest unread event, last contact and stalled flows",
       "[show] NAME  one reader and its stalled flows",
-      "delete NAME  forget a reader; needs --reason",
+      "delete NAME  forget a reader, or one copy of it; needs --reason",
       "",
       "A reader is created by its first fetch, so stop it before you delete it. A deleted reader no longer"
           + " holds back retention, and its pending erasures are no longer tracked."
@@ -81,6 +81,14 @@ public final class ReadersCommand extends ClientCommand {
             .formatted(
                 reader.path("consumer").asText(),
                 reader.has("url") ? " and is served at " + reader.path("url").asText() : ""));
+    for (var copy : reader.path("copies")) {
+      lines.add(
+          "Another copy of that inbox, at %s, last fetched at %s. It holds back retention and erasure. If it no longer exists:"
+              .formatted(
+                  copy.path("url").asText("an unknown address"),
+                  copy.path("last_contact").asText()));
+      lines.add(Hint.command("readers delete", copy.path("name").asText(), " --reason TEXT"));
+    }
     lines.addAll(text.stalled(reader));
     if (!reader.path("stalled").isEmpty()) {
       lines.addAll(
@@ -116,7 +124,7 @@ public final class ReadersCommand extends ClientCommand {
   }
 
   private static Query reader(String name) {
-    require(ServiceName.isValid(name), "takes " + ServiceName.RULE);
+    require(ServiceName.isValid(name) || ServiceName.isOfCopy(name), "takes " + ServiceName.RULE);
     return Feed.READERS.item(name);
   }
 

@@ -72,9 +72,8 @@ public @Command(
     }
     if (isAsItIs || readers.excludesAny()) {
       output.warn(
-          "a consumer that is left out and has deleted events (by retention or erasure) takes new events at those"
-              + " seqs for duplicates and drops them; if it is ahead of the producer, empty its inbox for this source"
-              + " before it receives more (see docs/operate/backup.md#after-giving-up-events)");
+          "a consumer that is left out may have other events at the seqs that new events get. Those flows then stall as conflicts."
+              + " A consumer of an earlier release that has deleted its events drops the new ones, so empty its inbox for this source before it receives more (see docs/operate/backup.md#after-giving-up-events)");
     }
     var shown = ExactJson.MAPPER.createObjectNode().put("dry_run", isDryRun);
     shown.putArray("plan");

@@ -9,6 +9,7 @@ import dev.inorder.launcher.client.Feed;
 import dev.inorder.launcher.client.ReaderOption;
 import dev.inorder.launcher.client.Servers;
 import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.Hint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class ResumeReaders {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Recover nothing from this reader, or with relay, from the relay's consumer. If it is ahead and has deleted events, it must be emptied. Repeatable.")
+          "Recover nothing from this reader, or with relay, from the relay's consumer. Repeatable.")
   private List<String> without = new ArrayList<>();
 
   @Option(
@@ -94,6 +95,20 @@ final class ResumeReaders {
         .forEach(name ->
             problems.add(
                 choices(name, "reader %s has not fetched since the restore".formatted(name))));
+    for (var reader : feed.readers()) {
+      var name = reader.path("name").asText();
+      for (var copy : reader.path("copies")) {
+        if (copy.path("ahead").asBoolean(true) && !excludes(name) && !urls.names().contains(name)) {
+          problems.add(
+              Hint.of(
+                      "reader %s has a second database at %s that may hold committed events: choose the one to recover from with --reader %1$s=URL, or run ./inorder readers delete %s")
+                  .formatted(
+                      name,
+                      copy.path("url").asText("an unknown address"),
+                      copy.path("name").asText()));
+        }
+      }
+    }
     var names = new TreeSet<>(urls.names());
     names.addAll(names(feed, reader -> reader.path("ahead").asBoolean()));
     without.forEach(names::remove);

@@ -46,6 +46,7 @@ class MissedEventsTest extends Network {
         assertThat(late.consumer("/metrics").asText())
             .containsPattern("inorder_events_missed\\{.*} 2"));
     awaitMissed(first);
+    awaitMetric(orders, "inorder_flows_truncated 0.0");
     for (var command : List.of("subscriptions", "explain A", "check")) {
       assertThat(at(late, command).ok()).contains("missed up to 2 events");
     }
@@ -123,6 +124,46 @@ class MissedEventsTest extends Network {
     mail.start(upstreams(orders.asUpstream("from: now")));
 
     awaitMissed(mail, "all deleted_at_producer A 1-3");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void seqThatIsUsedAgainAfterItsEventWasDeletedParksTheFlow(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = node(engine, "mail").start(SHORT + upstreams(orders.asUpstream(BEGINNING)));
+    orders.append("order.noted", "A", 1);
+    var restore = backUp(orders);
+    orders.append("order.noted", "A", "lost");
+    orders.append("order.noted", "Z", 1);
+    eventually(
+        () -> assertThat(mail.consumer("/projection/A").at("/base/seq").asInt()).isEqualTo(2));
+    restore.call();
+    eventually(() -> assertThat(orders.producer("/epoch").has("restored")).isTrue());
+    at(orders, "resume --as-it-is").exit(0);
+
+    orders.append("order.noted", "A", "new", 3);
+
+    eventually(() ->
+        assertThat(orders.producer("/readers/mail").path("stalled").toString())
+            .contains("sequence_conflict", "A-new"));
+    assertThat(orders.producer("/flows/A").at("/readers/0/applied").asInt()).isLessThan(2);
+    at(mail, "explain A").paste("acknowledge").ok();
+    eventually(
+        () -> assertThat(mail.handled("orders", "A")).containsExactly("A-1", "A-lost", "A-3"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void manuallyDeletedLastEventIsCountedUntilTheNextOneShowsTheGap(Engine engine) throws Exception {
+    var orders = orders(engine);
+    orders.append("order.noted", "A", 1, 2);
+    orders.append("order.noted", "Z", 1);
+    orders.stop();
+    orders.inOutbox("DELETE FROM outbox WHERE event_id = 'A-2'");
+
+    awaitMetric(orders.restart(), "inorder_flows_truncated 1.0");
+    orders.append("order.noted", "A", 3);
+    awaitMetric(orders, "inorder_flows_truncated 0.0");
   }
 
   private TestNode deleting(Engine engine) throws Exception {

@@ -98,6 +98,30 @@ abstract class Network {
     };
   }
 
+  /** Stops a node, and returns another with a copy of its data. Neither is running. */
+  TestNode copyOf(TestNode node) throws IOException, SQLException {
+    node.stop();
+    if (node.database().isPresent()) {
+      return node(
+          node.name, Optional.of(PostgresServer.newDatabase(nameOf(node.database().get()))));
+    }
+    var other = node(node.name, Optional.empty());
+    copy(
+        node.folder.resolve("data/" + node.name),
+        Files.createDirectory(other.folder.resolve("data")).resolve(node.name));
+    return other;
+  }
+
+  static void awaitErased(TestNode producer, String flow) {
+    eventually(() ->
+        assertThat(producer.producer("/flows/" + flow).path("erasure").asText())
+            .isEqualTo("erased"));
+  }
+
+  static void awaitMetric(TestNode producer, String pattern) {
+    eventually(() -> assertThat(producer.producer("/metrics").asText()).containsPattern(pattern));
+  }
+
   /** The command runs these two migrations from the services' jars. */
   static void migrate(TestNode node) throws SQLException {
     node.stop();

@@ -189,7 +189,7 @@ class ReaderTokenTest extends Network {
         "{'act':'void','flow_id':'%s','seq':1,'digest':'%s','actor':'ann','reason':'a test'}";
     var digest = Digest.of("any").value();
     var body =
-        "{'consumer':'c','from':'beginning','complete':true,'stalled_flows':3,'behind':[%s,%s,%s],'decisions':[%s,%s],'flows':[{'flow_id':'R','after_seq':0}]}"
+        "{'consumer':'c','from':'beginning','types':['order'],'replica_types':['refund'],'complete':true,'stalled_flows':3,'behind':[%s,%s,%s],'decisions':[%s,%s],'flows':[{'flow_id':'R','after_seq':0}]}"
             .formatted(
                 stalled.formatted("A"),
                 stalled.formatted("R"),
@@ -215,6 +215,24 @@ class ReaderTokenTest extends Network {
     assertThat(orders.producer("/flows/R").path("readers").toString())
         .contains("shop")
         .doesNotContain("voided");
+  }
+
+  @Test
+  void narrowedTokenIsReportedUntilTheReaderListsItsTypes() throws Exception {
+    var orders = guarded(Engine.SQLITE, "shop");
+    var shop = readerOf(orders, "shop");
+    orders.append("refund.noted", "R", 1);
+    eventually(() -> assertThat(shop.handled("orders", "R")).hasSize(1));
+
+    orders.start(tokens(orders, "shop:order"));
+
+    awaitMetric(orders, "inorder_reader_narrowed\\{.*} 1");
+    orders.producer("POST", "/flows/R/erase", SIGNED);
+    awaitErased(orders, "R");
+    assertThat(shop.consumer("GET", "/inbox/R-1", "").status()).isEqualTo(404);
+    shop.start(
+        upstreams(orders.asUpstream(BEGINNING + ", types: [order], token: " + tokenOf("shop"))));
+    awaitMetric(orders, "inorder_reader_narrowed\\{.*} 0");
   }
 
   @Test

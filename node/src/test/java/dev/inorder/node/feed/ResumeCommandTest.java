@@ -140,7 +140,7 @@ class ResumeCommandTest extends Network {
     assertThat(at(orders, "resume --timeout=0").exit(1))
         .contains("requires a valid token", "INORDER_READER_TOKEN_PAYMENTS");
     assertThat(at(orders, "resume --timeout=0 --without=payments").exit(0))
-        .contains("Recommitted nothing", "resumed", "for duplicates", "empty its inbox");
+        .contains("Recommitted nothing", "resumed", "stall as conflicts");
   }
 
   @Test

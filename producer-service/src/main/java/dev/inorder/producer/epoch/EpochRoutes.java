@@ -12,18 +12,27 @@ import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.model.Epoch;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 
 /** Shows the producer's source ID and epoch, and lets an operator resume after a restore. */
-public record EpochRoutes(RestoreDetector recovery, SourceId source, Runnable resumed) {
+public record EpochRoutes(
+    RestoreDetector recovery, SourceId source, InstantSource clock, Runnable resumed) {
   public List<Route> routes() {
     return List.of(
         Route.get(Role.READ, "/epoch", ignored -> answer(recovery.epoch())),
         Route.post(Role.OPERATE, "/epoch", this::goOn));
   }
 
-  private Response goOn(Request request) {
+  private Response goOn(Request request) throws InterruptedException {
     var by = HttpInterventions.signature(request);
+    if (recovery.isRestored()) {
+      // The epoch's number is a whole second, by which consumers tell recommitted events from new
+      // ones.
+      // The further half second allows for a database server whose clock is behind.
+      Thread.sleep(Duration.ofMillis(1_500).minusNanos(clock.instant().getNano()));
+    }
     var epoch = recovery.goOn(by).orElseThrow(EpochRoutes::notRestored);
     resumed.run();
     return answer(epoch);

@@ -79,6 +79,12 @@ public record FeedRoutes(FetchHandler fetchHandler) {
               "Too many readers",
               "this producer has %d readers, which is the limit; delete one that is no longer needed"
                   .formatted(FeedLimits.READERS));
+      case FetchOutcome.TooManyCopies ignored ->
+          conflict(
+              "too_many_readers",
+              "Too many readers",
+              "%d copies of this reader's database have fetched, which is the limit; ./inorder readers %s at the producer lists those to delete"
+                  .formatted(SqlReaderCopies.LIMIT, request.caller().name()));
       case FetchOutcome.Restored ignored ->
           new Problem(
                   503,
@@ -86,8 +92,11 @@ public record FeedRoutes(FetchHandler fetchHandler) {
                   "The producer was restored",
                   "the producer was restored to an older state and serves no reader until you run ./inorder resume there")
               .answer();
-      case FetchOutcome.Served(var page, boolean isRewound, var receipt) -> {
+      case FetchOutcome.Served(var page, boolean isRewound, boolean isRolledBack, var receipt) -> {
         var body = json(page).put("rewound", isRewound);
+        if (isRolledBack) {
+          body.put("rolled_back", true);
+        }
         receipt.ifPresent(each ->
             body.putObject("part")
                 .put("receipt", each.text())
@@ -104,7 +113,10 @@ public record FeedRoutes(FetchHandler fetchHandler) {
 
   private ObjectNode json(Page page) {
     var body = ProducerJson.object().put("source", fetchHandler.producer().source().value());
-    body.put("cursor", page.cursor()).put("lag", page.lag()).put("forgotten", page.hasForgotten());
+    body.put("cursor", page.cursor())
+        .put("lag", page.lag())
+        .put("forgotten", page.hasForgotten())
+        .put("epoch", fetchHandler.recovery().epoch().number());
     var definitions = body.putArray("definitions");
     page.definitions()
         .forEach(each ->
@@ -115,6 +127,7 @@ public record FeedRoutes(FetchHandler fetchHandler) {
                 .put("definition", each.json()));
     var events = body.putArray("events");
     page.entries().forEach(entry -> events.add(json(entry)));
+    page.erasures().forEach(entry -> body.withArrayProperty("erasures").add(json(entry)));
     var ends = body.putArray("ends");
     page.ends()
         .forEach((flow, seq) -> ends.addObject().put("flow_id", flow.value()).put("seq", seq));

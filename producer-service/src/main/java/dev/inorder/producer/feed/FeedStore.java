@@ -6,6 +6,7 @@ import dev.inorder.producer.feed.Fetch.Page;
 import dev.inorder.producer.model.FeedCursor;
 import dev.inorder.producer.model.FeedCursor.FeedPoint;
 import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.ReaderTable;
 import dev.inorder.storage.Database;
@@ -94,7 +95,8 @@ public record FeedStore(Database database) {
                         request.filter())))
             .filter(ignored -> request.flows().isEmpty() && missingTypes.isEmpty())
             .map(ignored ->
-                new Page(cursor.text(state.key), 0, false, List.of(), List.of(), Map.of()));
+                new Page(
+                    cursor.text(state.key), 0, false, List.of(), List.of(), List.of(), Map.of()));
     return new ReaderPosition(
         reader,
         Optional.of(cursor),
@@ -129,7 +131,7 @@ public record FeedStore(Database database) {
       view.reusePlans();
       var digests = digests(view);
       var nearby = FeedRunTable.slotsLater(view, after, after + request.limit());
-      var events = new SqlFeedEvents(view, request);
+      var events = new SqlFeedEvents(view, request, reader.name(), place.pastTypes(reader));
       var state = State.find(view);
       var slots = nearby.get();
       FeedRunTable.require(view, place.anchor(), slots);
@@ -163,6 +165,7 @@ public record FeedStore(Database database) {
               hasForgotten,
               definitions,
               events.entries(),
+              events.erasures(),
               events.ends());
       return new Read(page, held(request, cursor, state, Optional.of(reader), missing));
     });
@@ -215,6 +218,17 @@ public record FeedStore(Database database) {
       long start,
       FeedPoint anchor,
       Optional<Page> idle) {
+    /**
+     * Every type that the reader has read. After a restore of the producer, its cursor may know
+     * more than its row.
+     */
+    TypeFilter pastTypes(Reader stored) {
+      return cursor
+          .map(FeedCursor::filter)
+          .map(stored.pastTypes()::union)
+          .orElse(stored.pastTypes());
+    }
+
     /** Whether the reader has read events that the feed does not have. */
     boolean isAhead() {
       return status == Status.LOST || status == Status.FOREIGN;

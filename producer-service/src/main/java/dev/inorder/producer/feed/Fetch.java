@@ -5,6 +5,7 @@ import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.Reader.TypeFilter;
+import dev.inorder.producer.model.ReaderInstance;
 import dev.inorder.producer.model.ReaderReport;
 import dev.inorder.producer.model.ReaderReport.ReportReceipt;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param cursor empty before the first page
  * @param flows if there are any, their events after these seqs are fetched and the cursor stays
  * @param definitions the digests of the definitions that the reader has got
+ * @param requestsAllTypes whether only its token limits the filter
  */
 record Fetch(
     Caller caller,
@@ -32,12 +34,23 @@ record Fetch(
     int limit,
     Duration longestWait,
     Set<String> definitions,
-    ReaderReport report) {
+    ReaderReport report,
+    boolean requestsAllTypes) {
   /** About the memory of a text's objects, without its characters. */
   private static final int TEXT_BYTES = 100;
 
   Fetch waiting(Duration longest) {
-    return new Fetch(caller, isFromNow, filter, cursor, flows, limit, longest, definitions, report);
+    return new Fetch(
+        caller,
+        isFromNow,
+        filter,
+        cursor,
+        flows,
+        limit,
+        longest,
+        definitions,
+        report,
+        requestsAllTypes);
   }
 
   /** An estimate of the memory that it takes. */
@@ -64,7 +77,8 @@ record Fetch(
       String consumer,
       Optional<String> url,
       Optional<String> producer,
-      Optional<SourceId> source) {}
+      Optional<SourceId> source,
+      Optional<ReaderInstance> instance) {}
 
   /** The response to a fetch, in the order of the checks. */
   sealed interface FetchOutcome {
@@ -79,15 +93,19 @@ record Fetch(
 
     record TooManyReaders() implements FetchOutcome {}
 
+    record TooManyCopies() implements FetchOutcome {}
+
     record Restored() implements FetchOutcome {}
 
     /**
      * A page.
      *
      * @param isRewound whether it begins before the cursor that was given
+     * @param isRolledBack whether the reader's database has lost events without noticing
      * @param receipt present if the report was a part
      */
-    record Served(Page page, boolean isRewound, Optional<ReportReceipt> receipt)
+    record Served(
+        Page page, boolean isRewound, boolean isRolledBack, Optional<ReportReceipt> receipt)
         implements FetchOutcome {}
   }
 
@@ -97,6 +115,7 @@ record Fetch(
    * @param cursor where the reader goes on
    * @param lag how many numbers of the feed follow that cursor
    * @param hasForgotten whether the reader's voids and acknowledgements may be missing here
+   * @param erasures those of the types that the reader no longer reads
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
    */
   record Page(
@@ -105,6 +124,7 @@ record Fetch(
       boolean hasForgotten,
       List<Definition> definitions,
       List<Entry> entries,
+      List<Entry> erasures,
       Map<FlowId, Long> ends) {
     record Definition(String type, String digest, String json) {}
 

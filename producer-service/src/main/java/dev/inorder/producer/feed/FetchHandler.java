@@ -63,10 +63,18 @@ public record FetchHandler(
     if (!reader.get().consumer().equals(caller.consumer())) {
       return new FetchOutcome.AnotherConsumer(reader.get());
     }
+    if (!caller.instance().map(reader.get()::isAt).orElse(true)) {
+      var fetched =
+          Optional.of(place.shared()).filter(ignored -> place.status() == FeedStore.Status.HELD);
+      reader = readers.admit(caller, fetched, clock.instant());
+      if (reader.isEmpty()) {
+        return new FetchOutcome.TooManyCopies();
+      }
+    }
     if (place.status() == FeedStore.Status.LOST) {
       recovery.lost(place.cursor().orElseThrow().epoch(), "reader " + caller.name());
     }
-    return isRestored(request, place)
+    return isRestored(request, place, reader.get())
         ? new FetchOutcome.Restored()
         : serve(
             request,
@@ -100,17 +108,20 @@ public record FetchHandler(
         caller.url(),
         new Reader.Start(start, now),
         new Reader.Progress(start, start, 0, now),
+        Optional.empty(),
+        request.filter(),
+        /* isNarrowed= */ false,
         Optional.empty());
   }
 
   /** A restored producer serves nobody, and notes who has events that it lost. */
-  private boolean isRestored(Fetch request, FeedStore.ReaderPosition place) {
+  private boolean isRestored(Fetch request, FeedStore.ReaderPosition place, Reader reader) {
     recovery
         .epoch()
         .restored()
         .ifPresent(restored -> {
           readers.compared(
-              request.caller().name(),
+              reader.name(),
               request.caller().url(),
               new Reader.Comparison(restored.since(), place.isAhead()),
               clock.instant());
@@ -128,21 +139,26 @@ public record FetchHandler(
     if (place.isAhead()) {
       rewinds.accept(reader.name());
     }
+    var pastTypes = place.pastTypes(reader).union(request.filter());
+    boolean isRolledBack = reader.copy().filter(Reader.Copy::isRolledBack).isPresent();
     var contact =
         new Reader.Contact(
-            reader.name(),
+            request.caller().name(),
             request.filter(),
             request.caller().url(),
             after,
             place.status() == FeedStore.Status.HELD && !isWidened,
             place.anchor(),
             request.report(),
-            clock.instant());
+            clock.instant(),
+            request.caller().instance(),
+            pastTypes,
+            request.requestsAllTypes());
     var delay = delay(reader, contact);
     long recordAt = System.nanoTime() + delay.toNanos();
     var receipt = delay.isPositive() ? Optional.<ReportReceipt>empty() : record(contact);
     if (place.idle().isPresent() && !await(seen, request.longestWait(), delay, contact)) {
-      return new FetchOutcome.Served(place.idle().get(), false, receipt);
+      return new FetchOutcome.Served(place.idle().get(), false, isRolledBack, receipt);
     }
     long seenBeforeRead = head.seen();
     var read = feed.read(request, place, reader, after);
@@ -150,7 +166,8 @@ public record FetchHandler(
     if (System.nanoTime() - recordAt < 0) {
       positionCache.remember(request, read, seenBeforeRead);
     }
-    return new FetchOutcome.Served(read.page(), place.isAhead() || isWidened, receipt);
+    return new FetchOutcome.Served(
+        read.page(), place.isAhead() || isWidened, isRolledBack, receipt);
   }
 
   /**
@@ -181,6 +198,7 @@ public record FetchHandler(
     boolean isUrgent =
         contact.fetched() < progress.fetched()
             || !contact.filter().equals(reader.filter())
+            || !contact.pastTypes().equals(reader.pastTypes())
             || !contact.report().decisions().isEmpty()
             || contact.report().part().isPresent()
             || contact.report().stalledFlows() != progress.stalledFlows()

@@ -16,6 +16,7 @@ import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.producer.model.FeedCursor;
 import dev.inorder.producer.model.Reader.TypeFilter;
+import dev.inorder.producer.model.ReaderInstance;
 import dev.inorder.producer.model.ReaderReport;
 import dev.inorder.producer.model.ReaderReport.ReportReceipt;
 import dev.inorder.types.FlowType;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads a fetch. A newer reader may send members that are not known here. */
 final class FetchRequests {
@@ -68,14 +70,15 @@ final class FetchRequests {
         new Fetch(
             caller,
             from.equals(Optional.of("now")),
-            filter.types().isEmpty() ? allowed : filter,
+            filter.types().isEmpty() ? allowed : withReplicaTypes(filter, allowed),
             cursor.orElse(""),
             flows(),
             whole("max", 1, FeedLimits.PAGE_EVENTS).orElse(FeedLimits.PAGE_EVENTS),
             Duration.ofMillis(whole("wait_ms", 0, LONGEST_WAIT_MS).orElse(0)),
             Set.copyOf(
                 texts("definitions", "must be a digest", text -> text.length() <= LONGEST_DIGEST)),
-            report());
+            report(),
+            filter.types().isEmpty());
     if (request.filter().toString().length() > FeedCursor.LONGEST / 2) {
       fields.fault("types", "must have at most " + FeedCursor.LONGEST / 2 + " characters in all");
     }
@@ -87,6 +90,22 @@ final class FetchRequests {
                   .formatted(name, filter, allowed)));
     }
     return request;
+  }
+
+  /**
+   * Adds the other replicas' types as far as the token permits them, because those replicas may
+   * have another token.
+   */
+  private TypeFilter withReplicaTypes(TypeFilter own, TypeFilter allowed) {
+    var others =
+        texts(
+            "replica_types",
+            FlowType.NAME_RULE + ", or *",
+            text -> text.equals("*") || FlowType.isName(text));
+    return others.contains("*")
+        ? own.union(allowed)
+        : TypeFilter.of(
+            Stream.concat(own.types().stream(), others.stream().filter(allowed::matches)).toList());
   }
 
   private Fetch.Caller caller(String name, String host) {
@@ -106,6 +125,11 @@ final class FetchRequests {
             fields, "producer", "must be " + ServiceName.RULE, ServiceName::isValid),
         fields.has("source")
             ? fields.spelled("source", SourceId.RULE, SourceId::parse)
+            : Optional.empty(),
+        fields.has("instance")
+            ? fields
+                .spelled("instance", "must be four hashes separated by dots", ReaderInstance::parse)
+                .map(instance -> instance.from(host))
             : Optional.empty());
   }
 

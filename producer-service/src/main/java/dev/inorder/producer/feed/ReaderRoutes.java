@@ -76,7 +76,10 @@ public record ReaderRoutes(
   }
 
   private Response delete(Request request) {
-    var name = name(request);
+    var name =
+        Optional.of(request.path("name"))
+            .filter(ServiceName::isOfCopy)
+            .orElseGet(() -> name(request));
     if (!readers.delete(name, HttpInterventions.signature(request), clock.instant())) {
       throw notFound(name);
     }
@@ -99,6 +102,16 @@ public record ReaderRoutes(
     body.put("last_contact", Timestamp.of(seenAt))
         .put("silent_seconds", secondsSince(Optional.of(seenAt)));
     reader.isAhead(recovery.epoch()).ifPresent(isAhead -> body.put("ahead", isAhead));
+    if (reader.isNarrowed()) {
+      body.put("narrowed_by_token", true);
+    }
+    for (var copy : status.copies()) {
+      var item = body.withArrayProperty("copies").addObject().put("name", copy.name());
+      copy.url().ifPresent(url -> item.put("url", url));
+      copy.isAhead(recovery.epoch()).ifPresent(isAhead -> item.put("ahead", isAhead));
+      item.put("last_contact", Timestamp.of(copy.progress().seenAt()))
+          .put("concurrent", copy.overlaps(reader));
+    }
     var stalled = body.put("stalled_flows", reader.progress().stalledFlows()).putArray("stalled");
     status.stalled().forEach(flow -> stalled.add(BehindFlowJson.shown(flow)));
     return body;

@@ -37,9 +37,11 @@ public record ReaderStore(Database database, FeedHead head) {
 
   private static List<Status> list(Snapshot view, Optional<String> name, int flowLimit) {
     long head = FeedRunTable.head(view);
-    return ReaderTable.all(view).stream()
-        .filter(reader -> name.orElse(reader.name()).equals(reader.name()))
-        .map(reader -> status(view, reader, head, flowLimit))
+    var all = ReaderTable.allWithCopies(view);
+    return all.stream()
+        .filter(reader ->
+            !reader.name().contains("~") && name.orElse(reader.name()).equals(reader.name()))
+        .map(reader -> status(view, reader, all, head, flowLimit))
         .toList();
   }
 
@@ -62,9 +64,17 @@ public record ReaderStore(Database database, FeedHead head) {
     });
   }
 
+  /** Returns the row for one copy of a reader's database; empty if there are too many. */
+  Optional<Reader> admit(Fetch.Caller caller, Optional<Long> fetched, Instant now) {
+    return database.write(tx ->
+        new SqlReaderCopies(tx, caller.name(), now)
+            .admit(caller.instance().orElseThrow(), caller.url(), fetched));
+  }
+
   public Recorded record(Contact contact) {
     return database.write(tx ->
-        ReaderTable.find(tx, contact.name())
+        new SqlReaderCopies(tx, contact.name(), contact.at())
+            .find(contact.instance())
             .map(reader -> new SqlReports(tx, reader, contact).record())
             .orElse(new Recorded(false, Optional.empty())));
   }
@@ -77,29 +87,25 @@ public record ReaderStore(Database database, FeedHead head) {
     database.write(tx -> ReaderTable.compared(tx, name, url, comparison, now));
   }
 
-  /** Returns whether there was such a reader. */
+  /** Deletes a reader with its copies, or one copy, and returns whether it existed. */
   public boolean delete(String name, Signature by, Instant now) {
     return database.write(tx -> {
-      if (!ReaderTable.delete(tx, name)) {
-        return false;
-      }
-      ReaderFlowTable.forget(tx, name);
-      AuditTable.add(
-          tx,
-          now,
-          new AuditTable.Entry("delete_reader", "reader " + name, by.actor(), by.reason()));
-      return true;
+      var all = ReaderTable.withCopies(tx, name);
+      all.forEach(each -> ReaderTable.delete(tx, each.name(), by, now));
+      return !all.isEmpty();
     });
   }
 
-  private static Status status(Snapshot view, Reader reader, long head, int flowLimit) {
+  private static Status status(
+      Snapshot view, Reader reader, List<Reader> all, long head, int flowLimit) {
     long fetched = reader.progress().fetched();
     boolean hasStalled = flowLimit > 0 && reader.progress().stalledFlows() > 0;
     return new Status(
         reader,
         Math.max(0, head - fetched),
         head > fetched ? FeedRunTable.oldestAfter(view, fetched) : Optional.empty(),
-        hasStalled ? ReaderFlowTable.stalled(view, reader.name(), flowLimit) : List.of());
+        hasStalled ? ReaderFlowTable.stalled(view, reader.name(), flowLimit) : List.of(),
+        all.stream().filter(each -> each.name().startsWith(reader.name() + "~")).toList());
   }
 
   /**
@@ -115,7 +121,12 @@ public record ReaderStore(Database database, FeedHead head) {
    *
    * @param lag the feed's events after its cursor, including those that its filter will pass over
    * @param oldestUnread when the first of them was committed
+   * @param copies the other copies of its database that have fetched
    */
   public record Status(
-      Reader reader, long lag, Optional<Instant> oldestUnread, List<BehindFlow> stalled) {}
+      Reader reader,
+      long lag,
+      Optional<Instant> oldestUnread,
+      List<BehindFlow> stalled,
+      List<Reader> copies) {}
 }

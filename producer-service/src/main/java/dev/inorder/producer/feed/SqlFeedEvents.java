@@ -12,8 +12,10 @@ import dev.inorder.event.Signature;
 import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.feed.Fetch.Page;
 import dev.inorder.producer.model.Flow;
+import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.producer.store.FlowTable;
@@ -77,15 +79,23 @@ final class SqlFeedEvents {
 
   private final Snapshot view;
   private final Fetch request;
+  private final String reader;
+  private final TypeFilter pastTypes;
   private final Supplier<List<Boolean>> anyVoid;
   private final List<Stored> taken = new ArrayList<>();
   private final Map<FlowId, Long> ends = new LinkedHashMap<>();
+
+  /** The rows of types that the reader no longer reads. It gets only the erasures among them. */
+  private final List<Stored> ofPastTypes = new ArrayList<>();
+
   private long bytes;
 
-  SqlFeedEvents(Snapshot view, Fetch request) {
+  SqlFeedEvents(Snapshot view, Fetch request, String reader, TypeFilter pastTypes) {
     this.anyVoid = view.listLater(ANY_VOID, ignored -> true);
     this.view = view;
     this.request = request;
+    this.reader = reader;
+    this.pastTypes = pastTypes;
   }
 
   /**
@@ -167,17 +177,27 @@ final class SqlFeedEvents {
         next != null && !isFull();
         next = found.pollFirstEntry()) {
       next.getValue().filter(row -> row.type.map(this::matches).orElse(true)).ifPresent(this::add);
+      next.getValue().filter(row -> isPast(row.type)).ifPresent(ofPastTypes::add);
       last = next.getKey();
     }
     return last;
   }
 
-  /** Adds a flow's share of the events up to a cursor. A flow that the filter excludes has none. */
+  /**
+   * Adds a flow's share of the events up to a cursor. A flow that the filter excludes has none,
+   * except for its erasure.
+   */
   void addFlow(FlowId id, long afterSeq, long cursor) {
     if (isFull()) {
       return;
     }
-    var flow = FlowTable.find(view, id).filter(found -> matches(found.type().orElse("")));
+    var any = FlowTable.find(view, id);
+    any.filter(
+            found -> isPast(found.type()) && FeedRunTable.numberOf(view, id, found.seq()) <= cursor)
+        .ifPresent(found ->
+            ofPastTypes.addAll(
+                view.list(ROWS_OF_FLOW, Stored::read, id.value(), 0, found.seq(), found.seq())));
+    var flow = any.filter(found -> matches(found.type().orElse("")));
     long end =
         FeedRunTable.last(
             flow.map(Flow::seq).orElse(0L), seq -> FeedRunTable.numberOf(view, id, seq) <= cursor);
@@ -207,11 +227,28 @@ final class SqlFeedEvents {
     return ends;
   }
 
+  List<Page.Entry> erasures() {
+    var erasures =
+        ErasureTable.findAll(
+            view, ofPastTypes.stream().map(row -> new FlowId(row.flow)).distinct().toList());
+    return entries(
+        ofPastTypes.stream()
+            .filter(row -> {
+              var erasure = erasures.get(new FlowId(row.flow));
+              return erasure != null && erasure.seq() == row.seq;
+            })
+            .toList());
+  }
+
   List<Page.Entry> entries() {
-    if (taken.isEmpty()) {
+    return entries(taken);
+  }
+
+  private List<Page.Entry> entries(List<Stored> rows) {
+    if (rows.isEmpty()) {
       return List.of();
     }
-    var large = taken.stream().filter(row -> row.body.isEmpty()).map(Stored::position).toList();
+    var large = rows.stream().filter(row -> row.body.isEmpty()).map(Stored::position).toList();
     Map<Long, String> bodies =
         large.isEmpty()
             ? Map.of()
@@ -223,9 +260,9 @@ final class SqlFeedEvents {
                 VOIDS,
                 row -> row.text(1),
                 row -> new Signature(row.text(2), row.text(3)),
-                taken.stream().map(Stored::flow).distinct().toList(),
-                request.caller().name());
-    return taken.stream()
+                rows.stream().map(Stored::flow).distinct().toList(),
+                reader);
+    return rows.stream()
         .flatMap(row ->
             entry(row, row.body.orElseGet(() -> bodies.getOrDefault(row.position, "")), voids)
                 .stream())
@@ -290,6 +327,11 @@ final class SqlFeedEvents {
 
   private boolean matches(String type) {
     return !type.isEmpty() && request.filter().matches(type);
+  }
+
+  private boolean isPast(Optional<String> type) {
+    return type.filter(name -> !name.isEmpty() && pastTypes.matches(name) && !matches(name))
+        .isPresent();
   }
 
   private void add(Stored row) {

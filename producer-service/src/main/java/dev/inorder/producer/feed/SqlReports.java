@@ -41,7 +41,7 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
     var receipt = report.part().map(part -> ReportReceipt.of(stored, contact, part));
     var progress =
         receipt.map(each -> each.progress(report.stalledFlows())).orElseGet(this::progressOfWhole);
-    ReaderTable.move(tx, contact, progress);
+    ReaderTable.move(tx, reader, contact, progress);
     if (progress.proven() < stored.proven() || !contact.filter().equals(reader.filter())) {
       DeletionTable.exclude(tx);
     }
@@ -57,7 +57,7 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
   }
 
   /**
-   * Which of the reported flows the reader may speak about: those of the types that it fetches,
+   * Which of the reported flows the reader may speak about: those of the types that it has read,
    * which its token bounds. A flow that does not exist yet could get any type.
    */
   private Predicate<FlowId> readFlows() {
@@ -69,7 +69,7 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
                     report.behind().stream().map(BehindFlow::flow),
                     report.decisions().stream().map(ReaderReport.Decision::flow))
                 .toList());
-    var filter = contact.filter();
+    var filter = contact.pastTypes();
     // Parts add up, so only flows that exist bound the table.
     boolean takesUnknown = filter.types().isEmpty() && report.part().isEmpty();
     return flow -> {

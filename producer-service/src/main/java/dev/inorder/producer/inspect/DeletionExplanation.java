@@ -103,7 +103,9 @@ final class DeletionExplanation {
           ? heldForUpgrade(usual)
           : usual.adding("It is the flow's erasure.");
     }
-    return usual.holder() == Holder.CONSUMER && usual.reader().isEmpty()
+    return usual.holder() == Holder.CONSUMER
+            && usual.reader().isEmpty()
+            && isHeldBy(report, Hold.By.RELAY)
         ? accepted(usual, situation)
         : usual;
   }
@@ -153,6 +155,24 @@ final class DeletionExplanation {
         report.erasureHolds().stream().filter(hold -> isAcknowledged(hold, report)).findFirst();
     if (keeper.isPresent()) {
       return notErasedAt(keeper.get(), seq);
+    }
+    var unlisted =
+        report.erasureHolds().stream()
+            .filter(hold -> hold.by() == Hold.By.READER)
+            .map(Hold::name)
+            .filter(
+                name -> report.readers().stream().noneMatch(reader -> reader.name().equals(name)))
+            .findFirst();
+    if (unlisted.isPresent()) {
+      return new Explanation(
+          Holder.CONSUMER,
+          seq,
+          Optional.empty(),
+          "The erasure at seq %d waits for reader %s, which has read this flow's type before and may have its payloads."
+              .formatted(seq, unlisted.get()),
+          "The reader applies it when it fetches. If its database no longer exists, run ./inorder readers delete %s."
+              .formatted(unlisted.get()),
+          THEN_ERASED);
     }
     if (report.erasureHolds().isEmpty()) {
       return new Explanation(

@@ -2,6 +2,7 @@ package dev.inorder.producer.model;
 
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.producer.model.FeedCursor.FeedPoint;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -9,12 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A consumer that reads the feed.
  *
  * @param consumer the identity of its database
  * @param url where its consumer listens, as seen from here
+ * @param pastTypes every type that it has ever read, and so gets the erasures of
+ * @param isNarrowed whether its token has taken away a type that it still requests
+ * @param copy empty for a node's own reader, and for one of release 5c62a616
  */
 public record Reader(
     String name,
@@ -23,7 +28,39 @@ public record Reader(
     Optional<String> url,
     Start start,
     Progress progress,
-    Optional<Comparison> comparison) {
+    Optional<Comparison> comparison,
+    TypeFilter pastTypes,
+    boolean isNarrowed,
+    Optional<Copy> copy) {
+  /**
+   * A consumer that another database has displaced holds back deletion this long, in case it
+   * returns.
+   */
+  public static final Duration RETURN_PERIOD = Duration.ofMinutes(30);
+
+  /**
+   * The copy of the reader's database whose progress this is.
+   *
+   * @param isRolledBack whether it has lost events without noticing
+   */
+  public record Copy(ReaderInstance instance, Instant since, boolean isRolledBack) {}
+
+  public boolean isAt(ReaderInstance instance) {
+    return copy.filter(own -> own.instance.id().equals(instance.id())).isPresent();
+  }
+
+  /** When this copy first fetched. */
+  public Instant since() {
+    return copy.map(Copy::since).orElse(start.at);
+  }
+
+  /**
+   * Whether two copies have both fetched since the later one appeared, which a restore does not
+   * explain.
+   */
+  public boolean overlaps(Reader other) {
+    return !progress.seenAt.isBefore(other.since()) && !other.progress.seenAt.isBefore(since());
+  }
 
   /**
    * The reader reads the events after a number. Its row was created at that time, in whole
@@ -65,7 +102,10 @@ public record Reader(
       boolean isContinued,
       FeedPoint anchor,
       ReaderReport report,
-      Instant at) {}
+      Instant at,
+      Optional<ReaderInstance> instance,
+      TypeFilter pastTypes,
+      boolean requestsAllTypes) {}
 
   /**
    * The flow types that a reader gets.
@@ -88,6 +128,16 @@ public record Reader(
     /** Whether this matches every type that the other does. */
     public boolean covers(TypeFilter other) {
       return types.isEmpty() || (!other.types.isEmpty() && types.containsAll(other.types));
+    }
+
+    /** The types that either matches. It is all types if they are too many for a cursor. */
+    public TypeFilter union(TypeFilter other) {
+      var both = of(Stream.concat(types.stream(), other.types.stream()).toList());
+      return types.isEmpty()
+              || other.types.isEmpty()
+              || both.toString().length() > FeedCursor.LONGEST
+          ? of(List.of())
+          : both;
     }
 
     @Override

@@ -67,6 +67,10 @@ public record Pairing(List<Candidate> candidates) {
     return candidates.stream().filter(each -> each.status == Status.PAIRED).findFirst();
   }
 
+  Stream<Candidate> displaced() {
+    return candidates.stream().filter(each -> each.status == Status.DISPLACED);
+  }
+
   /** Any consumer will do while none is paired. */
   public Status statusOf(String id) {
     return paired().isEmpty()

@@ -1,11 +1,13 @@
 package dev.inorder.producer.relay;
 
 import dev.inorder.event.Word;
+import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.relay.Pairing.Candidate;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.service.AuditTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,6 +28,15 @@ public record PairingStore(Database database, InstantSource clock) {
     return database.poll(PairingStore::read, ignored -> false);
   }
 
+  /**
+   * Whether a refused consumer has taken over so recently that a long deployment may be the cause.
+   */
+  public boolean awaitsDisplaced() {
+    return current()
+        .displaced()
+        .anyMatch(old -> clock.instant().isBefore(old.seen().plus(Reader.RETURN_PERIOD)));
+  }
+
   /** Applies an offer, and returns the state after it. */
   public Pairing offer(Pairing.Offer offer) {
     var now = clock.instant();
@@ -37,7 +48,20 @@ public record PairingStore(Database database, InstantSource clock) {
 
   private static Pairing offer(Transaction tx, Pairing.Offer offer, Instant now) {
     tx.lock("consumer_pairing");
-    var after = read(tx).after(offer, now);
+    var before = read(tx);
+    var after = before.after(offer, now);
+    after
+        .displaced()
+        .filter(old -> !before.candidates().contains(old))
+        .forEach(old ->
+            AuditTable.add(
+                tx,
+                now,
+                new AuditTable.Entry(
+                    "displace_consumer",
+                    "consumer at " + old.address(),
+                    "producer",
+                    "the refused consumer at " + offer.address() + " took over")));
     tx.defer(CLEAR);
     for (var each : after.candidates()) {
       tx.defer(

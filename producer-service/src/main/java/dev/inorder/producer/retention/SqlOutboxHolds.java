@@ -24,8 +24,10 @@ import java.util.function.ToLongFunction;
  * Says which events of the outbox somebody still needs.
  *
  * @param isRestored whether the producer waits for {@code resume}
+ * @param isConsumerDisplaced whether the relay's former consumer may return, whose progress is no
+ *     longer known
  */
-public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
+public record SqlOutboxHolds(boolean hasRelay, boolean isRestored, boolean isConsumerDisplaced) {
   private static final String FLOWS =
       """
       SELECT flow_id, seq, state, amount, history, type, applied,
@@ -88,7 +90,7 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
     var ids = flows.stream().map(FlowId::value).toList();
     var bases = FlowBaseTable.findAll(view, flows);
     var readers =
-        ReaderTable.all(view).stream()
+        ReaderTable.allWithCopies(view).stream()
             .sorted(comparingLong(reader -> reader.progress().proven()))
             .toList();
     Map<List<String>, Long> behind =
@@ -142,6 +144,8 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored) {
     if (flow.isDiverged) {
       return Optional.of(Hold.By.DIVERGED.hold());
     }
-    return step.seq() > flow.relayed ? Optional.of(Hold.By.RELAY.hold()) : Optional.empty();
+    return step.seq() > flow.relayed || isConsumerDisplaced
+        ? Optional.of(Hold.By.RELAY.hold())
+        : Optional.empty();
   }
 }

@@ -31,7 +31,8 @@ public final class ProducerSchema {
               "sqlite/015-unhandled.sql",
               "sqlite/016-feed.sql",
               "sqlite/017-retention.sql",
-              "sqlite/018-timeouts.sql"));
+              "sqlite/018-timeouts.sql",
+              "sqlite/019-reader-copies.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -56,7 +57,8 @@ public final class ProducerSchema {
               "postgres/016-timeouts.sql",
               "postgres/017-cheaper-append.sql",
               "postgres/018-live-upgrade.sql",
-              "postgres/019-positions.sql"),
+              "postgres/019-positions.sql",
+              "postgres/020-reader-copies.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads how far a flow has come, from all tables that know something about it. */
 public final class SqlFlowReports {
@@ -115,7 +116,7 @@ public final class SqlFlowReports {
     if (!report.has(Ledger.APPLIED, erasure.seq())) {
       holds.add((SqlTypedEventHold.defersDeletions(view) ? Hold.By.UPGRADE : Hold.By.RELAY).hold());
     }
-    report.readers().stream()
+    SqlReaderProgress.ofErasure(view, report.flow()).stream()
         .filter(reader ->
             reader.applied() < erasure.seq() || reader.acknowledged().contains(erasure.seq()))
         .forEach(reader -> holds.add(new Hold(Hold.By.READER, reader.name())));
@@ -141,15 +142,29 @@ public final class SqlFlowReports {
      * start.
      */
     public static List<ReaderProgress> of(Snapshot view, Flow flow) {
-      return flow.type().map(new SqlReaderProgress(view, flow)::ofType).orElse(List.of());
+      return flow.type()
+          .map(type ->
+              new SqlReaderProgress(view, flow)
+                  .among(
+                      ReaderTable.all(view).stream()
+                          .filter(reader -> reader.filter().matches(type))))
+          .orElse(List.of());
     }
 
-    private List<ReaderProgress> ofType(String type) {
+    /**
+     * Of every database that may have the flow's payloads, including copies and readers that have
+     * dropped its type.
+     */
+    static List<ReaderProgress> ofErasure(Snapshot view, Flow flow) {
+      return new SqlReaderProgress(view, flow)
+          .among(
+              ReaderTable.allWithCopies(view).stream()
+                  .filter(reader -> flow.type().filter(reader.pastTypes()::matches).isPresent()));
+    }
+
+    private List<ReaderProgress> among(Stream<Reader> candidates) {
       var readers =
-          ReaderTable.all(view).stream()
-              .filter(reader ->
-                  reader.filter().matches(type) && numberOf(flow.seq()) > reader.start().number())
-              .toList();
+          candidates.filter(reader -> numberOf(flow.seq()) > reader.start().number()).toList();
       if (readers.isEmpty()) {
         return List.of();
       }

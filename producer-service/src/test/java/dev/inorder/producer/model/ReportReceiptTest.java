@@ -81,7 +81,10 @@ class ReportReceiptTest {
             true,
             new FeedPoint(cursor, ""),
             report,
-            NOW);
+            NOW,
+            Optional.empty(),
+            TypeFilter.parse(""),
+            false);
     return ReportReceipt.of(stored, contact, part);
   }
 }

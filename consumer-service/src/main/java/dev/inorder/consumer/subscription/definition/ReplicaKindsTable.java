@@ -1,18 +1,20 @@
 package dev.inorder.consumer.subscription.definition;
 
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
+import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
 /**
  * PostgreSQL's table {@code replica_kinds}, as one replica uses it. A subscription from a file has
  * the kinds of all replicas' files, so that an old replica which restarts during a rollout takes no
- * kind away.
+ * kind away. An upstream's types are kept in the same way.
  */
-final class ReplicaKindsTable {
+public final class ReplicaKindsTable {
 
   /** A replica's kinds outlast it by this long, in case it is only restarting. */
   private static final Duration GRACE = Duration.ofMinutes(5);
@@ -53,8 +55,21 @@ final class ReplicaKindsTable {
    */
   List<String> join(Transaction tx, Definition own) {
     tx.defer(LOCK, own.name());
-    tx.defer(FORGET_IF_ALONE, own.name());
+    forgetIfAlone(tx, own.name());
     return renew(tx, own);
+  }
+
+  public static void forgetIfAlone(Transaction tx, String key) {
+    tx.defer(FORGET_IF_ALONE, key);
+  }
+
+  /** The entries of all replicas under a key. */
+  public static List<String> union(Snapshot view, String key) {
+    return view.list(KINDS, row -> row.text(1), key);
+  }
+
+  public void renew(Transaction tx, String key, Collection<String> entries) {
+    tx.defer(RENEW, key, replica, String.join(" ", entries));
   }
 
   /**
@@ -63,11 +78,9 @@ final class ReplicaKindsTable {
    * @throws InvalidSubscription if they are too many for one definition
    */
   List<String> renew(Transaction tx, Definition own) {
-    tx.defer(RENEW, own.name(), replica, String.join(" ", own.kinds()));
+    renew(tx, own.name(), own.kinds());
     var kinds = new ArrayList<>(own.kinds());
-    tx.list(KINDS, row -> row.text(1), own.name()).stream()
-        .filter(kind -> !own.matches(kind))
-        .forEach(kinds::add);
+    union(tx, own.name()).stream().filter(kind -> !own.matches(kind)).forEach(kinds::add);
     if (kinds.size() > DefinitionReader.MAX_KINDS) {
       throw new InvalidSubscription(
           own.name(),
@@ -78,11 +91,11 @@ final class ReplicaKindsTable {
     return List.copyOf(kinds);
   }
 
-  void expire(Transaction tx) {
+  public void expire(Transaction tx) {
     tx.defer(EXPIRE, GRACE.toMillis(), replica);
   }
 
-  int leave(Transaction tx) {
+  public int leave(Transaction tx) {
     return tx.change(LEAVE, replica);
   }
 }

@@ -16,6 +16,11 @@ public final class ServiceName {
     return TEXT.matcher(text).matches();
   }
 
+  /** Whether a producer may have given this name to a second copy of a reader's database. */
+  public static boolean isOfCopy(String text) {
+    return text.matches(TEXT.pattern() + "~[0-9a-f]{8}");
+  }
+
   /** The name that a variable gives, if it is set. */
   public static Optional<String> read(Settings settings, String variable) {
     return settings.find(variable).map(ignored -> settings.text(variable, "", RULE, TEXT));

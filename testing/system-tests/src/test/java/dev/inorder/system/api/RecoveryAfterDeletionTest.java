@@ -79,12 +79,8 @@ class RecoveryAfterDeletionTest extends CommandStack {
     deleteAllOf("D", 4, "A", 3);
     restore(CONSUMER);
     awaitJson(consumer, "/projection/D", "history_gone");
-    // On PostgreSQL the dump goes back into the same database, which the consumer takes for the
-    // original.
-    if (engine == Engine.SQLITE) {
-      voidBase("A");
-      voidBase("L");
-    }
+    voidBase("A");
+    voidBase("L");
     awaitJson(consumer, "/projection/A", "'last_seq':3");
     awaitJson(consumer, "/projection/L", "'last_seq':2");
     check().ok();
@@ -131,6 +127,25 @@ class RecoveryAfterDeletionTest extends CommandStack {
 
     restore(CONSUMER);
     assertErased();
+  }
+
+  @Test
+  void seqThatIsUsedAgainAfterItsEventWasDeletedIsQuarantined() throws Exception {
+    backUp();
+    advance("D", "lost", "door.opened", "");
+    advanceA(1, "reserved");
+    deleteAllOf("D", 1, "A", 1);
+    restore(PRODUCER);
+    run(producer, "resume --as-it-is").exit(0);
+
+    advance("D", "new", "door.opened", "");
+    advance("A", "other", "reserved", ",\"expected_seq\":0,\"payload\":{\"amount\":6}");
+
+    awaitJson(producer, "/flows/D", "sequence_conflict", "'applied':0");
+    awaitJson(producer, "/flows/A", "sequence_conflict", "'applied':0");
+    await().until(() -> act(producer, "/outbox/new/acknowledge", "").startsWith("200"));
+    advance("D", "next", "door.closed", "");
+    awaitJson(consumer, "/projection/D", "'last_seq':2");
   }
 
   /** Appends an event to every flow, or to every second one. */

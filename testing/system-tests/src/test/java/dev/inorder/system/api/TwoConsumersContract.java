@@ -87,6 +87,7 @@ abstract class TwoConsumersContract extends InProcessStack {
 
     await().atMost(Duration.ofSeconds(90)).until(() -> flows(second, "/projection").contains("A"));
     awaitText(relay, "/health/ready", "200 ");
+    awaitText(producer, "/metrics", "inorder_consumer_displaced 1");
   }
 
   private boolean isReady(Served relay) {

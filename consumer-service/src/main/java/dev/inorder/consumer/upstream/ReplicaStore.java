@@ -1,0 +1,130 @@
+package dev.inorder.consumer.upstream;
+
+import dev.inorder.consumer.store.RestoredTypeTable;
+import dev.inorder.consumer.subscription.definition.ReplicaKindsTable;
+import dev.inorder.event.Digest;
+import dev.inorder.storage.Database;
+import dev.inorder.storage.service.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Finds out what a fetch says about its process: which copy of the database it uses, and which
+ * types the other replicas read (decision 0049).
+ */
+public final class ReplicaStore {
+  /** No subscription can have this name. */
+  private static final String KEY = "@types";
+
+  private static final Duration RENEWAL = Duration.ofSeconds(30);
+  private static final Duration TRUSTED = Duration.ofMillis(250);
+
+  private final ReplicaKindsTable table = new ReplicaKindsTable();
+  private final Database database;
+  private final boolean isShared;
+  private final Supplier<String> id;
+  private final String place;
+  private final Set<String> types;
+  private volatile boolean hasReconnected = true;
+  private String instance = "";
+  private String recordedRollback = "";
+  private List<String> otherTypes = List.of();
+  private boolean hasJoined;
+  private long renewAt = System.nanoTime();
+  private long readAt = System.nanoTime();
+
+  /**
+   * Prepares to describe a replica, for one thread.
+   *
+   * @param id see {@link dev.inorder.consumer.source.SqlConsumerId}
+   * @param types those in this replica's file; empty for all
+   */
+  public ReplicaStore(Storage storage, Database database, Supplier<String> id, Set<String> types) {
+    this.database = database;
+    this.isShared = storage instanceof Storage.Server;
+    this.id = id;
+    this.types = types;
+    var location =
+        storage instanceof Storage.LocalFile(var path)
+            ? hostName() + path.toAbsolutePath()
+            : storage.describe();
+    this.place = hash(location) + "." + hash(hostName());
+    database.onReconnect(ignored -> hasReconnected = true);
+  }
+
+  /** Tells the other replicas on PostgreSQL that this one still needs its types. */
+  void renewIfDue() {
+    if (isShared && System.nanoTime() - renewAt >= 0) {
+      hasJoined =
+          database.writeReadCommitted(tx -> {
+            if (!hasJoined) {
+              ReplicaKindsTable.forgetIfAlone(tx, KEY);
+            }
+            table.expire(tx);
+            table.renew(tx, KEY, types.isEmpty() ? Set.of("*") : types);
+            return true;
+          });
+      renewAt = System.nanoTime() + RENEWAL.toNanos();
+    }
+  }
+
+  Feed.Replica describe() {
+    if (hasReconnected) {
+      hasReconnected = false;
+      instance = "";
+    }
+    if (instance.isEmpty()) {
+      instance = String.join(".", hash(id.get()), hash(database.incarnation()), place);
+    }
+    if (isShared && !types.isEmpty() && System.nanoTime() - readAt >= 0) {
+      otherTypes =
+          database.poll(view -> ReplicaKindsTable.union(view, KEY), ignored -> false).stream()
+              .filter(type -> !types.contains(type))
+              .toList();
+      readAt = System.nanoTime() + TRUSTED.toNanos();
+    }
+    return new Feed.Replica(instance, otherTypes);
+  }
+
+  /** Records a restore that only the producer has noticed. */
+  void recordRollback() {
+    if (recordedRollback.equals(instance)) {
+      return;
+    }
+    var key = id.get();
+    // A fetch from before a restart of the server is merely late.
+    if (instance.startsWith(hash(key))) {
+      recordedRollback =
+          database.writeReadCommitted(tx -> {
+            RestoredTypeTable.add(tx, key);
+            return instance;
+          });
+    }
+  }
+
+  void leave() {
+    if (hasJoined) {
+      database.writeReadCommitted(table::leave);
+    }
+  }
+
+  private static String hash(String text) {
+    var digest = Digest.of(text).value();
+    return digest.substring(digest.length() - 12);
+  }
+
+  /** The name is read from a file, because {@code InetAddress} may wait for DNS. */
+  private static String hostName() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/hostname"));
+    } catch (IOException e) {
+      // Other systems than Linux are told apart only by their addresses.
+      return "";
+    }
+  }
+}

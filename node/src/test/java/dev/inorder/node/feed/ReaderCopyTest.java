@@ -1,0 +1,94 @@
+package dev.inorder.node.feed;
+
+import static dev.inorder.node.feed.CommandRun.at;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.inorder.fixtures.Engine;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Several copies of one reader's database fetch under its name. */
+class ReaderCopyTest extends Network {
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void drillReleasesNothingThatTheStoppedReaderLacks(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    orders.append("order.noted", "A", 1);
+    eventually(() -> assertThat(mail.handled("orders", "A")).hasSize(1));
+    var drill = copyOf(mail).start(upstreams(orders.asUpstream(BEGINNING)));
+    orders.append("order.noted", "A", 2);
+    at(orders, "erase A --reason=r").ok();
+    eventually(() -> {
+      drill.consumer("POST", "/subscriptions/all/resume", SIGNED);
+      assertThat(at(orders, "explain A").out()).contains("waits for reader mail~");
+      assertThat(orders.producer("/flows/A").at("/readers/0/applied").asInt()).isEqualTo(3);
+    });
+    assertThat(orders.producer("GET", "/outbox/A-2", "").status()).isEqualTo(200);
+    assertThat(orders.producer("/metrics").asText()).doesNotContain("inorder_reader_copy{");
+
+    mail.restart();
+
+    awaitErased(orders, "A");
+    assertThat(mail.handled("orders", "A")).containsExactly("A-1", "A-2");
+    awaitMetric(orders, "inorder_reader_copy\\{copy=\"mail~\\w+\",reader=\"mail\"} 1");
+    assertThat(orders.producer("/readers/mail").findValuesAsText("url"))
+        .containsExactly(
+            "http://127.0.0.1:" + mail.consumerPort, "http://127.0.0.1:" + drill.consumerPort);
+    drill.stop();
+    assertThat(at(orders, "readers mail").paste("readers delete").ok())
+        .contains("deleted: reader mail~");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void onlyADatabaseThatMayReturnIsKeptAndNotForEver(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var early = fetch(orders, "first.one.here.host", "").json().path("cursor").asText();
+    orders.append("order.noted", "A", 1);
+    var late =
+        await()
+            .until(
+                () -> fetch(orders, "first.one.here.host", early).json(),
+                page -> !page.path("events").isEmpty())
+            .path("cursor")
+            .asText();
+    await()
+        .until(() ->
+            fetch(orders, "first.one.here.host", late).status() == 200
+                && orders.producer("/readers/mail").path("lag").asInt() == 0);
+
+    assertThat(fetch(orders, "restarted.one.here.pod", late).json().has("rolled_back")).isFalse();
+    for (int retry = 0; retry < 2; retry++) {
+      assertThat(
+              fetch(orders, "recovered.one.here.pod", early).json().path("rolled_back").asBoolean())
+          .isTrue();
+    }
+    assertThat(fetch(orders, "restored.two.here.pod", early).json().has("rolled_back")).isFalse();
+    assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
+
+    for (int i = 1; i < 10; i++) {
+      assertThat(fetch(orders, "copy%d.two.there%<d.pod".formatted(i), late).status())
+          .isEqualTo(200);
+    }
+    assertThat(fetch(orders, "last.two.far.pod", late).json().toString()).contains("10 copies");
+    assertThat(orders.producer("/readers").path("items"))
+        .singleElement()
+        .satisfies(reader -> assertThat(reader.path("copies")).hasSize(9));
+
+    orders.stop();
+    orders.inOutbox(
+        "UPDATE reader SET seen_at = seen_at - 1800001, instance_since = instance_since - 1800001");
+    fetch(orders.restart(), "copy9.two.there9.pod", late);
+    assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
+  }
+
+  private static TestNode.Reply fetch(TestNode producer, String instance, String cursor) {
+    return producer.producer(
+        "POST",
+        "/readers/mail/fetch",
+        "{'consumer':'c','from':'beginning','complete':true,'instance':'%s','cursor':'%s'}"
+            .formatted(instance, cursor));
+  }
+}

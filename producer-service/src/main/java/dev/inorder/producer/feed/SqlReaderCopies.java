@@ -1,0 +1,127 @@
+package dev.inorder.producer.feed;
+
+import dev.inorder.event.Signature;
+import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.ReaderInstance;
+import dev.inorder.producer.store.ReaderTable;
+import dev.inorder.storage.Transaction;
+import dev.inorder.storage.service.AuditTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Gives each copy of a reader's database a row of its own, so that no copy's progress releases
+ * events that another lacks (decision 0049).
+ *
+ * <p>A new copy takes the reader's name, because it is usually a restore. The older one takes the
+ * name back if it returns.
+ */
+record SqlReaderCopies(Transaction tx, String name, Instant now) {
+  static final int LIMIT = 10;
+
+  /** Any copy takes the name from one that has been silent this long. */
+  private static final Duration TAKEOVER = Duration.ofMinutes(1);
+
+  private static final Signature EXPIRY =
+      new Signature("producer", "this copy of the reader has not returned");
+
+  /**
+   * The row of a database that was admitted. A fetch of release 5c62a616 does not say which it is
+   * from.
+   */
+  Optional<Reader> find(Optional<ReaderInstance> caller) {
+    var all = current(caller);
+    return all.stream()
+        .filter(each -> isOf(each, caller))
+        .findFirst()
+        .or(() -> all.stream().findFirst().filter(ignored -> caller.isEmpty()));
+  }
+
+  private static boolean isOf(Reader row, Optional<ReaderInstance> caller) {
+    return caller.map(row::isAt).orElse(row.copy().isEmpty());
+  }
+
+  /** The reader, followed by those other copies that have not expired. */
+  private List<Reader> current(Optional<ReaderInstance> caller) {
+    var all = ReaderTable.withCopies(tx, name);
+    var expired =
+        all.stream()
+            .skip(1)
+            .filter(copy ->
+                !isOf(copy, caller)
+                    && isOver(copy.progress().seenAt())
+                    && isOver(all.getFirst().since()))
+            .toList();
+    expired.forEach(copy -> ReaderTable.delete(tx, copy.name(), EXPIRY, now));
+    return all.stream().filter(each -> !expired.contains(each)).toList();
+  }
+
+  /**
+   * Returns the row of a database that fetches; empty if the reader has too many.
+   *
+   * @param fetched the number of its cursor, if that is of this feed
+   */
+  Optional<Reader> admit(ReaderInstance instance, Optional<String> url, Optional<Long> fetched) {
+    var all = current(Optional.of(instance));
+    if (all.isEmpty() || !all.getFirst().name().equals(name)) {
+      throw new StorageUnavailable("the reader was deleted during the request");
+    }
+    var named = all.getFirst();
+    var own = all.stream().filter(each -> each.isAt(instance)).findFirst();
+    if (own.isPresent()) {
+      boolean isPreferred =
+          own.get().since().isBefore(named.since())
+              || named.progress().seenAt().plus(TAKEOVER).isBefore(now);
+      return isPreferred && !own.get().equals(named) ? promote(own.get().name()) : own;
+    }
+    Predicate<Reader> isAhead =
+        each -> fetched.filter(number -> number < each.progress().fetched()).isPresent();
+    var replaced =
+        all.stream()
+            .filter(each ->
+                each.copy()
+                    .map(copy -> instance.replaces(copy.instance(), isAhead.test(each)))
+                    .orElse(!isAhead.test(each)))
+            .findFirst();
+    var earlier = replaced.orElse(named);
+    boolean isRolledBack =
+        isAhead.test(earlier)
+            && earlier
+                .copy()
+                .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
+                .isPresent();
+    if (replaced.isPresent()) {
+      ReaderTable.assign(
+          tx, earlier.name(), new Reader.Copy(instance, earlier.since(), isRolledBack), url);
+      return ReaderTable.find(tx, earlier.name());
+    }
+    if (all.size() >= LIMIT) {
+      return Optional.empty();
+    }
+    var added = unusedName();
+    ReaderTable.duplicate(tx, name, added);
+    ReaderTable.assign(tx, added, new Reader.Copy(instance, now, isRolledBack), url);
+    return promote(added);
+  }
+
+  private Optional<Reader> promote(String copy) {
+    var displaced = unusedName();
+    ReaderTable.rename(tx, name, displaced);
+    ReaderTable.rename(tx, copy, name);
+    AuditTable.add(tx, now, new AuditTable.Entry("displace_reader", "reader " + displaced, "", ""));
+    return ReaderTable.find(tx, name);
+  }
+
+  private String unusedName() {
+    return name + "~" + UUID.randomUUID().toString().substring(0, 8);
+  }
+
+  private boolean isOver(Instant since) {
+    return since.plus(Reader.RETURN_PERIOD).isBefore(now);
+  }
+}

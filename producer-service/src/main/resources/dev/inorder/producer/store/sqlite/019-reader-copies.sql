@@ -1,0 +1,10 @@
+-- Every type that the reader has ever read, in the form of types. It gets the erasures of all of them.
+ALTER TABLE reader ADD COLUMN past_types TEXT;
+-- Whether its token has taken away a type that the reader still requests.
+ALTER TABLE reader ADD COLUMN is_narrowed INTEGER NOT NULL DEFAULT 0;
+
+-- Which copy of the reader's database this row belongs to, and since when; see ReaderInstance. Any other copy has a row
+-- of its own, whose name is the reader's with a tilde and a suffix.
+ALTER TABLE reader ADD COLUMN instance TEXT;
+ALTER TABLE reader ADD COLUMN instance_since INTEGER;
+ALTER TABLE reader ADD COLUMN is_rolled_back INTEGER NOT NULL DEFAULT 0;
