@@ -14,6 +14,7 @@ import org.sqlite.SQLiteConfig;
 
 /** consumer.db as anybody reads it who has nothing but SQL. */
 public final class Tables {
+  private final Storage storage;
   private final String url;
 
   Tables(Path file) {
@@ -21,10 +22,16 @@ public final class Tables {
   }
 
   Tables(Storage storage) {
+    this.storage = storage;
     this.url =
         storage instanceof Storage.Server(var server, var pools)
             ? server
             : "jdbc:sqlite:" + storage;
+  }
+
+  /** The tables of an additional source. */
+  public Tables beside(String source) {
+    return new Tables(storage.beside(source));
   }
 
   public List<String> inbox() {

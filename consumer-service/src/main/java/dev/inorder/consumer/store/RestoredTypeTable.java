@@ -1,8 +1,11 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -11,15 +14,22 @@ import java.util.function.BooleanSupplier;
  * is not taken for new.
  */
 public final class RestoredTypeTable {
-  private static final String ADD =
-      """
-      INSERT INTO restored_type (type, incarnation, position)
-      SELECT type, ?1, (SELECT coalesce(max(position), 0) FROM effect) FROM (SELECT type FROM flow_type UNION SELECT '@built-in') AS known
-      WHERE NOT EXISTS (SELECT 1 FROM restored_type WHERE type = '@built-in' AND incarnation = ?1) ORDER BY type ON CONFLICT DO NOTHING\
-      """;
+  /**
+   * A kind or subscription that is added this close to a restore may be one that the backup lacked.
+   */
+  private static final Duration SUSPICION = Duration.ofDays(7);
+
+  private static final Sql ADD =
+      Sql.on(
+          """
+          INSERT INTO restored_type (type, incarnation, position, at)
+          SELECT type, ?1, (SELECT coalesce(max(position), 0) FROM effect), %1$s FROM (SELECT type FROM flow_type UNION SELECT '@built-in') AS known
+          WHERE NOT EXISTS (SELECT 1 FROM restored_type WHERE type = '@built-in' AND incarnation = ?1) ORDER BY type ON CONFLICT DO NOTHING\
+          """,
+          "unixepoch() * 1000", "subscription_now()");
   private static final String HAS = "SELECT 1 FROM restored_type WHERE type = ?";
   private static final String FIRST_POSITION =
-      "SELECT position FROM restored_type WHERE type = '@built-in' ORDER BY position LIMIT 1";
+      "SELECT position FROM restored_type WHERE type = '@built-in' AND abs(at - ?) <= ? ORDER BY position LIMIT 1";
 
   private RestoredTypeTable() {}
 
@@ -28,13 +38,21 @@ public final class RestoredTypeTable {
     BooleanSupplier isCopy = () -> !database.incarnation().equals(database.identity());
     database.onReconnect(tx -> {
       if (isCopy.getAsBoolean()) {
-        tx.change(ADD, database.incarnation());
+        add(tx, database.incarnation());
       }
     });
     if (isCopy.getAsBoolean()) {
       var incarnation = database.incarnation();
-      database.writeReadCommitted(tx -> tx.change(ADD, incarnation));
+      database.writeReadCommitted(tx -> {
+        add(tx, incarnation);
+        return true;
+      });
     }
+  }
+
+  /** Records that the database has gone back to its present state, once for each key. */
+  public static void add(Transaction tx, String key) {
+    tx.change(ADD.in(tx), key);
   }
 
   /** Whether the database was restored from a backup that had a flow type. */
@@ -42,12 +60,11 @@ public final class RestoredTypeTable {
     return view.exists(HAS, type.orElse("@built-in"));
   }
 
-  /** The last effect position of the earliest restored backup. */
-  public static Optional<Long> firstPosition(Snapshot view) {
-    return view.find(FIRST_POSITION, row -> row.integer(1));
-  }
-
-  public static void add(Transaction tx, String key) {
-    tx.change(ADD, key);
+  /**
+   * The last effect position of the earliest backup that may have lacked what was added at a time.
+   */
+  public static Optional<Long> firstPosition(Snapshot view, Instant addedAt) {
+    return view.find(
+        FIRST_POSITION, row -> row.integer(1), addedAt.toEpochMilli(), SUSPICION.toMillis());
   }
 }

@@ -16,6 +16,7 @@ import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -223,6 +224,12 @@ public record Subscriptions(
   private Subscription created(Definition definition, boolean isDeclared) {
     long id = IDS.nextLong(1, 1L << 48);
     return new Subscription(
-        id, definition, isDeclared, starts(definition), Optional.empty(), Optional.empty());
+        id,
+        definition,
+        isDeclared,
+        starts(definition),
+        Optional.empty(),
+        Optional.empty(),
+        Instant.EPOCH);
   }
 }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -79,6 +80,15 @@ public abstract class SubscriptionFixture {
   public void restart() {
     consumer.close();
     start(InstantSource.system());
+  }
+
+  /** Names the first source, adds another, and returns the query that selects it. */
+  public String addSecondSource() {
+    for (var source : List.of(SOURCE, OTHER_SOURCE)) {
+      eventually(
+          () -> assertThat(consumer.put("/sources/" + source, "{}").status()).isEqualTo(200));
+    }
+    return "?source=" + OTHER_SOURCE;
   }
 
   public void subscribe(String name, String members) {

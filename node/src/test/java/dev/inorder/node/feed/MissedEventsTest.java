@@ -9,6 +9,8 @@ import dev.inorder.fixtures.PostgresServer;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -164,6 +166,23 @@ class MissedEventsTest extends Network {
     awaitMetric(orders.restart(), "inorder_flows_truncated 1.0");
     orders.append("order.noted", "A", 3);
     awaitMetric(orders, "inorder_flows_truncated 0.0");
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void erasureBetweenSubscribeAndTheConsumersStartIsMissed() throws Exception {
+    var orders = deleting(Engine.POSTGRES);
+    var mail = node(Engine.POSTGRES, "mail").start("");
+    mail.stop();
+    update(mail.jdbcUrl("CONSUMER_DB"), "DO $$ BEGIN PERFORM subscribe('early', '{*}'); END $$");
+    orders.append("order.noted", "E", 1);
+    at(orders, "erase E --reason=r").ok();
+    orders.append("order.noted", "Z", 1);
+    awaitBase(orders, "E", 1);
+
+    mail.start(upstreams(orders.asUpstream(BEGINNING)));
+
+    awaitMissed(mail, "all erased E 1-1", "early erased E 1-1");
   }
 
   private TestNode deleting(Engine engine) throws Exception {

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param isDeclared whether its definition comes from a subscriptions file
  * @param starts for each database, by its identity, the effect position after which it begins
  * @param outage present while its endpoint is considered down
+ * @param createdAt the epoch until it is stored, and if an earlier release has created it
  */
 public record Subscription(
     long id,
@@ -18,7 +19,8 @@ public record Subscription(
     boolean isDeclared,
     Map<String, Long> starts,
     Optional<Condition> pause,
-    Optional<Condition> outage) {
+    Optional<Condition> outage,
+    Instant createdAt) {
 
   /** Why a subscription pauses after status 410. */
   public static final String GONE = "the receiver responded with status 410";
@@ -35,11 +37,21 @@ public record Subscription(
     return definition.name();
   }
 
+  public boolean isTemporary() {
+    return definition.webhook().filter(Definition.Webhook::isTemporary).isPresent();
+  }
+
+  /** Whether it is the old name that a {@link Handover} has left behind. */
+  public boolean isHandedOver() {
+    return pause.map(Condition::reason).filter(Handover::isMoved).isPresent();
+  }
+
   public Subscription withOutage(Optional<Condition> now) {
-    return new Subscription(id, definition, isDeclared, starts, pause, now);
+    return new Subscription(id, definition, isDeclared, starts, pause, now, createdAt);
   }
 
   Subscription withKinds(List<String> kinds) {
-    return new Subscription(id, definition.withKinds(kinds), isDeclared, starts, pause, outage);
+    return new Subscription(
+        id, definition.withKinds(kinds), isDeclared, starts, pause, outage, createdAt);
   }
 }

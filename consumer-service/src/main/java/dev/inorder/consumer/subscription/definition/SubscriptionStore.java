@@ -15,6 +15,7 @@ import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.service.AuditTable;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class SubscriptionStore {
 
   private static final String LIST =
       """
-      SELECT name, id, definition, declared, starts, paused_at, paused_reason, down_at, down_reason
+      SELECT name, id, definition, declared, starts, paused_at, paused_reason, down_at, down_reason, created_at
       FROM subscription WHERE ?1 IN ('', name) ORDER BY name\
       """;
   private static final String DEFINITION = "SELECT definition FROM subscription WHERE id = ?";
@@ -39,7 +40,7 @@ public final class SubscriptionStore {
   /** What {@code subscribe} has created stays open to it, unless a file takes it over. */
   private static final String PUT =
       """
-      INSERT INTO subscription (name, id, definition, declared, starts) VALUES (?, ?, ?, ?, ?)
+      INSERT INTO subscription (name, id, definition, declared, starts, created_at) VALUES (?, ?, ?, ?, ?, ?)
       ON CONFLICT (name) DO UPDATE SET definition = excluded.definition, declared =
         CASE WHEN subscription.declared = 2 AND excluded.declared = 0 THEN 2 ELSE excluded.declared END\
       """;
@@ -226,7 +227,8 @@ public final class SubscriptionStore {
             old.isDeclared(),
             wanted.starts(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            wanted.createdAt());
     write(tx, left, "create");
     pause(tx, left, Handover.pauseFor(wanted.name()));
   }
@@ -238,7 +240,8 @@ public final class SubscriptionStore {
         wanted.id(),
         wanted.definition().json().toString(),
         wanted.isDeclared(),
-        JSON.valueToTree(wanted.starts()).toString());
+        JSON.valueToTree(wanted.starts()).toString(),
+        clock.millis());
     audit(tx, action, wanted);
   }
 
@@ -343,7 +346,8 @@ public final class SubscriptionStore {
           definition
               .webhook()
               .flatMap(ignored -> row.time(8))
-              .map(since -> new Condition(since, definition.secrets().hide(row.text(9)))));
+              .map(since -> new Condition(since, definition.secrets().hide(row.text(9)))),
+          row.time(10).orElse(Instant.EPOCH));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }

@@ -35,6 +35,17 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
     return new KindHistory(kinds.stream().map(kind -> new Span(kind, 0, OPEN)).toList(), List.of());
   }
 
+  /**
+   * The history of a subscription that lacked all its kinds after one position and up to another.
+   */
+  static KindHistory absent(List<String> kinds, long after, long last) {
+    return after >= last
+        ? of(kinds)
+        : new KindHistory(
+            kinds.stream().map(kind -> new Span(kind, last, OPEN)).toList(),
+            kinds.stream().map(kind -> new Span(kind, after, last)).toList());
+  }
+
   private List<String> current() {
     return accounted.stream().filter(Span::isOpen).map(Span::kind).toList();
   }
@@ -63,9 +74,6 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
    * @param restored the position after which a restore may have taken any kind away
    */
   KindHistory changedTo(List<String> kinds, long read, long end, Optional<Long> restored) {
-    if (accounted.isEmpty()) {
-      return of(kinds);
-    }
     List<Span> spans = new ArrayList<>();
     for (var span : accounted) {
       // A kind that never met an event must still be remembered, so its span may be empty.

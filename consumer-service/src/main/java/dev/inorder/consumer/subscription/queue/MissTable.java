@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
 import dev.inorder.storage.Dialect.Sql;
@@ -10,12 +11,15 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The table {@code subscription_miss}. Its writers hold the subscription's row in {@code
  * subscription_feed}.
  */
 final class MissTable {
+  private static final Logger LOG = LoggerFactory.getLogger("inorder");
   private static final int DELETED_AT_ONCE = 5_000;
 
   private static final String ADD =
@@ -25,6 +29,8 @@ final class MissTable {
       WHERE subscription_miss.first_seq > excluded.first_seq\
       """;
 
+  private static final String ANY =
+      "SELECT 1 FROM subscription_miss WHERE subscription = ? ORDER BY flow_id LIMIT 1";
   private static final String EVENTS = "CAST(sum(last_seq - first_seq + 1) AS bigint)";
   private static final String COUNTED =
       " FROM (SELECT * FROM subscription_miss WHERE subscription = ? ORDER BY flow_id, last_seq LIMIT (SELECT ?)) AS own";
@@ -53,8 +59,19 @@ final class MissTable {
 
   private MissTable() {}
 
-  static void add(Transaction tx, long id, List<Miss> misses, Instant now) {
-    if (!misses.isEmpty()) {
+  /**
+   * Logs only a source's first miss. Nobody answers for the misses of a temporary subscription, so
+   * it has none.
+   */
+  static void add(Transaction tx, Subscription subscription, List<Miss> misses, Instant now) {
+    long id = subscription.id();
+    if (!misses.isEmpty() && !subscription.isTemporary()) {
+      if (!tx.exists(ANY, id)) {
+        LOG.warn(
+            "subscription {} has missed events ({}); inorder subscriptions show lists them",
+            subscription.name(),
+            misses.getFirst().cause().word());
+      }
       tx.changeEach(
           ADD,
           misses.stream()

@@ -312,12 +312,12 @@ public final class QueueStore {
 
   private SubscriptionFeedTable.Feed lock(Transaction tx, Subscription subscription) {
     return SubscriptionFeedTable.lock(
-        tx, subscription.id(), start(subscription), incarnation.get(), clock.instant());
+        tx, subscription.id(), start(subscription), incarnation.get());
   }
 
   private SqlQueueFiller filler(
       Transaction tx, Subscription subscription, SubscriptionFeedTable.Feed feed) {
-    return new SqlQueueFiller(tx, subscription.id(), feed, start(subscription), clock.instant());
+    return new SqlQueueFiller(tx, subscription, feed, start(subscription), clock.instant());
   }
 
   private boolean isRewound(SubscriptionFeedTable.Feed feed) {

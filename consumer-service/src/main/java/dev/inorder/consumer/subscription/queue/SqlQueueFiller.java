@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Excused;
@@ -13,6 +14,7 @@ import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
@@ -24,17 +26,26 @@ import java.util.function.LongFunction;
  * @param start the position after which the subscription begins
  */
 record SqlQueueFiller(
-    Transaction tx, long id, SubscriptionFeedTable.Feed feed, long start, Instant now) {
+    Transaction tx,
+    Subscription subscription,
+    SubscriptionFeedTable.Feed feed,
+    long start,
+    Instant now) {
   /** What is left to do, and whether the queue has got events. */
   record Filled(Feed left, boolean hasNews) {}
 
   /** Adds a change of the kinds to their history, and returns all kinds that it had before. */
   List<String> changeKinds(Definition definition) {
-    var history = KindHistoryTable.find(tx, id);
-    var restored = RestoredTypeTable.firstPosition(tx).map(position -> Math.max(position, start));
+    var history = KindHistoryTable.find(tx, subscription.id());
+    var kinds = definition.kinds();
     KindHistoryTable.put(
-        tx, id, history.changedTo(definition.kinds(), feed.position(), feed.end(), restored));
-    SubscriptionFeedTable.setKinds(tx, id, definition);
+        tx,
+        subscription.id(),
+        history.ever().isEmpty()
+            ? KindHistory.absent(kinds, lostAfter().orElse(start), Math.min(start, feed.end()))
+            : history.changedTo(
+                kinds, feed.position(), feed.end(), RestoredTypeTable.firstPosition(tx, now)));
+    SubscriptionFeedTable.setKinds(tx, subscription.id(), definition);
     return history.ever();
   }
 
@@ -43,17 +54,17 @@ record SqlQueueFiller(
     if (feed.isPlain(definition)) {
       return next(ignored -> definition.kinds(), end);
     }
-    var history = KindHistoryTable.find(tx, id);
+    var history = KindHistoryTable.find(tx, subscription.id());
     if (!history.absences().isEmpty()) {
       recordAbsence(history);
       return new Filled(Feed.BEHIND, false);
     }
-    var replay = ReplayTable.find(tx, id);
+    var replay = ReplayTable.find(tx, subscription.id());
     if (replay.isPresent()) {
-      return new SqlReplayPage(tx, id, now).queue(replay.get(), feed.position());
+      return new SqlReplayPage(tx, subscription.id(), now).queue(replay.get(), feed.position());
     }
     if (!history.hasRemovedKindAfter(feed.position())) {
-      SubscriptionFeedTable.setHasWork(tx, id, false);
+      SubscriptionFeedTable.setHasWork(tx, subscription.id(), false);
     }
     return next(history::at, end);
   }
@@ -63,10 +74,9 @@ record SqlQueueFiller(
     boolean hasNews =
         account(
             page,
-            each ->
-                SubscriptionGate.decide(each, kindsAt.apply(each.position()), feed.createdAt()));
+            each -> SubscriptionGate.decide(each, kindsAt.apply(each.position()), createdAt(each)));
     if (page.last() > feed.position()) {
-      SubscriptionFeedTable.move(tx, id, page.last());
+      SubscriptionFeedTable.move(tx, subscription.id(), page.last());
     }
     return new Filled(page.last() < end ? Feed.BEHIND : Feed.CAUGHT_UP, hasNews);
   }
@@ -79,8 +89,8 @@ record SqlQueueFiller(
         page,
         each ->
             SubscriptionGate.reconsider(
-                each, absence.kind(), history.at(each.position()), feed.createdAt()));
-    KindHistoryTable.put(tx, id, history.recordedTo(page.last()));
+                each, absence.kind(), history.at(each.position()), createdAt(each)));
+    KindHistoryTable.put(tx, subscription.id(), history.recordedTo(page.last()));
   }
 
   /** Writes the verdict on everything in a page, and returns whether an event was queued. */
@@ -94,8 +104,27 @@ record SqlQueueFiller(
         case Excused ignored -> {}
       }
     }
-    SubscriptionEventTable.add(tx, id, queued);
-    MissTable.add(tx, id, missed, now);
+    SubscriptionEventTable.add(tx, subscription.id(), queued);
+    MissTable.add(tx, subscription, missed, now);
     return !queued.isEmpty();
+  }
+
+  /** The position after which the subscription may have existed before a restore removed it. */
+  private Optional<Long> lostAfter() {
+    return subscription.isHandedOver()
+        ? Optional.empty()
+        : RestoredTypeTable.firstPosition(tx, subscription.createdAt());
+  }
+
+  /**
+   * A subscription that a restore may have removed counts as older than each erasure since the
+   * backup.
+   */
+  private Instant createdAt(Passing passing) {
+    return passing instanceof SubscriptionGate.Gone gone
+            && gone.erasedAt().isPresent()
+            && lostAfter().filter(position -> position < gone.position()).isPresent()
+        ? Instant.EPOCH
+        : subscription.createdAt();
   }
 }

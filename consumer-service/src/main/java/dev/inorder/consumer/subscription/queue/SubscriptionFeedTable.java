@@ -14,7 +14,6 @@ import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,7 +23,7 @@ final class SubscriptionFeedTable {
 
   private static final String FIND =
       """
-      SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work, created_at
+      SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work
       FROM subscription_feed WHERE subscription = ?\
       """;
   private static final String FIND_IF_EMPTY =
@@ -35,8 +34,8 @@ final class SubscriptionFeedTable {
   /** A restored database can end before the subscription's start. */
   private static final String CREATE =
       """
-      INSERT INTO subscription_feed (subscription, position, incarnation, created_at)
-      VALUES (?1, (SELECT coalesce(max(position), 0) FROM effect WHERE position <= ?2), ?3, ?4)
+      INSERT INTO subscription_feed (subscription, position, incarnation)
+      VALUES (?1, (SELECT coalesce(max(position), 0) FROM effect WHERE position <= ?2), ?3)
       ON CONFLICT DO NOTHING\
       """;
 
@@ -93,21 +92,10 @@ final class SubscriptionFeedTable {
   private SubscriptionFeedTable() {}
 
   /** A row, and the position of the last effect. */
-  record Feed(
-      long position,
-      String incarnation,
-      long end,
-      String kinds,
-      boolean hasWork,
-      Instant createdAt) {
+  record Feed(long position, String incarnation, long end, String kinds, boolean hasWork) {
     static Feed read(Row row) {
       return new Feed(
-          row.integer(1),
-          row.text(2),
-          row.integer(3),
-          row.optionalText(4).orElse(""),
-          row.flag(5),
-          row.time(6).orElse(Instant.EPOCH));
+          row.integer(1), row.text(2), row.integer(3), row.optionalText(4).orElse(""), row.flag(5));
     }
 
     boolean hasKindsOf(Definition definition) {
@@ -138,12 +126,12 @@ final class SubscriptionFeedTable {
   }
 
   /** Creates the row if it is missing. Consumers lock it before they change the queue. */
-  static Feed lock(Transaction tx, long id, long start, String incarnation, Instant now) {
+  static Feed lock(Transaction tx, long id, long start, String incarnation) {
     return tx.find(LOCK.in(tx), Feed::read, id)
         .orElseGet(() -> {
           // Deletion must either see this row, or be over before the first effect is queued.
           tx.lock("deletion");
-          tx.change(CREATE, id, start, incarnation, now.toEpochMilli());
+          tx.change(CREATE, id, start, incarnation);
           return tx.find(LOCK.in(tx), Feed::read, id).orElseThrow();
         });
   }

@@ -48,7 +48,7 @@ final class SubscriptionGate {
   /**
    * Decides on what the subscription meets for the first time.
    *
-   * @param createdAt when the subscription began to read this source
+   * @param createdAt when the subscription was created
    */
   static Verdict decide(Passing passing, List<String> kinds, Instant createdAt) {
     return switch (passing) {

@@ -288,7 +288,7 @@ public final class SubscriptionRunner implements AutoCloseable {
           new SubscriptionEvent.OutageChanged(subscription.name(), outage.map(Condition::reason)));
       subscription = subscription.withOutage(outage);
     }
-    if (subscription.definition().webhook().orElseThrow().isTemporary()
+    if (subscription.isTemporary()
         && sender.orElseThrow().hasBeenDownFor(TEMPORARY_OUTAGE)
         && storedDefinition().equals(Optional.of(subscription.definition()))
         && context.store.delete(subscription)) {

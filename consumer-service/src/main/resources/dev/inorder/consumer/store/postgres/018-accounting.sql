@@ -1,6 +1,8 @@
 -- sqlite/017-accounting.sql describes these columns and tables, except for the last.
 ALTER TABLE subscription_feed
-  ADD COLUMN kinds text, ADD COLUMN has_work smallint NOT NULL DEFAULT 0, ADD COLUMN created_at bigint;
+  ADD COLUMN kinds text, ADD COLUMN has_work smallint NOT NULL DEFAULT 0;
+ALTER TABLE subscription ADD COLUMN created_at bigint;
+ALTER TABLE subscription ALTER COLUMN created_at SET DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
 ALTER TABLE subscription_event ADD COLUMN replayed_at bigint;
 
 -- The default fills the existing rows without rewriting them.
@@ -47,6 +49,7 @@ CREATE TABLE restored_type (
   type        text COLLATE "C" NOT NULL,
   incarnation text COLLATE "C" NOT NULL,
   position    bigint NOT NULL,
+  at          bigint NOT NULL,
   PRIMARY KEY (type, incarnation)
 );
 

@@ -1,8 +1,10 @@
 -- kinds is a digest of the kinds that subscription_kind has as current. has_work is 1 while the next events cannot
--- simply be compared with them, as during a replay. created_at is NULL in a row of an earlier release.
+-- simply be compared with them, as during a replay.
 ALTER TABLE subscription_feed ADD COLUMN kinds TEXT;
 ALTER TABLE subscription_feed ADD COLUMN has_work INTEGER NOT NULL DEFAULT 0;
-ALTER TABLE subscription_feed ADD COLUMN created_at INTEGER;
+
+-- NULL in a row of an earlier release.
+ALTER TABLE subscription ADD COLUMN created_at INTEGER;
 
 -- When a replay queued the event.
 ALTER TABLE subscription_event ADD COLUMN replayed_at INTEGER;
@@ -51,11 +53,12 @@ CREATE TABLE erased_range (
 ) STRICT, WITHOUT ROWID;
 
 -- For each restore of this database, the flow types that the backup had and its last effect position. The built-in
--- flow is called @built-in.
+-- flow is called @built-in. at is when the consumer noticed the restore.
 CREATE TABLE restored_type (
   type        TEXT    NOT NULL,
   incarnation TEXT    NOT NULL,
   position    INTEGER NOT NULL,
+  at          INTEGER NOT NULL,
   PRIMARY KEY (type, incarnation)
 ) STRICT, WITHOUT ROWID;
 

@@ -132,6 +132,37 @@ class KindChangeTest extends SubscriptionFixture {
     }
   }
 
+  @Test
+  void whatIsAddedSoonAfterARestoreMissesTheEventsSinceTheBackup() {
+    var second = addSecondSource();
+    apply(logged("A", 1));
+    applyTo(second, logged("B", 1));
+    consumer.close();
+    var sources = List.of(consumer.tables(), consumer.tables().beside(OTHER_SOURCE));
+    sources.forEach(tables ->
+        tables.change(
+            "UPDATE identity SET %s = 'restored'"
+                .formatted(engine == Engine.SQLITE ? "incarnation" : "cluster")));
+    start(InstantSource.system());
+    apply(logged("A", 2), event("A", 3, "log.b", "{}"));
+    applyTo(second, logged("B", 2), event("B", 3, "log.c", "{}"));
+
+    subscribe("listen", receiver.webhook(",\"temporary\":true"));
+    kinds("log.noted");
+    awaitStatus("s", "/missed", 2);
+    kinds("log.noted", "log.b");
+    awaitStatus("s", "/missed", 3);
+    act("s/replay", ",'missed':true");
+    awaitHandled("s");
+    assertThat(receiver.steps()).containsExactlyInAnyOrder("A2", "A3", "B2");
+
+    sources.forEach(tables -> tables.change("UPDATE restored_type SET at = at - 8 * 86400000"));
+    kinds("log.*");
+    subscribe("late", receiver.webhook(""));
+    Stream.of("s", "late", "listen").forEach(this::awaitHandled);
+    assertThat(consumer.get("/missed").body().path("items")).isEmpty();
+  }
+
   private JsonNode kinds(String... kinds) {
     return consumer
         .put(

@@ -24,7 +24,7 @@ class TakeSourcesTest extends TakeFixture {
   @ParameterizedTest
   @ValueSource(strings = {FIRST, SECOND})
   void kindThatWasAddedAtOneReplicaIsQueuedByAnother(String source) throws SQLException {
-    addBothSources();
+    addSecondSource();
     subscribe("stock", "\"kinds\":[\"log.none\"]");
     List<String> expected = new ArrayList<>();
     try (var other = RunningConsumer.with(settings, InstantSource.system())) {
@@ -70,7 +70,7 @@ class TakeSourcesTest extends TakeFixture {
   @ParameterizedTest
   @ValueSource(strings = {"subscription_event", "effect", "identity"})
   void brokenSourceIsReportedStopsNoOtherAndRecovers(String table) throws SQLException {
-    addBothSources();
+    addSecondSource();
     applyTo(SECOND, logged("B", 1));
     var rename = "ALTER TABLE " + secondSchema() + ".%s RENAME TO %s";
     consumer.tables().change(rename.formatted(table, "hidden"));
@@ -87,7 +87,7 @@ class TakeSourcesTest extends TakeFixture {
 
   @Test
   void sourceThatFailsOnlyItsDeliveriesIsReported() {
-    addBothSources();
+    addSecondSource();
     consumer.tables().change("ALTER TABLE " + secondSchema() + ".inbox_log ADD CHECK (false)");
 
     eventually(() -> {
@@ -99,7 +99,7 @@ class TakeSourcesTest extends TakeFixture {
 
   @Test
   void consumerStartsBesideABrokenSourceAndOpensItLater() throws SQLException {
-    addBothSources();
+    addSecondSource();
     applyTo(SECOND, logged("B", 1));
     var rename = "ALTER TABLE " + secondSchema() + ".%s RENAME TO %s";
     consumer.tables().change(rename.formatted("subscription_event", "hidden"));
@@ -123,7 +123,7 @@ class TakeSourcesTest extends TakeFixture {
 
   @Test
   void consumerStartsAndQueuesWhileASourcesTableIsLocked() throws SQLException {
-    addBothSources();
+    addSecondSource();
     consumer.stop();
     try (var holder = DriverManager.getConnection(settings.get("CONSUMER_DB"));
         var statement = holder.createStatement()) {
@@ -138,7 +138,7 @@ class TakeSourcesTest extends TakeFixture {
 
   @Test
   void sourceThatAMemberOfTheOwnerHasCreatedIsFound() {
-    addBothSources();
+    addSecondSource();
     consumer
         .tables()
         .change(
@@ -153,7 +153,7 @@ class TakeSourcesTest extends TakeFixture {
 
   @Test
   void eventsAreQueuedAfterAMoveThatLeftTheSequencesBehind() throws SQLException {
-    addBothSources();
+    addSecondSource();
     var places = List.of(schema, secondSchema());
     // A crash leaves unused positions.
     places.forEach(place ->
@@ -188,13 +188,6 @@ class TakeSourcesTest extends TakeFixture {
           .containsEntry("inorder_subscription_lag{subscription=\"stock\"}", 1.0)
           .containsEntry("inorder_inbox_backlog", 0.0);
     });
-  }
-
-  private void addBothSources() {
-    for (var source : List.of(SOURCE, OTHER_SOURCE)) {
-      eventually(
-          () -> assertThat(consumer.put("/sources/" + source, "{}").status()).isEqualTo(200));
-    }
   }
 
   private String secondSchema() {
