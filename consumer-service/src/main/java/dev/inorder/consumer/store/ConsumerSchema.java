@@ -80,6 +80,7 @@ public final class ConsumerSchema {
               "subscription_check",
               "subscription_audit",
               "subscription_create",
+              "subscription_claim",
               "subscribe",
               "take",
               "take_with_context",

@@ -2,6 +2,7 @@ package dev.inorder.client;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -9,13 +10,19 @@ import java.util.List;
  * a restore may have undone it.
  */
 final class Declaration {
+  private static final Duration RENEWAL = Duration.ofMinutes(1);
   private static final String FUNCTION = "subscribe";
   private static final String SUBSCRIBE = "SELECT %s.subscribe(?, ?, ?)";
+
+  private static final String SET_CALLER =
+      "SELECT pg_catalog.set_config('inorder.worker', ?, true)";
 
   private final SchemaName schema;
   private final String subscription;
   private final List<String> kinds;
   private final Worker.From from;
+  private volatile long renewal = Long.MAX_VALUE;
+  private long declaredAt = System.nanoTime();
   private volatile boolean isDue;
   private volatile boolean hasSubscribed;
 
@@ -28,6 +35,23 @@ final class Declaration {
     this.isDue = !kinds.isEmpty();
   }
 
+  /** Makes the kinds last only while workers renew them. */
+  Declaration renewed() {
+    return renewedEvery(RENEWAL);
+  }
+
+  Declaration renewedEvery(Duration interval) {
+    if (!kinds.isEmpty()) {
+      renewal = interval.toNanos();
+    }
+    return this;
+  }
+
+  /** The nanoseconds that may pass between two calls of {@link #runIfDue}. */
+  long longestWait() {
+    return renewal / 2;
+  }
+
   /** A subscription that an operator has deleted stays deleted until the next start. */
   void repeatAfter(Throwable outage) {
     if (!kinds.isEmpty() && !(hasSubscribed && SqlErrors.isMissingSubscription(outage))) {
@@ -37,13 +61,33 @@ final class Declaration {
 
   /** Does nothing if the consumer has no such function, or the role no grant for it. */
   synchronized void runIfDue(Transactions transactions, WorkerLog log) throws Exception {
-    if (isDue) {
+    boolean isFirst = isDue;
+    if (isFirst || System.nanoTime() - declaredAt >= renewal) {
       transactions.run(connection -> {
-        if (schema.offers(connection, FUNCTION)) {
+        if (schema.offers(connection, FUNCTION)
+            && (announce(connection, isFirst ? "starting" : "running") || isFirst)) {
           subscribe(connection, log);
         }
       });
-      isDue = false;
+      declaredAt = System.nanoTime();
+      if (isFirst) {
+        isDue = false;
+      }
+    }
+  }
+
+  /**
+   * Tells {@code subscribe} that the kinds are renewed. Returns false if they are not, or the
+   * consumer is too old for that.
+   */
+  private boolean announce(Connection connection, String state) throws SQLException {
+    if (renewal == Long.MAX_VALUE || !schema.offers(connection, "subscription_claim")) {
+      return false;
+    }
+    try (var statement = connection.prepareStatement(SET_CALLER)) {
+      statement.setString(1, state);
+      statement.execute();
+      return true;
     }
   }
 

@@ -156,6 +156,7 @@ public final class Worker implements AutoCloseable {
     private SchemaName schema = new SchemaName("inbox");
     private List<String> kinds = List.of();
     private From from = From.BEGINNING;
+    private boolean removesUnusedKinds;
     private int concurrency = 1;
     private int batchSize = 100;
     private Duration pollInterval = Duration.ofMillis(100);
@@ -183,12 +184,24 @@ public final class Worker implements AutoCloseable {
 
     /**
      * Makes the worker create its subscription with these kinds, or add them to one that was
-     * created this way. It never removes a kind, and does nothing unless the role may execute the
-     * consumer's function {@code subscribe}. Default: the subscription is defined at the consumer.
+     * created this way. By itself it never removes a kind, and does nothing unless the role may
+     * execute the consumer's function {@code subscribe}. Default: the subscription is defined at
+     * the consumer.
      */
     public Builder subscribe(List<String> kinds, From from) {
       this.kinds = List.copyOf(kinds);
       this.from = requireNonNull(from, "from");
+      return this;
+    }
+
+    /**
+     * States that the handler needs no kinds but those of {@link #subscribe}. The worker renews
+     * them every minute, and the subscription loses a kind that only such workers have declared,
+     * once none of them has renewed it for 5 minutes. Waiting events of that kind that fail are
+     * then recorded as missed. It has no effect on a consumer of an earlier release.
+     */
+    public Builder removeUnusedKinds() {
+      removesUnusedKinds = true;
       return this;
     }
 
@@ -204,7 +217,8 @@ public final class Worker implements AutoCloseable {
     }
 
     private Declaration declaration() {
-      return new Declaration(schema, subscription, kinds, from);
+      var declaration = new Declaration(schema, subscription, kinds, from);
+      return removesUnusedKinds ? declaration.renewed() : declaration;
     }
 
     private WorkerLog log() {

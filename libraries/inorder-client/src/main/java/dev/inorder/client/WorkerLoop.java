@@ -66,7 +66,8 @@ final class WorkerLoop implements Runnable {
     long wait = 0;
     boolean wasWoken = false;
     long signals = 0;
-    long pollInterval = shared.pollInterval().toNanos();
+    long pollInterval =
+        Math.min(shared.pollInterval().toNanos(), shared.declaration().longestWait());
     while (!shared.shutdown().hasBegun()) {
       var batch = new Batch(shared);
       current = batch;

@@ -60,6 +60,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                 .schema(properties.inbox().schema())
                 .subscribe(
                     settings.declare() ? subscription.kinds() : List.of(), subscription.from())
+                .removeUnusedKinds()
                 .concurrency(settings.concurrency())
                 .batchSize(settings.batchSize())
                 .pollInterval(settings.pollInterval())

@@ -108,7 +108,7 @@ final class Subscription implements Handler {
     var ofKind = methodsOf(event.kind());
     if (ofKind.isEmpty()) {
       throw new IllegalStateException(
-          "No @InorderHandler method of subscription %s handles %s, only %s. Unless a newer replica has one, add one, which may be empty, or skip the event and narrow the subscription's kinds"
+          "No @InorderHandler method of subscription %s handles %s, only %s. This is expected for some minutes after a rollout that adds or removes the kind. If it lasts, add one, which may be empty, or narrow the subscription's kinds"
               .formatted(name, event.kind(), methods.keySet()));
     }
     var source = Objects.requireNonNullElse(event.source(), ANY_SOURCE);

@@ -74,6 +74,12 @@ public final class SubscriptionStore {
   private static final String END_OUTAGE =
       "UPDATE subscription SET down_at = NULL, down_reason = NULL WHERE id = ?";
 
+  private static final String DROP_CLAIMS = "UPDATE subscription SET claims = NULL WHERE id = ?";
+
+  /** Workers count as live for as long as in the function {@code subscription_claim}. */
+  private static final String IS_RENEWED =
+      "SELECT 1 FROM subscription WHERE id = ? AND renewed_at >= subscription_now() - 180000";
+
   private static final String LAST_CHANGE =
       "SELECT digest FROM audit ORDER BY position DESC LIMIT 1";
 
@@ -114,6 +120,13 @@ public final class SubscriptionStore {
     var name = subscription.name();
     return database.peek(
         DEFINITION, row -> DefinitionReader.read(name, row.text(1)), subscription.id());
+  }
+
+  /**
+   * Whether live SQL workers keep its kinds up to date, so that none of them handles another kind.
+   */
+  public boolean followsWorkers(Subscription subscription) {
+    return database.read(view -> view.exists(IS_RENEWED, subscription.id()));
   }
 
   /** By its ID, which outlasts a {@linkplain Handover handover}. */
@@ -177,11 +190,12 @@ public final class SubscriptionStore {
     if (old.definition().equals(wanted.definition()) && old.isDeclared() == wanted.isDeclared()) {
       return Result.UNCHANGED;
     }
+    boolean keepsKinds = old.definition().kinds().equals(wanted.definition().kinds());
     // inorder check can find missing events only while the kinds have never changed.
-    write(
-        tx,
-        wanted,
-        old.definition().kinds().equals(wanted.definition().kinds()) ? "update" : "change_kinds");
+    write(tx, wanted, keepsKinds ? "update" : "change_kinds");
+    if (!keepsKinds && tx.dialect() == Dialect.POSTGRES) {
+      tx.defer(DROP_CLAIMS, old.id());
+    }
     forgetEndpoint(tx, wanted, old);
     return Result.UPDATED;
   }

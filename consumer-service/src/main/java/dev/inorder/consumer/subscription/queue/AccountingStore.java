@@ -1,26 +1,48 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Lists and clears the misses of one subscription in one source, and starts its replays there. */
+/**
+ * Records, lists and clears the misses of one subscription in one source, and starts its replays
+ * there.
+ */
 public final class AccountingStore {
   private final Database database;
+  private final Subscription subscription;
   private final long id;
   private final long start;
-  private final Consumer<Transaction> lock;
+  private final Function<Transaction, SqlQueueFiller> lock;
 
   /** Takes the position after which the subscription begins, and the way to lock its queue. */
-  AccountingStore(Database database, long id, long start, Consumer<Transaction> lock) {
+  AccountingStore(
+      Database database,
+      Subscription subscription,
+      long start,
+      Function<Transaction, SqlQueueFiller> lock) {
     this.database = database;
-    this.id = id;
+    this.subscription = subscription;
+    this.id = subscription.id();
     this.start = start;
     this.lock = lock;
+  }
+
+  /** Whether a flow has failed at an event whose kind the SQL subscription no longer has. */
+  boolean hasOrphans() {
+    return SubscriptionEventTable.SqlOrphans.exist(database, subscription);
+  }
+
+  /**
+   * Moves some of those events from the queue to the misses, and returns whether there were any.
+   */
+  boolean missOrphans() {
+    return database.writeReadCommitted(tx -> lock.apply(tx).missOrphans());
   }
 
   public List<Miss.Incident> incidents() {
@@ -68,7 +90,7 @@ public final class AccountingStore {
   /** Stores a replay for the subscription's runner. Returns false if another is still queueing. */
   public boolean start(Replay replay, Replay.Plan plan) {
     return database.writeReadCommitted(tx -> {
-      lock.accept(tx);
+      var unused = lock.apply(tx);
       tx.lock("deletion");
       SubscriptionFeedTable.setHasWork(tx, id, true);
       var events = events(tx);

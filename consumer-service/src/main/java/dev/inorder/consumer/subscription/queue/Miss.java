@@ -15,7 +15,10 @@ public record Miss(Cause cause, String flow, long firstSeq, long lastSeq) {
     DELETED_AT_CONSUMER,
     /** The producer erased them before the consumer had them. */
     ERASED,
-    /** They were applied while a rollback or a restore had taken their kind away. */
+    /**
+     * They were applied while a rollback or a restore had taken their kind away, or no worker had
+     * it any more.
+     */
     KIND_ABSENT;
 
     /** Whether events are counted whose kinds are unknown, because they are deleted. */

@@ -147,7 +147,10 @@ public final class QueueStore {
 
   public AccountingStore accounting(Subscription subscription) {
     return new AccountingStore(
-        database, subscription.id(), start(subscription), tx -> lock(tx, subscription));
+        database,
+        subscription,
+        start(subscription),
+        tx -> filler(tx, subscription, lock(tx, subscription)));
   }
 
   /**

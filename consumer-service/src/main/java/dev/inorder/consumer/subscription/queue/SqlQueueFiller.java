@@ -69,6 +69,18 @@ record SqlQueueFiller(
     return next(history::at, end);
   }
 
+  /** Does nothing unless the source has recorded the same kinds, because they may be outdated. */
+  boolean missOrphans() {
+    return feed.hasKindsOf(subscription.definition())
+        && miss(SubscriptionEventTable.SqlOrphans.remove(tx, subscription));
+  }
+
+  /** Records misses, and returns whether there are any. */
+  boolean miss(List<Miss> misses) {
+    MissTable.add(tx, subscription, misses, now);
+    return !misses.isEmpty();
+  }
+
   private Filled next(LongFunction<List<String>> kindsAt, long end) {
     var page = SqlEffectPage.read(tx, feed.position(), end, start);
     boolean hasNews =
@@ -105,7 +117,7 @@ record SqlQueueFiller(
       }
     }
     SubscriptionEventTable.add(tx, subscription.id(), queued);
-    MissTable.add(tx, subscription, missed, now);
+    miss(missed);
     return !queued.isEmpty();
   }
 

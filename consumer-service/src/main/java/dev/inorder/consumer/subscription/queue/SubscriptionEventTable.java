@@ -6,6 +6,7 @@ import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
@@ -246,6 +247,64 @@ final class SubscriptionEventTable {
           view -> view.exists(ANY.formatted(NOW.in(view)), arguments), ignored -> false)) {
         database.writeReadCommitted(tx -> tx.change(MAKE_DUE.formatted(NOW.in(tx)), arguments));
       }
+    }
+  }
+
+  /** On PostgreSQL, the queued events of removed kinds in the flows that have failed at one. */
+  static final class SqlOrphans {
+    private static final String IS_REMOVED =
+        "NOT subscription_covers(?2::text[], (SELECT kind FROM effect WHERE position = own.position))";
+
+    /** Only an event from before the last removal of a kind has its kind looked up. */
+    private static final String HEADS =
+        """
+        SELECT flow_id, seq FROM subscription_event AS own WHERE subscription = ?1 AND retry_at >= 0
+        AND EXISTS (SELECT %1$s) AND CASE WHEN position <= (SELECT max(last_position) %1$s) THEN %2$s AND %3$s END
+        ORDER BY retry_at LIMIT 500\
+        """
+            .formatted(
+                "FROM subscription_kind WHERE subscription = ?1 AND last_position < "
+                    + Long.MAX_VALUE,
+                IS_REMOVED,
+                SqlQueuedEvents.IS_FIRST);
+
+    /** The lock on a flow's first row keeps workers from the rest. */
+    private static final String DELETE =
+        """
+        WITH head AS (%s FOR UPDATE SKIP LOCKED)
+        DELETE FROM subscription_event AS own WHERE ctid = ANY (ARRAY(
+          SELECT queued.ctid FROM head, LATERAL (
+            SELECT ctid FROM subscription_event WHERE subscription = ?1 AND flow_id = head.flow_id AND seq >= head.seq ORDER BY seq LIMIT 100
+          ) AS queued
+        )) AND %s RETURNING flow_id, seq\
+        """
+            .formatted(HEADS, IS_REMOVED);
+
+    private SqlOrphans() {}
+
+    static boolean exist(Database database, Subscription subscription) {
+      return database
+          .peek(HEADS, ignored -> true, subscription.id(), kinds(subscription))
+          .isPresent();
+    }
+
+    /** Removes some, and gives each flow's next event its turn. */
+    static List<Miss> remove(Transaction tx, Subscription subscription) {
+      long id = subscription.id();
+      var removed =
+          tx.list(
+              DELETE,
+              row -> new Miss(Miss.Cause.KIND_ABSENT, row.text(1), row.integer(2), row.integer(2)),
+              id,
+              kinds(subscription));
+      tx.changeEach(
+          PROMOTE, removed.stream().map(miss -> List.of(id, miss.flow(), 0L)).distinct().toList());
+      lowerBound(tx, id);
+      return removed;
+    }
+
+    private static TextArray kinds(Subscription subscription) {
+      return TextArray.of(subscription.definition().kinds(), kind -> kind);
     }
   }
 }

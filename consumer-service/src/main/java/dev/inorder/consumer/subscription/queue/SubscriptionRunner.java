@@ -200,7 +200,10 @@ public final class SubscriptionRunner implements AutoCloseable {
           queues,
           queue -> {
             queue.countRollbacks(subscription);
-            return true;
+            var accounting = queue.accounting(subscription);
+            return accounting.hasOrphans()
+                && context.store.followsWorkers(subscription)
+                && accounting.missOrphans();
           });
       return;
     }

@@ -1,4 +1,4 @@
--- sqlite/017-accounting.sql describes these columns and tables, except for the last.
+-- sqlite/017-accounting.sql describes these columns and tables, unless they have a comment here.
 ALTER TABLE subscription_feed
   ADD COLUMN kinds text, ADD COLUMN has_work smallint NOT NULL DEFAULT 0;
 ALTER TABLE subscription ADD COLUMN created_at bigint;
@@ -63,10 +63,20 @@ CREATE TABLE replica_kinds (
   PRIMARY KEY (subscription, replica)
 );
 
+-- claims maps each kind that was passed to subscribe to the time when a worker last did so, or to null if a caller that
+-- does not renew it has. renewed_at is the time of any worker's last renewal.
+ALTER TABLE subscription ADD COLUMN claims jsonb, ADD COLUMN renewed_at bigint;
+UPDATE subscription SET claims = (
+  SELECT jsonb_object_agg(kind, NULL::bigint) FROM json_array_elements_text(definition::json -> 'kinds') AS kind
+) WHERE declared = 2;
+-- Its body is in functions/.
+CREATE FUNCTION subscription_claim(wanted text, named text[], caller text) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
+
 -- The new tables belong to the owner of the older ones, whichever role runs this migration.
 DO $$ BEGIN
   EXECUTE format('ALTER TABLE subscription_kind OWNER TO %s; ALTER TABLE subscription_miss OWNER TO %1$s;'
     ' ALTER TABLE subscription_replay OWNER TO %1$s; ALTER TABLE erased_range OWNER TO %1$s;'
-    ' ALTER TABLE restored_type OWNER TO %1$s; ALTER TABLE replica_kinds OWNER TO %1$s',
+    ' ALTER TABLE restored_type OWNER TO %1$s; ALTER TABLE replica_kinds OWNER TO %1$s;'
+    ' ALTER FUNCTION subscription_claim OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
 END $$;

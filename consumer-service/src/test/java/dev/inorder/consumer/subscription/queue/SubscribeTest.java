@@ -185,6 +185,75 @@ class SubscribeTest extends TakeFixture {
     }
   }
 
+  @Test
+  void kindThatNoWorkerRenewsIsRemovedAndItsFailedEventsAreMissed() throws SQLException {
+    var sources = List.of("", addSecondSource());
+    HostileSession.changeSettings(app);
+    declareAs("starting", "log.*");
+    declareAs("running", "log.noted");
+    sources.forEach(source ->
+        applyTo(
+            source, event("A", 1, "log.b", "{}"), logged("A", 2), event("A", 3, "log.b", "{}")));
+    assertQueued("mail", "A1", "A2", "A3", "A1", "A2", "A3");
+    for (var source : List.of(SOURCE, OTHER_SOURCE)) {
+      query(app, "SELECT $.fail('mail', 'A', 1, 'no method', '%s')".formatted(source));
+    }
+    app.commit();
+
+    ageClaims();
+    assertThat(declareAs("running", "log.noted")).isEqualTo("unchanged");
+
+    assertThat(kinds("mail")).isEqualTo("[\"log.noted\"]");
+    awaitStatus("mail", "/missed", 4);
+    List<String> taken = new ArrayList<>();
+    eventually(() -> {
+      taken.addAll(query(app, "SELECT event_id FROM $.take('mail')"));
+      app.commit();
+      assertThat(taken).containsExactly("A-2", "A-2");
+    });
+    assertThat(declareAs("running", "log.b")).isEqualTo("updated");
+    act("mail/replay", ",'missed':true");
+    assertQueued("mail", "A1", "A3", "A1", "A3");
+    awaitStatus("mail", "/missed", 0);
+  }
+
+  @Test
+  void kindsOutlastAnOutageAndThoseOfAPlainCallLastUntilAPut() throws SQLException {
+    declare("'mail', '{log.plain,log.old}'");
+    declareAs("running", "log.a,log.b,log.plain");
+    ageClaims();
+    consumer.tables().change("UPDATE subscription SET renewed_at = 0");
+    declareAs("running", "log.a");
+    declareAs("running", "log.a");
+    assertThat(kinds("mail")).contains("log.b");
+
+    ageClaims();
+    declareAs("running", "log.a");
+    assertThat(kinds("mail")).isEqualTo("[\"log.old\",\"log.plain\",\"log.a\"]");
+
+    subscribe("mail", "\"kinds\":[\"log.plain\",\"log.put\"],\"from\":\"beginning\"");
+    declareAs("running", "log.plain");
+    ageClaims();
+    declareAs("running", "log.a");
+    assertThat(kinds("mail")).isEqualTo("[\"log.put\",\"log.a\"]");
+
+    consumer.delete("/subscriptions/mail");
+    declareAs("running", "log.a");
+    assertThat(consumer.get("/subscriptions/mail").status()).isEqualTo(404);
+  }
+
+  private void ageClaims() {
+    consumer
+        .tables()
+        .change(
+            "UPDATE subscription SET claims = (SELECT jsonb_object_agg(key, value::bigint - 360000) FROM jsonb_each_text(claims))");
+  }
+
+  private String declareAs(String worker, String kinds) throws SQLException {
+    query(app, "SELECT pg_catalog.set_config('inorder.worker', '%s', true)".formatted(worker));
+    return declare("'mail', '{%s}'".formatted(kinds));
+  }
+
   private String declare(String arguments) throws SQLException {
     return declare(app, arguments);
   }

@@ -1,15 +1,24 @@
--- For applications: see docs/develop/subscriptions.md. It only ever adds kinds, because an older replica may call it last.
+-- For applications: see docs/develop/subscriptions.md. A plain call only adds kinds, because an older replica may call it last.
+-- A worker that renews its kinds says so in a setting, since another argument or function would need a new grant.
 CREATE OR REPLACE FUNCTION subscribe(subscription text, kinds text[], start text DEFAULT 'beginning') RETURNS text
 LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
 DECLARE
   wanted constant pg_catalog.text COLLATE pg_catalog."C" := subscription;
   named constant pg_catalog.text[] COLLATE pg_catalog."C" := kinds;
   origin constant pg_catalog.text COLLATE pg_catalog."C" := start;
+  caller constant pg_catalog.text COLLATE pg_catalog."C" := coalesce(current_setting('inorder.worker', true), '');
   result pg_catalog.text := 'unchanged';
   own pg_catalog.record;
   stored pg_catalog.text[] COLLATE pg_catalog."C";
   missing pg_catalog.text[] COLLATE pg_catalog."C";
 BEGIN
+  IF caller = 'running' THEN
+    -- A renewal neither waits for another caller nor brings a deleted subscription back.
+    PERFORM FROM subscription AS s WHERE s.name = wanted AND s.declared = 2 FOR UPDATE SKIP LOCKED;
+    IF NOT FOUND THEN
+      RETURN result;
+    END IF;
+  END IF;
   PERFORM FROM subscription AS s WHERE s.name = wanted FOR UPDATE;
   IF NOT FOUND THEN
     IF subscription_create(wanted, named, origin) THEN
@@ -39,8 +48,9 @@ BEGIN
       PERFORM subscription_audit('change_kinds', wanted);
       result := 'updated';
     END IF;
+    PERFORM subscription_claim(wanted, named, caller);
   END IF;
-  IF own.paused_at IS NOT NULL THEN
+  IF own.paused_at IS NOT NULL AND caller <> 'running' THEN
     RAISE WARNING 'subscription % is paused: %', quote_literal(wanted), to_json(own.paused_reason);
   END IF;
   RETURN result;
