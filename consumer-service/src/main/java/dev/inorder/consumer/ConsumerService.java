@@ -102,11 +102,25 @@ public final class ConsumerService implements AutoCloseable {
             new DeletionTelemetry(kit),
             new CompletableFuture<>());
     var first = SourcePipeline.open(settings.database(), shared);
-    var pipelines = new SourceRegistry<>(first, first::openBeside, kit.log());
+    var store = new SubscriptionStore(first.database(), clock);
+    var pipelines = new SourceRegistry<>(first, first::openBeside, store, kit.log());
+    Optional<ReplicaHeartbeat> heartbeat = Optional.empty();
     try {
       pipelines.openAll(settings.sources(), settings.upstreams().all());
       FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
-      var subscriptions = startSubscriptions(pipelines, shared, workers);
+      var subscriptions = startSubscriptions(pipelines, store, shared, workers);
+      if (first.isShared() && !settings.subscriptions().isEmpty()) {
+        heartbeat =
+            Optional.of(
+                new ReplicaHeartbeat(
+                    store,
+                    settings.subscriptions(),
+                    cause ->
+                        kit.log()
+                            .warn(
+                                "failed to tell the other replicas which kinds this one needs",
+                                cause)));
+      }
       shared.subscriptions().complete(subscriptions);
       registerGauges(pipelines, shared);
       var upstreams = new UpstreamWiring(pipelines, subscriptions, shared);
@@ -130,21 +144,10 @@ public final class ConsumerService implements AutoCloseable {
               .toList();
       var server = HttpServer.start(settings.entrance(), routes, kit::on);
       upstreams.start(server.port(), own);
-      var heartbeat =
-          Optional.of(settings.subscriptions())
-              .filter(file -> !file.isEmpty() && first.isShared())
-              .map(file ->
-                  new ReplicaHeartbeat(
-                      subscriptions.store(),
-                      file,
-                      cause ->
-                          kit.log()
-                              .warn(
-                                  "failed to tell the other replicas which kinds this one needs",
-                                  cause)));
       return new ConsumerService(pipelines, runners, upstreams, server, heartbeat);
     } catch (RuntimeException e) {
       runners.close();
+      heartbeat.ifPresent(ReplicaHeartbeat::close);
       pipelines.close();
       throw e;
     }
@@ -181,13 +184,13 @@ public final class ConsumerService implements AutoCloseable {
 
   private static Subscriptions startSubscriptions(
       SourceRegistry<SourcePipeline> pipelines,
+      SubscriptionStore store,
       SourcePipeline.Shared shared,
       Predicate<String> workers) {
     var engine = pipelines.first().engine;
     var runners = shared.runners();
     var hosts = shared.settings().webhookHosts();
     var targets = new WebhookTargets(hosts, shared.settings().subscriptions());
-    var store = new SubscriptionStore(engine.database(), shared.clock());
     var subscriptions = new Subscriptions(store, pipelines, engine.policy(), runners::changed);
     SubscriptionFile.declare(
         shared.settings().subscriptions(), shared.settings().subscriptionsOrigin(), subscriptions);

@@ -89,7 +89,7 @@ public final class RunningConsumer implements AutoCloseable {
 
   public static RunningConsumer with(Map<String, String> variables, InstantSource clock) {
     var environment = new HashMap<>(variables);
-    environment.put("CONSUMER_PORT", "0");
+    environment.putIfAbsent("CONSUMER_PORT", "0");
     return new RunningConsumer(ConsumerSettings.from(new Settings(environment)), clock);
   }
 

@@ -5,6 +5,7 @@ import static dev.inorder.consumer.source.SourceRoutes.SOURCE;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.consumer.upstream.Upstream;
@@ -40,6 +41,7 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
     implements FlowTypes, Sources, AutoCloseable {
   private final P first;
   private final SourceFaults faults;
+  private final KnownSourceStore known;
   private final AdditionalSources<P> others;
 
   /** The parts of one source that the registry uses. The wiring implements it. */
@@ -66,7 +68,9 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
   }
 
   /** Takes over the first pipeline. The function opens an additional one, given its key. */
-  public SourceRegistry(P first, Function<String, P> opener, Logger log) {
+  public SourceRegistry(
+      P first, Function<String, P> opener, SubscriptionStore subscriptions, Logger log) {
+    this.known = new KnownSourceStore(first.database(), subscriptions);
     this.first = first;
     this.faults =
         new SourceFaults((source, cause) ->
@@ -74,13 +78,25 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
     this.others =
         new AdditionalSources<>(
             first,
-            opener,
+            source -> remembered(source, opener.apply(source)),
             faults,
             cause -> log.warn("failed to bring the additional sources up to date", cause));
   }
 
+  private P remembered(String source, P pipeline) {
+    try {
+      known.remember(source, pipeline.queue());
+      return pipeline;
+    } catch (RuntimeException e) {
+      pipeline.close();
+      throw e;
+    }
+  }
+
   /** Opens the additional sources that already have a database, and the configured ones. */
   public void openAll(List<SourceId> sources, List<Upstream> upstreams) {
+    // Read first, because another replica may add a source meanwhile.
+    var expected = known.identities().keySet();
     others.discover();
     sources.forEach(source -> add(source, others::configure));
     for (var upstream : upstreams) {
@@ -89,6 +105,9 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
           .ifPresentOrElse(
               source -> add(source, others::configure), () -> others.configure(upstream.name()));
     }
+    expected.stream()
+        .filter(source -> !others.has(source))
+        .forEach(source -> known.forget(source, first.queue()));
   }
 
   /**

@@ -34,7 +34,7 @@ public record SqlSubscriptionHolds(List<Subscription> subscriptions, String iden
         ) AS seq FROM subscription_feed AS feed, json_each(?1) AS flow
         UNION ALL SELECT flow.value, feed.subscription, (
           SELECT last_seq FROM subscription_miss WHERE subscription = feed.subscription AND flow_id = flow.value
-            AND cause = 'kind_absent' AND (SELECT seq FROM erasure WHERE flow_id = flow.value) IS NULL ORDER BY last_seq LIMIT 1
+            AND cause IN ('kind_absent', 'stray_response') AND (SELECT seq FROM erasure WHERE flow_id = flow.value) IS NULL ORDER BY last_seq LIMIT 1
         ) FROM subscription_feed AS feed, json_each(?1) AS flow
       ) AS queued WHERE seq IS NOT NULL\
       """;

@@ -11,7 +11,9 @@ const RESULT = Symbol('subscription action');
 const LAG_COUNTED_UP_TO = 1_000_000;
 const MAX_MISSES = 10;
 const CAUSES = {
-  kind_absent: 'They were applied while the subscription lacked their kind.',
+  kind_absent: 'They were applied while the subscription or its workers lacked their kind.',
+  stray_response: 'The receiver sent more responses than it got requests, so it may not have handled them.',
+  source_lost: 'The database of this source has vanished. How many events it still had is unknown, and handled ones may arrive again.',
   deleted_at_producer: 'The producer deleted them before this consumer had them.',
   deleted_at_consumer: 'This consumer deleted them before the subscription asked for them.',
   erased: 'The producer erased them before this consumer had them.',
@@ -67,7 +69,8 @@ function overviewRow({ subscription, own }) {
 }
 
 function incident({ source, cause, at, events, upper_bound: isUpperBound, flows }, own) {
-  const amount = `${isUpperBound ? 'up to ' : ''}${plural(events, 'event')}`;
+  const counted = `${isUpperBound ? 'up to ' : ''}${plural(events, 'event')}`;
+  const amount = flows.length > 0 ? counted : `events of ${source}`;
   const range = ({ flow_id, first_seq: first, last_seq: last }) =>
     el('li', flowName({ flow_id, source }, own), `: seq ${first}`, last > first ? ` to ${last}` : '');
   return el(

@@ -24,7 +24,7 @@ final class MissText {
             "Missed %s%s%s, recorded at %s: %s. %s"
                 .formatted(
                     incident.path("upper_bound").asBoolean() ? "up to " : "",
-                    events(incident.path("events")),
+                    incident.path("flows").isEmpty() ? "events" : events(incident.path("events")),
                     incident.has("source") ? " from " + incident.path("source").asText() : "",
                     incident.path("at").asText(),
                     cause,
@@ -47,11 +47,16 @@ final class MissText {
 
   private static String explanation(String cause) {
     return switch (cause) {
-      case "kind_absent" -> "They were applied while the subscription lacked their kind.";
+      case "kind_absent" ->
+          "They were applied while the subscription or its workers lacked their kind.";
       case "deleted_at_producer" -> "The producer deleted them before this consumer had them.";
       case "deleted_at_consumer" ->
           "This consumer deleted them before the subscription asked for them.";
       case "erased" -> "The producer erased them before this consumer had them.";
+      case "stray_response" ->
+          "The receiver sent more responses than it got requests, so it may not have handled them.";
+      case "source_lost" ->
+          "The database of this source has vanished. How many events it still had is unknown, and handled ones may arrive again.";
       default -> "";
     };
   }

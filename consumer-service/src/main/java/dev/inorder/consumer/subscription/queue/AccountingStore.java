@@ -33,6 +33,11 @@ public final class AccountingStore {
     this.lock = lock;
   }
 
+  /** Records a miss that was found outside the queue. */
+  public void add(Miss miss) {
+    database.writeReadCommitted(tx -> lock.apply(tx).miss(List.of(miss)));
+  }
+
   /** Whether a flow has failed at an event whose kind the SQL subscription no longer has. */
   boolean hasOrphans() {
     return SubscriptionEventTable.SqlOrphans.exist(database, subscription);

@@ -4,6 +4,7 @@ import dev.inorder.event.Word;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Consecutive events of a flow that a subscription wanted, or may have wanted, and did not get. */
 public record Miss(Cause cause, String flow, long firstSeq, long lastSeq) {
@@ -19,12 +20,27 @@ public record Miss(Cause cause, String flow, long firstSeq, long lastSeq) {
      * They were applied while a rollback or a restore had taken their kind away, or no worker had
      * it any more.
      */
-    KIND_ABSENT;
+    KIND_ABSENT,
+    /** The 2xx that acknowledged them may have been the response to another request. */
+    STRAY_RESPONSE,
+    /** A source's database has vanished with its queue and misses. That counts as one event. */
+    SOURCE_LOST;
 
     /** Whether events are counted whose kinds are unknown, because they are deleted. */
     public boolean isUpperBound() {
-      return this != KIND_ABSENT;
+      return switch (this) {
+        case DELETED_AT_PRODUCER, DELETED_AT_CONSUMER, ERASED -> true;
+        case KIND_ABSENT, STRAY_RESPONSE, SOURCE_LOST -> false;
+      };
     }
+  }
+
+  /**
+   * The flows of a lost source are unknown, so its key takes their place, in a form that no flow ID
+   * has.
+   */
+  public static Miss ofLostSource(String key) {
+    return new Miss(Cause.SOURCE_LOST, " " + key, 0, 0);
   }
 
   /**
@@ -40,5 +56,15 @@ public record Miss(Cause cause, String flow, long firstSeq, long lastSeq) {
       long events,
       List<Miss> listed) {
     public static final int LISTED = 100;
+
+    /** This incident, or one without flows for each lost source in it. */
+    Stream<Incident> bySource() {
+      return cause == Cause.SOURCE_LOST
+          ? listed.stream()
+              .map(miss ->
+                  new Incident(
+                      Optional.of(miss.flow().strip()), cause, firstAt, lastAt, 1, List.of()))
+          : Stream.of(this);
+    }
   }
 }

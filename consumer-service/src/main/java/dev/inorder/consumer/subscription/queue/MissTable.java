@@ -116,6 +116,7 @@ final class MissTable {
                 total.lastAt,
                 total.events,
                 list(view, id, total.cause)))
+        .flatMap(Miss.Incident::bySource)
         .toList();
   }
 

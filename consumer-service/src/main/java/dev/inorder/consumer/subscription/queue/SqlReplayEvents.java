@@ -40,7 +40,7 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
       CANDIDATES.formatted(
           """
           SELECT effect.* FROM subscription_miss AS miss CROSS JOIN effect
-          WHERE subscription = ?1 AND cause = 'kind_absent' AND miss.flow_id >= ?3 AND (miss.flow_id, last_seq) <= (?4, ?5)
+          WHERE subscription = ?1 AND cause IN ('kind_absent', 'stray_response') AND miss.flow_id >= ?3 AND (miss.flow_id, last_seq) <= (?4, ?5)
             AND position = (SELECT position FROM effect WHERE flow_id = miss.flow_id AND seq = miss.last_seq)
           ORDER BY miss.flow_id DESC, last_seq DESC\
           """);

@@ -12,6 +12,7 @@ import dev.inorder.consumer.subscription.queue.SubscriptionRunners.WebhookLeases
 import dev.inorder.event.Signature;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -132,6 +133,7 @@ public final class SubscriptionRunner implements AutoCloseable {
     try {
       sender.ifPresent(webhook -> {
         webhook.close();
+        recordDoubts(webhook);
         if (holdsLease()) {
           context.sources.each(context.sources.queues(), this::advance);
           context.leases.release(subscription);
@@ -143,6 +145,7 @@ public final class SubscriptionRunner implements AutoCloseable {
   }
 
   private Duration step() {
+    sender.ifPresent(this::recordDoubts);
     if (isIdle()) {
       return IDLE_TICK;
     }
@@ -168,6 +171,21 @@ public final class SubscriptionRunner implements AutoCloseable {
       wait = Collections.min(List.of(wait, sender.get().send(queues)));
     }
     return left.contains(Feed.BEHIND) || left.contains(Feed.REWOUND) ? Duration.ZERO : wait;
+  }
+
+  private void recordDoubts(Sender webhook) {
+    webhook
+        .doubts()
+        .removeIf(doubt ->
+            context
+                .sources
+                .attempt(
+                    doubt.queue(),
+                    queue -> {
+                      queue.accounting(subscription).add(doubt.miss());
+                      return true;
+                    })
+                .isPresent());
   }
 
   /** An idle runner lets its lease expire, so whichever consumer has the next event takes it. */
@@ -303,6 +321,12 @@ public final class SubscriptionRunner implements AutoCloseable {
    * Sends the webhooks of one {@link SubscriptionRunner}, which calls these methods from its loop.
    */
   public interface Sender extends AutoCloseable {
+    /** An event that a stray response may have acknowledged. */
+    record Doubt(QueueStore queue, Miss miss) {}
+
+    /** Looks for stray responses. The caller removes the doubts that it has recorded. */
+    Collection<Doubt> doubts();
+
     /** Starts requests for the flows' next events, and returns when to call again at the latest. */
     Duration send(List<QueueStore> queues);
 

@@ -1,14 +1,19 @@
 package dev.inorder.consumer.subscription.webhook;
 
+import dev.inorder.kit.service.Mutex;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.WeakHashMap;
+import java.util.Set;
 import java.util.regex.Pattern;
+import okhttp3.Call;
 import okhttp3.Connection;
 import okhttp3.Interceptor.Chain;
 import okhttp3.OkHttpClient;
@@ -21,6 +26,10 @@ import okio.BufferedSource;
  * request only by order, so a stray response would acknowledge the next event. A connection is
  * therefore checked for input before it is reused, and an endpoint that has once sent stray bytes
  * gets a new connection for each request, because the next ones could arrive after the check.
+ *
+ * <p>A stray response that does arrive after the check shifts all later ones, so that one is left
+ * over in the end. Finding it casts doubt on the connection's last success, and on each success
+ * that a failure followed.
  */
 final class ConnectionReuse {
   /** Before the first reuse, a connection must have been silent for so long. */
@@ -31,7 +40,18 @@ final class ConnectionReuse {
 
   private static final int STATUS_BYTES = "HTTP/1.1 200".length();
 
-  private final Map<Connection, Long> idleSince = Collections.synchronizedMap(new WeakHashMap<>());
+  private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
+
+  /** A connection is closed when it has this many successes to remember. */
+  private static final int SUSPECTS = 1_000;
+
+  private final Mutex lock = new Mutex();
+  private final Map<Connection, Wire> idle = new HashMap<>();
+
+  /** OkHttp may read from any idle connection for these calls, to test its health. */
+  private final Set<Call> acquiring = new HashSet<>();
+
+  private volatile long sweptAt = System.nanoTime();
   private final OkHttpClient client;
   private volatile boolean hasPassedProbation;
   private volatile boolean hasSeenStrayBytes;
@@ -44,24 +64,67 @@ final class ConnectionReuse {
     return !hasSeenStrayBytes;
   }
 
+  /** Must precede a call, which {@link #ended} must follow. */
+  void acquiring(Call call) {
+    try (var held = lock.hold()) {
+      acquiring.add(call);
+    }
+  }
+
+  void ended(Call call) {
+    try (var held = lock.hold()) {
+      acquiring.remove(call);
+    }
+  }
+
+  /**
+   * Leaves out the connections in frequent use, because a look at one with TLS takes a millisecond.
+   */
+  void sweepIfDue() {
+    if (System.nanoTime() - sweptAt >= SWEEP_INTERVAL.toNanos()) {
+      sweep(PROBATION);
+    }
+  }
+
+  /**
+   * Looks for stray bytes on the idle connections, since no further request may come to find them.
+   */
+  void sweep(Duration idleFor) {
+    try (var held = lock.hold()) {
+      idle.keySet().removeIf(connection -> connection.socket().isClosed());
+      if (acquiring.isEmpty()) {
+        idle.values().stream()
+            .filter(wire -> System.nanoTime() - wire.lastUse.orElseThrow() >= idleFor.toNanos())
+            .forEach(Wire::inspect);
+        sweptAt = System.nanoTime();
+      }
+    }
+  }
+
   /** The connection that a network interceptor was given. */
   Wire wire(Chain chain) throws IOException {
     var connection = (RealConnection) Objects.requireNonNull(chain.connection());
     // OkHttp has no public way to the bytes that it has read ahead.
     var codec = connection.newCodec$okhttp(client, (RealInterceptorChain) chain);
-    return new Wire(connection, (BufferedSource) codec.getSocket().getSource());
+    try (var held = lock.hold()) {
+      acquiring.remove(chain.call());
+      return Objects.requireNonNullElseGet(
+          idle.remove(connection),
+          () -> new Wire(connection, (BufferedSource) codec.getSocket().getSource()));
+    }
   }
 
-  /** One connection during one request. */
+  /** One connection. It belongs to a request, or is idle and guarded by the lock. */
   final class Wire {
     private final Connection connection;
     private final BufferedSource input;
-    private final Optional<Long> lastUse;
+    private final List<Runnable> suspects = new ArrayList<>();
+    private Optional<Runnable> lastSuccess = Optional.empty();
+    private Optional<Long> lastUse = Optional.empty();
 
     private Wire(Connection connection, BufferedSource input) {
       this.connection = connection;
       this.input = input;
-      this.lastUse = Optional.ofNullable(idleSince.get(connection));
     }
 
     boolean isReused() {
@@ -100,8 +163,37 @@ final class ConnectionReuse {
      * on a reused connection, in which case the first may have been a late stray one.
      */
     boolean isAmbiguous() throws IOException {
-      idleSince.put(connection, System.nanoTime());
       return hasInput() && strayBytes().startsWith("HTTP/") && isReused();
+    }
+
+    /**
+     * Makes the connection idle. After a success, it takes what to run if that comes into doubt.
+     */
+    void release(Optional<Runnable> success) throws IOException {
+      if (success.isEmpty()) {
+        lastSuccess.ifPresent(suspects::add);
+      }
+      if (suspects.size() >= SUSPECTS) {
+        awaitInput(PROBATION);
+        strayBytes();
+      }
+      // A connection's first response cannot belong to another request.
+      lastSuccess = success.filter(ignored -> isReused());
+      lastUse = Optional.of(System.nanoTime());
+      try (var held = lock.hold()) {
+        idle.put(connection, this);
+      }
+    }
+
+    private void inspect() {
+      try {
+        if ((lastSuccess.isPresent() || !suspects.isEmpty())
+            && (connection.handshake() == null ? hasInput() : awaitInput(Duration.ZERO))) {
+          strayBytes();
+        }
+      } catch (IOException ignored) {
+        // A broken connection has nothing more to read, and fails its next use.
+      }
     }
 
     /** Notes the unrequested bytes, if there are any, and returns their start. */
@@ -113,6 +205,10 @@ final class ConnectionReuse {
         return "";
       }
       hasSeenStrayBytes = true;
+      lastSuccess.ifPresent(suspects::add);
+      suspects.forEach(Runnable::run);
+      suspects.clear();
+      lastSuccess = Optional.empty();
       return start;
     }
 

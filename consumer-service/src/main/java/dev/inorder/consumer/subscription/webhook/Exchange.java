@@ -28,6 +28,7 @@ final class Exchange extends EventListener {
 
   private final Endpoint endpoint;
   private final Call call;
+  private final Runnable onDoubt;
   private final Timer timer = new Timer();
   private Optional<Response> result = Optional.empty();
   private boolean isConnected;
@@ -37,7 +38,8 @@ final class Exchange extends EventListener {
   /** What the requests to one endpoint share. */
   record Endpoint(Webhook webhook, RateLimit limit, ConnectionReuse reuse, ResponseReader reader) {}
 
-  Exchange(Endpoint endpoint, OkHttpClient client, Request.Builder request) {
+  Exchange(Endpoint endpoint, OkHttpClient client, Request.Builder request, Runnable onDoubt) {
+    this.onDoubt = onDoubt;
     this.endpoint = endpoint;
     this.call = client.newCall(request.tag(Exchange.class, this).build());
   }
@@ -52,6 +54,7 @@ final class Exchange extends EventListener {
   }
 
   Response run() {
+    endpoint.reuse.acquiring(call);
     timer.start(endpoint.webhook.timeout());
     try (var ignored = call.execute()) {
       return result.orElseThrow();
@@ -59,6 +62,7 @@ final class Exchange extends EventListener {
       return result.orElseGet(() -> failure(e));
     } finally {
       timer.exit();
+      endpoint.reuse.ended(call);
     }
   }
 
@@ -89,6 +93,7 @@ final class Exchange extends EventListener {
       if (wire.isAmbiguous()) {
         result = Optional.of(Response.RESEND);
       }
+      wire.release(Optional.of(onDoubt).filter(ignored -> response.isSuccessful()));
       return response.newBuilder().code(200).headers(Headers.of()).build();
     } catch (IllegalArgumentException | IllegalStateException e) {
       // OkHttp's reaction to a negative status or Content-Length.

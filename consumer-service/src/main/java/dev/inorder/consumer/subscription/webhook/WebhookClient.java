@@ -99,8 +99,12 @@ final class WebhookClient implements AutoCloseable {
     return endpoint.webhook();
   }
 
-  /** Writes at most one request. */
-  Response send(Message message, Optional<String> traceParent, Via via) {
+  /**
+   * Writes at most one request.
+   *
+   * @param onDoubt run later if a success may have been the response to another request
+   */
+  Response send(Message message, Optional<String> traceParent, Via via, Runnable onDoubt) {
     var request =
         new Request.Builder()
             // A proxy is sent the whole URL.
@@ -113,13 +117,17 @@ final class WebhookClient implements AutoCloseable {
         .forEach(request::header);
     traceParent.ifPresent(value -> request.header(TraceParent.NAME, value));
     if (via == Via.POOL && endpoint.reuse().isAllowed()) {
-      var exchange = new Exchange(endpoint, pooled, request);
+      var exchange = new Exchange(endpoint, pooled, request, onDoubt);
       var response = exchange.run();
       if (!exchange.isUnsent()) {
         return response;
       }
     }
-    return new Exchange(endpoint, unpooled, request.header("Connection", "close")).run();
+    return new Exchange(endpoint, unpooled, request.header("Connection", "close"), onDoubt).run();
+  }
+
+  void checkIdleConnections() {
+    endpoint.reuse().sweepIfDue();
   }
 
   /** Cancels the requests in flight. */
@@ -129,6 +137,7 @@ final class WebhookClient implements AutoCloseable {
 
   @Override
   public void close() {
+    endpoint.reuse().sweep(Duration.ZERO);
     pooled.connectionPool().evictAll();
   }
 

@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription.webhook;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
+import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
@@ -19,10 +20,12 @@ import dev.inorder.peer.ProxyRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +55,7 @@ final class WebhookSender implements Sender {
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final SendWindow window = new SendWindow();
+  private final Collection<Doubt> doubts = new ConcurrentLinkedQueue<>();
   private RateLimit limit = new RateLimit(System.nanoTime());
   private volatile WebhookClient client;
   private volatile long stopAt = System.nanoTime();
@@ -170,8 +174,14 @@ final class WebhookSender implements Sender {
   }
 
   private Response deliver(Started started) {
+    var event = started.outgoing.event();
+    var doubt =
+        new Doubt(
+            started.outgoing.queue(),
+            new Miss(Miss.Cause.STRAY_RESPONSE, event.flow().value(), event.seq(), event.seq()));
     try {
-      return webhooks.deliver(started.client, runner.subscription(), started.outgoing);
+      return webhooks.deliver(
+          started.client, runner.subscription(), started.outgoing, () -> doubts.add(doubt));
     } catch (RuntimeException e) {
       webhooks.events().accept(new SubscriptionEvent.LoopFailed(e));
       return Response.of(Result.FAILURE, "internal error; see the consumer's log");
@@ -252,6 +262,12 @@ final class WebhookSender implements Sender {
       window.dropWaiting();
     }
     return attempt;
+  }
+
+  @Override
+  public Collection<Doubt> doubts() {
+    client.checkIdleConnections();
+    return doubts;
   }
 
   @Override

@@ -30,7 +30,8 @@ public record Webhooks(
   }
 
   /** Makes one attempt, in a span of the event's trace. */
-  Response deliver(WebhookClient client, Subscription subscription, OutgoingEvent outgoing) {
+  Response deliver(
+      WebhookClient client, Subscription subscription, OutgoingEvent outgoing, Runnable onDoubt) {
     var queued = outgoing.event();
     var refusal = targets.refusal(subscription, client.webhook().url());
     if (refusal.isPresent()) {
@@ -49,7 +50,8 @@ public record Webhooks(
         client.send(
             Message.of(outgoing.source(), queued),
             span.flatMap(Tracing.Span::traceParent).or(() -> parent),
-            outgoing.via());
+            outgoing.via(),
+            onDoubt);
     span.ifPresent(open ->
         open.end(
             queued.flow().value(),

@@ -53,6 +53,11 @@ CREATE TABLE restored_type (
   PRIMARY KEY (type, incarnation)
 );
 
+CREATE TABLE known_source (
+  source   text COLLATE "C" NOT NULL PRIMARY KEY,
+  identity text NOT NULL
+);
+
 -- The kinds that each replica's file gives a subscription, separated by spaces. A running replica renews seen_at.
 CREATE TABLE replica_kinds (
   subscription text COLLATE "C" NOT NULL,
@@ -77,6 +82,6 @@ DO $$ BEGIN
   EXECUTE format('ALTER TABLE subscription_kind OWNER TO %s; ALTER TABLE subscription_miss OWNER TO %1$s;'
     ' ALTER TABLE subscription_replay OWNER TO %1$s; ALTER TABLE erased_range OWNER TO %1$s;'
     ' ALTER TABLE restored_type OWNER TO %1$s; ALTER TABLE replica_kinds OWNER TO %1$s;'
-    ' ALTER FUNCTION subscription_claim OWNER TO %1$s',
+    ' ALTER TABLE known_source OWNER TO %1$s; ALTER FUNCTION subscription_claim OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
 END $$;

@@ -62,6 +62,12 @@ CREATE TABLE restored_type (
   PRIMARY KEY (type, incarnation)
 ) STRICT, WITHOUT ROWID;
 
+-- In the first database, the identity of each additional source's database, by the source's name or ID.
+CREATE TABLE known_source (
+  source   TEXT NOT NULL PRIMARY KEY,
+  identity TEXT NOT NULL
+) STRICT, WITHOUT ROWID;
+
 -- When the flow's last deleted event was committed. For an older base, this migration's time is an upper bound.
 ALTER TABLE projection ADD COLUMN base_committed_at INTEGER;
 UPDATE projection SET base_committed_at = unixepoch() * 1000 WHERE base_seq IS NOT NULL;

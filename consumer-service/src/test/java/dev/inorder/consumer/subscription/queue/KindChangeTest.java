@@ -1,11 +1,13 @@
 package dev.inorder.consumer.subscription.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.consumer.RunningConsumer;
 import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
+import dev.inorder.kit.http.server.HttpServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.InstantSource;
@@ -112,8 +114,13 @@ class KindChangeTest extends SubscriptionFixture {
   void loneInstanceNarrowsAtOnceButReplicasKeepEachOthersKinds() throws IOException {
     declare("log.a, log.b");
     restart();
+    consumer.close();
+    settings.put("CONSUMER_PORT", "" + receiver.port());
+    assertThatThrownBy(() -> start(InstantSource.system()))
+        .isInstanceOf(HttpServer.CannotListen.class);
+    settings.remove("CONSUMER_PORT");
     declare("log.a");
-    restart();
+    start(InstantSource.system());
     assertThat(status("s").path("kinds")).hasSize(1);
 
     if (engine == Engine.POSTGRES) {

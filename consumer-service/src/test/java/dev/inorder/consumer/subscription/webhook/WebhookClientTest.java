@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
@@ -57,6 +58,7 @@ class WebhookClientTest {
 
   private final RateLimit limit = new RateLimit(System.nanoTime());
   private final Map<String, String> headers = new HashMap<>();
+  private final AtomicInteger doubts = new AtomicInteger();
   private Duration timeout = Duration.ofMinutes(1);
   private RawReceiver receiver;
   private WebhookClient client;
@@ -195,6 +197,8 @@ class WebhookClientTest {
     assertThat(responses.stream().map(ignored -> send().summary()))
         .containsExactly("", "status 500", "", "", "status 500", "");
     assertThat(receiver.connections).hasSize(1);
+    client.close();
+    assertThat(doubts).hasValue(0);
   }
 
   static Stream<Arguments> firstResponses() {
@@ -263,6 +267,7 @@ class WebhookClientTest {
         .extracting(Response::error)
         .containsOnly("status 500");
     assertThat(receiver.connections).hasSize(4);
+    assertThat(doubts).hasValue(1);
   }
 
   @ParameterizedTest
@@ -439,6 +444,7 @@ class WebhookClientTest {
   }
 
   private Response send(Via via) {
-    return client.send(new Message("msg_1", "{}".getBytes(UTF_8)), Optional.empty(), via);
+    return client.send(
+        new Message("msg_1", "{}".getBytes(UTF_8)), Optional.empty(), via, doubts::incrementAndGet);
   }
 }
