@@ -43,7 +43,7 @@ public record ReceivedEvent(
       @Nullable String traceparent,
       int attempt) {
     this(source, flowId, seq, eventId, kind, schema, payload);
-    new ReceivedContext(committedAt, traceparent, attempt).attachTo(this);
+    new ReceivedContext(committedAt, traceparent, attempt, null).attachTo(this);
   }
 
   /** When the producer committed it; null if that is not known. */
@@ -66,8 +66,12 @@ public record ReceivedEvent(
    * record has no fields but its components, and further components would break the record patterns
    * and the JSON of programs that were written against the released seven.
    */
-  record ReceivedContext(@Nullable Instant committedAt, @Nullable String traceparent, int attempt) {
-    private static final ReceivedContext UNKNOWN = new ReceivedContext(null, null, 0);
+  record ReceivedContext(
+      @Nullable Instant committedAt,
+      @Nullable String traceparent,
+      int attempt,
+      @Nullable Instant replayedAt) {
+    private static final ReceivedContext UNKNOWN = new ReceivedContext(null, null, 0, null);
     private static final Map<Key, ReceivedContext> ATTACHED = new ConcurrentHashMap<>();
     private static final ReferenceQueue<ReceivedEvent> COLLECTED = new ReferenceQueue<>();
 

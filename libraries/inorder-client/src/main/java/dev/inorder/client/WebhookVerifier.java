@@ -87,10 +87,13 @@ public final class WebhookVerifier {
             event.path("event_id").asText(),
             event.path("kind").asText(),
             event.path("schema").asInt(),
-            payload.get(),
+            payload.get());
+    new ReceivedEvent.ReceivedContext(
             time(body.path("committed_at").asText()),
             body.path("traceparent").textValue(),
-            body.path("attempt").asInt());
+            body.path("attempt").asInt(),
+            time(body.path("replayed_at").asText()))
+        .attachTo(received);
     return new Webhook(
         id, received, body.path("state").asText(), body.path("previous_seq").asLong());
   }

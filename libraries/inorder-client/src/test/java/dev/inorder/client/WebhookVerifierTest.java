@@ -1,0 +1,32 @@
+package dev.inorder.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.event.Seal;
+import dev.inorder.event.SealingSecret;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class WebhookVerifierTest {
+  private static final String SECRET = "whsec_" + "A".repeat(32);
+
+  @Test
+  void onlyAReplayedWebhookHasTheTimeOfItsReplay() throws InvalidWebhookException {
+    var replayed = verify(",\"attempt\":2,\"replayed_at\":\"1970-01-01T00:00:00.000Z\"");
+
+    assertThat(verify("").replayedAt()).isNull();
+    assertThat(replayed.replayedAt()).isEqualTo(Instant.EPOCH);
+    assertThat(replayed.event().attempt()).isEqualTo(2);
+  }
+
+  private static Webhook verify(String members) throws InvalidWebhookException {
+    var body =
+        ("{\"event\":{\"payload\":{},\"seq\":1}" + members + "}").getBytes(StandardCharsets.UTF_8);
+    var seal =
+        Seal.ofMessage(
+            "id", body, Instant.now(), List.of(SealingSecret.parse(SECRET).orElseThrow()));
+    return new WebhookVerifier(SECRET).verify(seal.headers()::get, body);
+  }
+}
