@@ -174,7 +174,7 @@ class MissedEventsTest extends Network {
     var orders = deleting(Engine.POSTGRES);
     var mail = node(Engine.POSTGRES, "mail").start("");
     mail.stop();
-    update(mail.jdbcUrl("CONSUMER_DB"), "DO $$ BEGIN PERFORM subscribe('early', '{*}'); END $$");
+    mail.rows("SELECT inbox.subscribe('early', '{*}')");
     orders.append("order.noted", "E", 1);
     at(orders, "erase E --reason=r").ok();
     orders.append("order.noted", "Z", 1);
