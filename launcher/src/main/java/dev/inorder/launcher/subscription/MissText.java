@@ -32,6 +32,9 @@ final class MissText {
             terminal.columns(),
             ""));
     var flows = incident.path("flows");
+    if (flows.isEmpty()) {
+      return lines;
+    }
     lines.addAll(
         new Table(
                 Column.id("flow").at("/flow_id"),

@@ -65,9 +65,11 @@ final class ConnectionReuse {
   }
 
   /** Must precede a call, which {@link #ended} must follow. */
-  void acquiring(Call call) {
+  void acquiring(OkHttpClient caller, Call call) {
     try (var held = lock.hold()) {
-      acquiring.add(call);
+      if (caller.equals(client)) {
+        acquiring.add(call);
+      }
     }
   }
 

@@ -42,6 +42,7 @@ final class Exchange extends EventListener {
     this.onDoubt = onDoubt;
     this.endpoint = endpoint;
     this.call = client.newCall(request.tag(Exchange.class, this).build());
+    endpoint.reuse.acquiring(client, call);
   }
 
   static Exchange of(Request request) {
@@ -54,7 +55,7 @@ final class Exchange extends EventListener {
   }
 
   Response run() {
-    endpoint.reuse.acquiring(call);
+
     timer.start(endpoint.webhook.timeout());
     try (var ignored = call.execute()) {
       return result.orElseThrow();
