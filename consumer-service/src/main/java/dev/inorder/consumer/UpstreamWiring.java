@@ -15,6 +15,7 @@ import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
 import dev.inorder.peer.PeerFailed;
+import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowTypes;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
@@ -104,11 +105,16 @@ final class UpstreamWiring implements AutoCloseable {
 
   private FeedPuller.Target target(SourcePipeline pipeline, Upstream upstream) {
     var engine = pipeline.engine;
+    var location =
+        engine.storage() instanceof Storage.LocalFile(var path)
+            ? path.toAbsolutePath().toString()
+            : engine.storage().describe();
     return new PipelineTarget(
         pipelines,
         pipeline,
         pipeline.upstreamInbox(subscriptions),
-        new ReplicaStore(engine.storage(), engine.database(), engine.id(), upstream.types()));
+        new ReplicaStore(
+            location, pipeline.isShared(), engine.database(), engine.id(), upstream.types()));
   }
 
   private record PipelineTarget(

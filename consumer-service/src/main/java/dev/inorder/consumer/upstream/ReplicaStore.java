@@ -4,7 +4,6 @@ import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.definition.ReplicaKindsTable;
 import dev.inorder.event.Digest;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,19 +40,22 @@ public final class ReplicaStore {
   /**
    * Prepares to describe a replica, for one thread.
    *
+   * @param location the database's URL or absolute path
    * @param id see {@link dev.inorder.consumer.source.SqlConsumerId}
    * @param types those in this replica's file; empty for all
    */
-  public ReplicaStore(Storage storage, Database database, Supplier<String> id, Set<String> types) {
+  public ReplicaStore(
+      String location,
+      boolean isShared,
+      Database database,
+      Supplier<String> id,
+      Set<String> types) {
     this.database = database;
-    this.isShared = storage instanceof Storage.Server;
+    this.isShared = isShared;
     this.id = id;
     this.types = types;
-    var location =
-        storage instanceof Storage.LocalFile(var path)
-            ? hostName() + path.toAbsolutePath()
-            : storage.describe();
-    this.place = hash(location) + "." + hash(hostName());
+
+    this.place = hash(isShared ? location : hostName() + location) + "." + hash(hostName());
     database.onReconnect(ignored -> hasReconnected = true);
   }
 

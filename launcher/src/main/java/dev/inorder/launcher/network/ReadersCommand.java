@@ -61,7 +61,7 @@ public final class ReadersCommand extends ClientCommand {
     switch (action) {
       case "list" -> list();
       case "delete" -> delete(reader(name.orElseThrow()));
-      default -> show(reader(name.orElse(action)));
+      default -> show(reader(name.orElse(action).replaceFirst("~.*", "")));
     }
     return ExitCode.DONE.code();
   }
@@ -87,7 +87,9 @@ public final class ReadersCommand extends ClientCommand {
               .formatted(
                   copy.path("url").asText("an unknown address"),
                   copy.path("last_contact").asText()));
-      lines.add(Hint.command("readers delete", copy.path("name").asText(), " --reason TEXT"));
+      lines.add(
+          Hint.command(
+              "readers delete", copy.path("name").asText(), " --reason TEXT" + servers.options()));
     }
     lines.addAll(text.stalled(reader));
     if (!reader.path("stalled").isEmpty()) {

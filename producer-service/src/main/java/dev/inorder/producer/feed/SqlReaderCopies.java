@@ -113,7 +113,14 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     var displaced = unusedName();
     ReaderTable.rename(tx, name, displaced);
     ReaderTable.rename(tx, copy, name);
-    AuditTable.add(tx, now, new AuditTable.Entry("displace_reader", "reader " + displaced, "", ""));
+    AuditTable.add(
+        tx,
+        now,
+        new AuditTable.Entry(
+            "displace_reader",
+            "reader " + displaced,
+            "producer",
+            "another copy of its database took its name"));
     return ReaderTable.find(tx, name);
   }
 

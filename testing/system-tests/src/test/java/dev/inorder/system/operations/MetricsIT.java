@@ -95,7 +95,13 @@ class MetricsIT extends StackTest {
   /** Those that the alerts and the dashboard ask for. */
   private static Set<String> metricsThatAreWatched() throws IOException {
     var watching = Files.readString(AlertsTest.ALERTS) + Files.readString(AlertsTest.DASHBOARD);
-    return METRIC.matcher(watching).results().map(MatchResult::group).collect(toSet());
+    // The gauge of a reader's copies has no series while there is none.
+    return METRIC
+        .matcher(watching)
+        .results()
+        .map(MatchResult::group)
+        .filter(name -> !name.equals("inorder_reader_copy"))
+        .collect(toSet());
   }
 
   private Map<String, Double> producerRows() {

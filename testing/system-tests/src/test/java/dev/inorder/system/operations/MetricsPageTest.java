@@ -102,7 +102,7 @@ class MetricsPageTest {
   private static Metric metric(MatchResult call, String meter) {
     var name = meter.replace('.', '_');
     return switch (String.valueOf(call.group(1))) {
-      case "show", "gauge", "Gauge" -> new Metric(name, "gauge");
+      case "show", "gauge", "Gauge", "MultiGauge" -> new Metric(name, "gauge");
       case "Tally", "counter", "Counter" -> new Metric(name + "_total", "counter");
       case "timer", "Timer" -> new Metric(name + "_seconds", "summary");
       case "summary", "DistributionSummary" -> new Metric(name, "summary");
