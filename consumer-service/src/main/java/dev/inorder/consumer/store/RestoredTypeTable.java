@@ -19,14 +19,21 @@ public final class RestoredTypeTable {
    */
   private static final Duration SUSPICION = Duration.ofDays(7);
 
+  /**
+   * If a subscription has already run in this incarnation, the restore is an old one from before
+   * the upgrade.
+   */
   private static final Sql ADD =
       Sql.on(
           """
           INSERT INTO restored_type (type, incarnation, position, at)
-          SELECT type, ?1, (SELECT coalesce(max(position), 0) FROM effect), %1$s FROM (SELECT type FROM flow_type UNION SELECT '@built-in') AS known
+          SELECT type, ?1, (SELECT coalesce(max(position), 0) FROM effect),
+            CASE WHEN EXISTS (SELECT 1 FROM subscription_feed WHERE incarnation = ?1) THEN 0 ELSE %1$s END
+          FROM (SELECT type FROM flow_type UNION SELECT '@built-in') AS known
           WHERE NOT EXISTS (SELECT 1 FROM restored_type WHERE type = '@built-in' AND incarnation = ?1) ORDER BY type ON CONFLICT DO NOTHING\
           """,
           "unixepoch() * 1000", "subscription_now()");
+
   private static final String HAS = "SELECT 1 FROM restored_type WHERE type = ?";
   private static final String FIRST_POSITION =
       "SELECT position FROM restored_type WHERE type = '@built-in' AND abs(at - ?) <= ? ORDER BY position LIMIT 1";

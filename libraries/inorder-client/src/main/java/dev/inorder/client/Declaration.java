@@ -14,8 +14,9 @@ final class Declaration {
   private static final String FUNCTION = "subscribe";
   private static final String SUBSCRIBE = "SELECT %s.subscribe(?, ?, ?)";
 
+  /** The timeout releases the subscription's row if this host freezes before it commits. */
   private static final String SET_CALLER =
-      "SELECT pg_catalog.set_config('inorder.worker', ?, true)";
+      "SELECT pg_catalog.set_config('inorder.worker', ?, true), pg_catalog.set_config('idle_in_transaction_session_timeout', '30s', true)";
 
   private final SchemaName schema;
   private final String subscription;

@@ -60,7 +60,6 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                 .schema(properties.inbox().schema())
                 .subscribe(
                     settings.declare() ? subscription.kinds() : List.of(), subscription.from())
-                .removeUnusedKinds()
                 .concurrency(settings.concurrency())
                 .batchSize(settings.batchSize())
                 .pollInterval(settings.pollInterval())
@@ -68,6 +67,10 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
                 .stuckAfter(settings.stuckAfter())
                 .logger(new CommonsLogger(Worker.class))
                 .listener(metrics.listener(name))));
+    // An instance without workers renews nothing, so the kinds that it declares must not expire.
+    if (settings.enabled()) {
+      builders.values().forEach(Worker.Builder::removeUnusedKinds);
+    }
   }
 
   Set<String> kinds() {

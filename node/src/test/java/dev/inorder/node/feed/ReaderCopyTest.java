@@ -77,11 +77,15 @@ class ReaderCopyTest extends Network {
         .singleElement()
         .satisfies(reader -> assertThat(reader.path("copies")).hasSize(9));
 
-    orders.stop();
-    orders.inOutbox(
-        "UPDATE reader SET seen_at = seen_at - 1800001, instance_since = instance_since - 1800001");
-    fetch(orders.restart(), "copy9.two.there9.pod", late);
-    assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
+    // An outage of the producer silences all of them, and must not count.
+    orders.inOutbox("UPDATE reader SET seen_at = 0, held_since = 0");
+    fetch(orders, "copy9.two.there9.pod", late);
+    assertThat(orders.producer("/readers/mail").path("copies")).hasSize(9);
+    eventually(() -> {
+      orders.inOutbox("UPDATE reader SET held_since = 0");
+      fetch(orders, "copy9.two.there9.pod", late);
+      assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
+    });
   }
 
   private static TestNode.Reply fetch(TestNode producer, String instance, String cursor) {

@@ -49,14 +49,16 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
   /** The reader, followed by those other copies that have not expired. */
   private List<Reader> current(Optional<ReaderInstance> caller) {
     var all = ReaderTable.withCopies(tx, name);
+    if (all.size() < 2) {
+      return all;
+    }
+    if (isSilent(all.getFirst())) {
+      // The producer may have been unreachable for the copies too.
+      ReaderTable.holdCopies(tx, name, now);
+    }
+    var silent = ReaderTable.copiesSilentSince(tx, name, now.minus(Reader.RETURN_PERIOD));
     var expired =
-        all.stream()
-            .skip(1)
-            .filter(copy ->
-                !isOf(copy, caller)
-                    && isOver(copy.progress().seenAt())
-                    && isOver(all.getFirst().since()))
-            .toList();
+        all.stream().filter(copy -> silent.contains(copy.name()) && !isOf(copy, caller)).toList();
     expired.forEach(copy -> ReaderTable.delete(tx, copy.name(), EXPIRY, now));
     return all.stream().filter(each -> !expired.contains(each)).toList();
   }
@@ -74,9 +76,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     var named = all.getFirst();
     var own = all.stream().filter(each -> each.isAt(instance)).findFirst();
     if (own.isPresent()) {
-      boolean isPreferred =
-          own.get().since().isBefore(named.since())
-              || named.progress().seenAt().plus(TAKEOVER).isBefore(now);
+      boolean isPreferred = own.get().since().isBefore(named.since()) || isSilent(named);
       return isPreferred && !own.get().equals(named) ? promote(own.get().name()) : own;
     }
     Predicate<Reader> isAhead =
@@ -113,6 +113,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     var displaced = unusedName();
     ReaderTable.rename(tx, name, displaced);
     ReaderTable.rename(tx, copy, name);
+    ReaderTable.holdCopies(tx, name, now);
     AuditTable.add(
         tx,
         now,
@@ -128,7 +129,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     return name + "~" + UUID.randomUUID().toString().substring(0, 8);
   }
 
-  private boolean isOver(Instant since) {
-    return since.plus(Reader.RETURN_PERIOD).isBefore(now);
+  private boolean isSilent(Reader reader) {
+    return reader.progress().seenAt().plus(TAKEOVER).isBefore(now);
   }
 }

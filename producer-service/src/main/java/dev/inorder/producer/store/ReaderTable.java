@@ -49,6 +49,11 @@ public final class ReaderTable {
           "UPDATE reader_flow SET reader = ?2 WHERE reader = ?1",
           "UPDATE reader_decision SET reader = ?2 WHERE reader = ?1");
 
+  private static final String HOLD_COPIES =
+      "UPDATE reader SET held_since = ? WHERE name BETWEEN ? AND ?";
+  private static final String SILENT_COPIES =
+      "SELECT name FROM reader WHERE seen_at < ?1 AND held_since < ?1 AND name BETWEEN ?2 AND ?3";
+
   private static final String ASSIGN =
       "UPDATE reader SET instance = ?, instance_since = ?, is_rolled_back = ?, url = ? WHERE name = ?";
 
@@ -84,6 +89,16 @@ public final class ReaderTable {
   /** A reader, followed by the other copies of its database. */
   public static List<Reader> withCopies(Snapshot view, String name) {
     return view.list(WITH_COPIES, ReaderTable::reader, name, name + "~", name + "~~");
+  }
+
+  /** Makes the silence of a reader's copies count anew. */
+  public static void holdCopies(Transaction tx, String name, Instant now) {
+    tx.change(HOLD_COPIES, now.toEpochMilli(), name + "~", name + "~~");
+  }
+
+  public static List<String> copiesSilentSince(Snapshot view, String name, Instant time) {
+    return view.list(
+        SILENT_COPIES, row -> row.text(1), time.toEpochMilli(), name + "~", name + "~~");
   }
 
   /** Stores a reader's progress under a second name too. */

@@ -74,7 +74,8 @@ public final class SubscriptionStore {
   private static final String END_OUTAGE =
       "UPDATE subscription SET down_at = NULL, down_reason = NULL WHERE id = ?";
 
-  private static final String DROP_CLAIMS = "UPDATE subscription SET claims = NULL WHERE id = ?";
+  private static final String DROP_PERMANENT_CLAIMS =
+      "UPDATE subscription SET claims = jsonb_strip_nulls(claims) WHERE id = ?";
 
   /** Workers count as live for as long as in the function {@code subscription_claim}. */
   private static final String IS_RENEWED =
@@ -194,7 +195,7 @@ public final class SubscriptionStore {
     // inorder check can find missing events only while the kinds have never changed.
     write(tx, wanted, keepsKinds ? "update" : "change_kinds");
     if (!keepsKinds && tx.dialect() == Dialect.POSTGRES) {
-      tx.defer(DROP_CLAIMS, old.id());
+      tx.defer(DROP_PERMANENT_CLAIMS, old.id());
     }
     forgetEndpoint(tx, wanted, old);
     return Result.UPDATED;

@@ -123,7 +123,7 @@ record SqlQueueFiller(
 
   /** The position after which the subscription may have existed before a restore removed it. */
   private Optional<Long> lostAfter() {
-    return subscription.isHandedOver()
+    return subscription.isHandedOver() || subscription.isTemporary()
         ? Optional.empty()
         : RestoredTypeTable.firstPosition(tx, subscription.createdAt());
   }

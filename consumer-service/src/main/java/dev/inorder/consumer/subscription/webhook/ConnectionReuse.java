@@ -208,7 +208,10 @@ final class ConnectionReuse {
       }
       hasSeenStrayBytes = true;
       lastSuccess.ifPresent(suspects::add);
-      suspects.forEach(Runnable::run);
+      // Other bytes, such as the rest of a body, cannot have acknowledged anything.
+      if (start.stripLeading().startsWith("H")) {
+        suspects.forEach(Runnable::run);
+      }
       suspects.clear();
       lastSuccess = Optional.empty();
       return start;

@@ -55,7 +55,6 @@ final class Exchange extends EventListener {
   }
 
   Response run() {
-
     timer.start(endpoint.webhook.timeout());
     try (var ignored = call.execute()) {
       return result.orElseThrow();

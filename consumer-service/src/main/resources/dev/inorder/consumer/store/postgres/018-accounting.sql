@@ -76,6 +76,8 @@ UPDATE subscription SET claims = (
 ) WHERE declared = 2;
 -- Its body is in functions/.
 CREATE FUNCTION subscription_claim(wanted text, named text[], caller text) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
+-- Clients test this grant before they renew. The function runs with its caller's rights, so the grant permits nothing.
+GRANT EXECUTE ON FUNCTION subscription_claim TO PUBLIC;
 
 -- The new tables belong to the owner of the older ones, whichever role runs this migration.
 DO $$ BEGIN

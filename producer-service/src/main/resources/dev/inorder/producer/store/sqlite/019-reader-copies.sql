@@ -8,3 +8,5 @@ ALTER TABLE reader ADD COLUMN is_narrowed INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE reader ADD COLUMN instance TEXT;
 ALTER TABLE reader ADD COLUMN instance_since INTEGER;
 ALTER TABLE reader ADD COLUMN is_rolled_back INTEGER NOT NULL DEFAULT 0;
+-- The time from which a copy's silence counts at the earliest.
+ALTER TABLE reader ADD COLUMN held_since INTEGER NOT NULL DEFAULT 0;
