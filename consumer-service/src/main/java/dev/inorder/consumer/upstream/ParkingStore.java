@@ -70,7 +70,8 @@ public record ParkingStore(Database database, InstantSource clock) {
         new Intervention.Done(
             "acknowledged",
             own.get(),
-            "This inbox keeps its events up to seq %d. The producer's later events follow, and their history is no longer compared."
+            ("This inbox keeps its events up to seq %d. The producer's later events follow, and their history is no longer compared."
+                    + " Each further seq that this inbox has used conflicts again. If the event that is given up is an erasure, the payloads stay here.")
                 .formatted(seq));
     if (request.takesEffect(outcome)) {
       OperatorActionTable.addOnEvent(

@@ -82,7 +82,14 @@ final class ProducerFlow {
       report.add(
           Kind.ILLEGAL_STEP,
           row.place().toString(),
-          "%s cannot follow %s".formatted(row.body(), before.get()));
+          event.get().seq() > before.get().seq() + 1
+              ? "seq %d is missing before %s".formatted(before.get().seq() + 1, row.event())
+              : "%s (%s) cannot follow state %s at seq %d"
+                  .formatted(
+                      row.event(),
+                      event.get().kind(),
+                      before.get().standing().state(),
+                      before.get().seq()));
     }
   }
 

@@ -83,7 +83,7 @@ public final class ReadersCommand extends ClientCommand {
                 reader.has("url") ? " and is served at " + reader.path("url").asText() : ""));
     for (var copy : reader.path("copies")) {
       lines.add(
-          "Another copy of that inbox, at %s, last fetched at %s. It holds back retention and erasure. If it no longer exists:"
+          "Another database with that ID, at %s, last fetched at %s. It may be the original, and holds back retention and erasure. If it no longer exists:"
               .formatted(
                   copy.path("url").asText("an unknown address"),
                   copy.path("last_contact").asText()));

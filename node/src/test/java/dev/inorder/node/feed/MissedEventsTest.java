@@ -164,6 +164,9 @@ class MissedEventsTest extends Network {
     orders.inOutbox("DELETE FROM outbox WHERE event_id = 'A-2'");
 
     awaitMetric(orders.restart(), "inorder_flows_truncated 1.0");
+    reader(Engine.SQLITE, "mail", orders, BEGINNING);
+    eventually(
+        () -> assertThat(orders.producer("/flows/A").at("/readers/0/applied").asInt()).isOne());
     orders.append("order.noted", "A", 3);
     awaitMetric(orders, "inorder_flows_truncated 0.0");
   }

@@ -170,7 +170,7 @@ final class DeletionExplanation {
           Optional.empty(),
           "The erasure at seq %d waits for reader %s, which has read this flow's type before and may have its payloads."
               .formatted(seq, unlisted.get()),
-          "The reader applies it when it fetches. If its database no longer exists, run ./inorder readers delete %s."
+          "The reader applies it when it fetches. If its database no longer exists, run ./inorder readers delete %s --reason TEXT."
               .formatted(unlisted.get()),
           THEN_ERASED);
     }

@@ -89,7 +89,7 @@ final class ReaderExplanation {
         why,
         restored.isPresent()
             ? "Run ./inorder resume: a restored producer serves no reader."
-            : "The reader fetches and applies it automatically. ./inorder readers shows its lag and last contact.",
+            : "The reader fetches and applies it automatically. ./inorder readers shows its lag and last contact. If this lasts without any lag, run ./inorder check.",
         report.deleted().erasure().isPresent()
             ? "The reader deletes the flow's payloads, and applies the erasure."
             : "Later events follow.",

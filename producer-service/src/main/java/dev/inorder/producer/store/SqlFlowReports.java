@@ -199,8 +199,11 @@ public final class SqlFlowReports {
           seqs.apply(ReaderProgress.ACKNOWLEDGE));
     }
 
+    /** No reader counts as having an event whose row was manually deleted. */
     private long numberOf(long seq) {
-      return numbers.computeIfAbsent(seq, ignored -> FeedRunTable.numberOf(view, flow.id(), seq));
+      long number =
+          numbers.computeIfAbsent(seq, ignored -> FeedRunTable.numberOf(view, flow.id(), seq));
+      return number == 0 ? Long.MAX_VALUE : number;
     }
   }
 }

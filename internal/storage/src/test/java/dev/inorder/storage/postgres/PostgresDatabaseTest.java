@@ -99,14 +99,17 @@ class PostgresDatabaseTest {
     }
   }
 
-  /** Each reads first and then writes what follows from it. */
+  /**
+   * Each reads first and then writes what follows from it. The threads fit into one pool, so none
+   * waits for a connection.
+   */
   @Test
   void nothingIsLostWhereManyChangeTheSameAtOnce() {
     int writes = 200;
     var place = PostgresServer.newPlace();
     try (var one = open(place, SECOND);
         var other = open(place, SECOND);
-        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        var threads = Executors.newFixedThreadPool(16)) {
       var all =
           IntStream.range(0, writes)
               .mapToObj(i -> i % 2 == 0 ? one : other)

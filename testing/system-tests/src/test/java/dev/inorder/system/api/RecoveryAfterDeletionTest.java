@@ -93,7 +93,8 @@ class RecoveryAfterDeletionTest extends CommandStack {
     stopAll();
     update(jdbcUrl(PRODUCER), "DELETE FROM outbox WHERE event_id = 'D5'");
     update(jdbcUrl(CONSUMER), "DELETE FROM effect WHERE event_id = 'D5'");
-    assertThat(check().exit(1)).contains("illegal transition: D 6", "applied out of order: D 6");
+    assertThat(check().exit(1))
+        .contains("illegal transition: D 6: seq 5 is missing", "applied out of order: D 6");
   }
 
   @Test
