@@ -1,88 +1,205 @@
 package dev.inorder.system.handlers;
 
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.event.Event;
+import dev.inorder.system.handlers.Decisions.Miss;
+import dev.inorder.system.handlers.Decisions.Range;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Compares what handlers recorded with the events that clients committed. */
+/**
+ * The oracle for one subscription in one source. Each committed event must be handled, unwanted or
+ * skipped, or be shown as waiting or missed. Each miss must follow from an operator's decision.
+ */
 public final class Judge {
-  /** The attempt counts up, and {@code resume} commits an event anew. */
-  private static final String CONTEXT = "(,\"committed_at\":\"[^\"]*\")?,\"attempt\":\\d+}$";
+  /** The attempt counts up, {@code resume} commits anew, and the predecessor has its own check. */
+  private static final Pattern CONTEXT =
+      Pattern.compile(",\"(committed_at\":\"[^\"]*\"|(attempt|previous_seq)\":\\d+)");
 
-  private final Map<String, Expected> expected = new LinkedHashMap<>();
+  private final Map<Key, Expected> expected = new LinkedHashMap<>();
+  private final Decisions decisions;
+  private final Set<String> stalled;
+  private final List<Miss> misses;
+  private final List<Range> missed;
 
-  private record Expected(Event event, long previousSeq) {
-    boolean follows(Set<String> done) {
-      return previousSeq == 0 || done.contains(key(event.flowId().value(), previousSeq));
+  private record Key(String flow, long seq) {
+    @Override
+    public String toString() {
+      return flow + " " + seq;
     }
   }
 
-  /** Takes the events that match the subscription, those of each flow in order. */
+  private record Expected(Event event, long previousSeq) {}
+
+  /** Requires every event to be handled. */
   public Judge(List<Event> events) {
+    this(events, new Decisions(), List.of(), Set.of());
+  }
+
+  /**
+   * Takes the events that match the subscription, those of each flow in order, and the misses and
+   * stalled flows that Inorder shows. An event in a lag counts as lost until it is handled.
+   */
+  public Judge(List<Event> events, Decisions decisions, List<Miss> shown, Set<String> stalled) {
+    this.decisions = decisions;
+    this.stalled = stalled;
+    this.misses = Stream.concat(shown.stream(), decisions.acknowledged().stream()).toList();
+    this.missed = misses.stream().filter(decisions::isRisked).map(Miss::range).toList();
     for (var flow : events.stream().collect(groupingBy(Event::flowId)).values()) {
       long previous = 0;
       for (var event : flow) {
-        expected.put(key(event.flowId().value(), event.seq()), new Expected(event, previous));
+        expected.put(new Key(event.flowId().value(), event.seq()), new Expected(event, previous));
         previous = event.seq();
       }
     }
   }
 
+  /** Whether a fault may be only a lag, which waiting cures. */
+  public static boolean isLoss(String fault) {
+    return fault.startsWith("lost: ") || fault.startsWith("not replayed: ");
+  }
+
   /** Judges the user's table, given as {@code flow_id seq body} in the order of insertion. */
   public List<String> ofTable(List<String> rows) {
     List<String> faults = new ArrayList<>();
-    Set<String> done = new HashSet<>();
+    List<Key> handled = new ArrayList<>();
     for (var row : rows) {
       var columns = row.split(" ", 3);
-      var key = key(columns[0], Long.parseLong(columns[1]));
-      var wanted = expected.get(key);
-      if (wanted == null || !columns[2].equals(body(wanted.event))) {
+      var key = new Key(columns[0], Long.parseLong(columns[1]));
+      Predicate<Event> matches = event -> columns[2].equals(body(event));
+      if (isExpected(key, matches)) {
+        handled.add(key);
+      } else if (decisions.givenUp().stream().noneMatch(matches)) {
         faults.add("unexpected: " + row);
-      } else if (!done.add(key)) {
-        faults.add("twice: " + key);
-      } else if (!wanted.follows(done)) {
-        faults.add("before its predecessor: " + key);
       }
     }
-    return withLost(faults, done);
+    faults.addAll(disorder(handled));
+    faults.addAll(unaccounted(handled));
+    return faults;
   }
 
   /** Judges a receiver's log. A request may be repeated, with the same ID and event. */
   public List<String> ofReceiver(List<ReceiverLog.Entry> log) {
     List<String> faults = new ArrayList<>();
-    Set<String> done = new HashSet<>();
+    Set<Key> done = new HashSet<>();
+    Map<String, Key> handled = new HashMap<>();
     Map<String, String> requests = new HashMap<>();
     for (var entry : log) {
-      var key = key(entry.flow(), entry.seq());
-      var wanted = expected.get(key);
-      var request = entry.id() + " " + entry.text().replaceFirst(CONTEXT, "");
-      if (wanted == null || !entry.text().contains(wanted.event.body())) {
-        faults.add("unexpected: " + request);
-      } else if (!wanted.follows(done)) {
+      var key = new Key(entry.flow(), entry.seq());
+      var request = entry.id() + " " + CONTEXT.matcher(entry.text()).replaceAll("");
+      var delivery = key + " " + entry.replayedAt();
+      Predicate<Event> matches = event -> entry.text().contains(event.body());
+      if (!isExpected(key, matches)) {
+        if (decisions.givenUp().stream().noneMatch(matches)) {
+          faults.add("unexpected: " + request);
+        }
+        continue;
+      }
+      if (!between(0, key).filter(not(this::isExcused)).limit(1).allMatch(done::contains)) {
         faults.add("before its predecessor: " + key);
-      } else if (entry.previousSeq() != wanted.previousSeq) {
-        faults.add("wrong previous_seq: " + request);
-      } else if (!requests.computeIfAbsent(key, ignored -> request).equals(request)) {
+      } else if (!namesPredecessor(entry, done)) {
+        faults.add("wrong previous_seq: " + entry.text());
+      } else if (!requests.computeIfAbsent(delivery, ignored -> request).equals(request)) {
         faults.add("changed when repeated: " + request);
       }
       if (entry.isAcknowledgement()) {
         done.add(key);
+        handled.put(delivery, key);
       }
     }
-    return withLost(faults, done);
+    faults.addAll(unaccounted(handled.values()));
+    return faults;
   }
 
-  private List<String> withLost(List<String> faults, Set<String> done) {
-    expected.keySet().stream()
-        .filter(key -> !done.contains(key))
-        .forEach(key -> faults.add("lost: " + key));
+  private boolean isExpected(Key key, Predicate<Event> matches) {
+    var wanted = expected.get(key);
+    return wanted != null && matches.test(wanted.event);
+  }
+
+  /** A flow leaves out no event that it handles at another time, also in a replay. */
+  private List<String> disorder(List<Key> handled) {
+    List<String> faults = new ArrayList<>();
+    var all = Set.copyOf(handled);
+    Set<Key> done = new HashSet<>();
+    Map<String, Long> cursors = new HashMap<>();
+    Map<String, Long> lateCursors = new HashMap<>();
+    for (var key : handled) {
+      long cursor = cursors.getOrDefault(key.flow, 0L);
+      if (done.add(key) && key.seq < cursor) {
+        if (lateCursors.merge(key.flow, key.seq, Math::max) > key.seq) {
+          faults.add("after its successor: " + key);
+        }
+        continue;
+      }
+      if (between(cursor, key)
+              .anyMatch(left -> all.contains(left) && !decisions.mayBeLate(left.flow, left.seq))
+          || isOvertaking(key, cursor, all)) {
+        faults.add("before its predecessor: " + key);
+      }
+      cursors.put(key.flow, key.seq);
+    }
+    return faults;
+  }
+
+  /** Replayed misses may follow later events, but keep their order among themselves. */
+  private boolean isOvertaking(Key key, long cursor, Set<Key> all) {
+    return decisions.mayBeLate(key.flow, key.seq) && between(cursor, key).anyMatch(all::contains);
+  }
+
+  private boolean namesPredecessor(ReceiverLog.Entry entry, Set<Key> done) {
+    long previous = entry.previousSeq();
+    return (previous == 0 && !entry.replayedAt().isEmpty())
+        || (previous < entry.seq()
+            && (previous == 0 || done.contains(new Key(entry.flow(), previous)))
+            && between(previous, new Key(entry.flow(), entry.seq())).allMatch(this::isExcused));
+  }
+
+  /** The expected events of a flow after a seq and before an event, backwards. */
+  private Stream<Key> between(long after, Key before) {
+    UnaryOperator<Key> previous =
+        key -> new Key(key.flow, Objects.requireNonNull(expected.get(key)).previousSeq);
+    return Stream.iterate(previous.apply(before), key -> key.seq > after, previous);
+  }
+
+  private boolean isExcused(Key key) {
+    return decisions.isWaived(key.flow, key.seq)
+        || missed.stream().anyMatch(range -> range.has(key.flow, key.seq));
+  }
+
+  private List<String> unaccounted(Collection<Key> handled) {
+    List<String> faults = new ArrayList<>();
+    var counts = handled.stream().collect(groupingBy(key -> key, counting()));
+    var ends = handled.stream().collect(toMap(Key::flow, Key::seq, Math::max));
+    for (var key : expected.keySet()) {
+      long times = counts.getOrDefault(key, 0L);
+      boolean isWaiting = stalled.contains(key.flow) && key.seq > ends.getOrDefault(key.flow, 0L);
+      if (times == 0 && !isWaiting && !isExcused(key)) {
+        faults.add("lost: " + key);
+      } else if (times == 1 && decisions.mustRepeat(key.flow, key.seq)) {
+        faults.add("not replayed: " + key);
+      } else if (times > 1 && times > 1 + decisions.replays(key.flow, key.seq)) {
+        faults.add("twice: " + key);
+      }
+    }
+    misses.stream()
+        .filter(miss -> !decisions.isRisked(miss) && !decisions.isOverestimated(miss))
+        .forEach(
+            miss -> faults.add("needless miss: %s as %s".formatted(miss.range(), miss.cause())));
     return faults;
   }
 
@@ -90,9 +207,5 @@ public final class Judge {
     return "%s %s %d %s"
         .formatted(
             event.eventId().value(), event.kind().value(), event.schema(), event.data().text());
-  }
-
-  private static String key(String flow, long seq) {
-    return flow + " " + seq;
   }
 }

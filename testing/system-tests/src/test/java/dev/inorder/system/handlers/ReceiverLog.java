@@ -26,6 +26,11 @@ public final class ReceiverLog {
       return body.at("/event/seq").asLong();
     }
 
+    /** Empty unless the event is replayed. */
+    String replayedAt() {
+      return body.path("replayed_at").asText();
+    }
+
     public long previousSeq() {
       return body.path("previous_seq").asLong(-1);
     }

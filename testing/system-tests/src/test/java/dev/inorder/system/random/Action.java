@@ -25,6 +25,9 @@ enum Action {
   KILL_RECEIVER(world -> world.anyOf(world.receivers).killAtWork()),
   CRASH_POSTGRES(Action::crashPostgres),
   WIDEN_SUBSCRIPTION(Action::widenSubscription),
+  ROLL_BACK_KINDS(Action::rollBackKinds),
+  SUBSCRIBE_LATE(world -> world.operator.subscribeLate(world.anyOf(world.inboxes()))),
+  REPLAY(world -> world.operator.replay(world.anyOf(world.subscribers()))),
   PAUSE_SUBSCRIPTION(Action::pauseSubscription),
   RENAME_SUBSCRIPTIONS(Action::renameSubscriptions),
   CHANGE_TYPE(Action::changeType),
@@ -33,6 +36,7 @@ enum Action {
   RESTORE_PRODUCER_WITHOUT_SEQUENCES(world -> restoreProducer(world, Database::resetSequences)),
   RESTORE_CONSUMER(world -> restoreConsumer(world, ignored -> {})),
   RESTORE_CONSUMER_WITHOUT_SEQUENCES(world -> restoreConsumer(world, Database::resetSequences)),
+  RESTORE_CONSUMER_BEYOND_RETENTION(Action::restoreBeyondRetention),
   VACUUM_FULL(world -> rewrite(world, Rewrite.VACUUM_FULL)),
   CLUSTER(world -> rewrite(world, Rewrite.CLUSTER)),
   REPACK(world -> rewrite(world, Rewrite.REPACK)),
@@ -84,7 +88,7 @@ enum Action {
    * Events of the new kind are held until it is added in SQL or at one replica, and then reach the
    * other.
    */
-  private static void widenSubscription(World world) throws SQLException {
+  private static void widenSubscription(World world) throws Exception {
     var told = world.anyOf(world.sites);
     // The other replica may reread the definition in time by chance, so once is not enough.
     for (int i = 0; i < 3; i++) {
@@ -102,6 +106,25 @@ enum Action {
     }
     Invariant.awaitDelivery(world);
     world.balance(world.sites);
+    for (var inbox : world.inboxes()) {
+      world.kindWasAdded(world.filtered(inbox));
+    }
+  }
+
+  /** The subscription loses its kinds for a while, and then gets what it has missed. */
+  private static void rollBackKinds(World world) throws Exception {
+    var path = "/subscriptions/" + World.FILTERED;
+    world.put(world.anyConsumer(), path, "{\"kinds\":[\"%s.@erased\"]}".formatted(Catalog.TYPE));
+    world.awaitTraffic();
+    world.put(world.anyConsumer(), path, world.catalog.filter());
+    world.awaitTraffic();
+    world.atRest(() -> {
+      for (var inbox : world.inboxes()) {
+        var filtered = world.filtered(inbox);
+        filtered.decisions().risk(inbox.committed().call(), "kind_absent", "deleted_at_consumer");
+        world.operator.replayMissed(filtered);
+      }
+    });
   }
 
   private static void pauseSubscription(World world) {
@@ -187,13 +210,28 @@ enum Action {
     source.application().erase(marked);
     damage.run(copy);
     world.awaitErased(world.inbox(source), marked);
-    world.consumerDb.replaceWith(copy);
-    world.consumerWasRestored();
-    Invariant.SERVICES_ARE_READY.await(world);
+    replaceConsumer(world, copy);
     for (var each : world.added) {
       Invariant.awaitApplied(world, each);
     }
     holds.forEach(Hold::release);
+  }
+
+  /** Nothing holds the events after the dump, so the producers delete some. A replay follows. */
+  private static void restoreBeyondRetention(World world) throws Exception {
+    var copy = world.consumerDb.emptyCopy();
+    world.consumerDb.dumpInto(copy, "--schema=inbox*|app");
+    world.operator.outlastRetention(world.anyOf(world.inboxes()));
+    replaceConsumer(world, copy);
+    world.operator.recoverFromOldBackup(world.inboxes());
+    REPLAY.run(world);
+  }
+
+  private static void replaceConsumer(World world, Database copy) {
+    world.consumerDb.replaceWith(copy);
+    world.consumerWasRestored();
+    world.inboxes().forEach(inbox -> world.restored.add(inbox.name()));
+    Invariant.SERVICES_ARE_READY.await(world);
   }
 
   private static void rewrite(World world, Rewrite rewrite) throws SQLException {

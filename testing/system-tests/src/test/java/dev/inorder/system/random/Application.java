@@ -128,9 +128,7 @@ final class Application implements AutoCloseable {
   }
 
   void erase(FlowId account) throws SQLException {
-    try (var connection = DriverManager.getConnection(database.url("app"))) {
-      EntryTable.erase(connection, Catalog.TYPE, account.value());
-    }
+    database.erase(Catalog.TYPE, account);
   }
 
   /** The markers in the payloads of the erased accounts. */

@@ -35,14 +35,25 @@ final class Catalog {
 
   /** The filtered subscription, with erasures and one more kind than is in use. */
   String nextFilter() {
-    int next = kinds.get() + 1;
-    return IntStream.rangeClosed(Math.max(1, next - KINDS_IN_FILTER), next)
+    return filter(kinds.get() + 1);
+  }
+
+  String filter() {
+    return filter(kinds.get());
+  }
+
+  private static String filter(int last) {
+    return IntStream.rangeClosed(Math.max(1, last - KINDS_IN_FILTER), last)
         .mapToObj(number -> '"' + kind(number) + '"')
         .collect(joining(",", "{\"kinds\":[\"" + TYPE + ".@erased\",", "]}"));
   }
 
   void useNextKind() {
     kinds.incrementAndGet();
+  }
+
+  String newestKind() {
+    return kind(kinds.get());
   }
 
   String anyKind(Random random) {

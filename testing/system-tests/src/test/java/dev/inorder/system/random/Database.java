@@ -1,7 +1,5 @@
 package dev.inorder.system.random;
 
-import static java.util.stream.Collectors.toMap;
-
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
@@ -12,8 +10,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -105,11 +103,21 @@ record Database(PostgresServer server, String name, String schema, Queue<Connect
     return read(EntryTable.EVENTS).stream().map(EventReader::readStored).toList();
   }
 
-  /** The seq up to which each flow's events are deleted from the outbox. */
-  Map<FlowId, Long> bases() throws SQLException {
-    return run("SELECT seq || ' ' || flow_id FROM outbox.flow_base").stream()
-        .map(row -> row.split(" ", 2))
-        .collect(toMap(row -> new FlowId(row[1]), row -> Long.valueOf(row[0])));
+  /** Commits an entry with a marker, as the application. */
+  void book(FlowId flow, String kind) throws SQLException {
+    var payload = "{\"mail\":\"secret-%s-%s.\"}".formatted(name, flow.value());
+    try (var connection = DriverManager.getConnection(url("app"))) {
+      EntryTable.book(
+          connection,
+          new EntryTable.Entry(flow.value(), UUID.randomUUID().toString(), kind, 1, payload),
+          new EntryTable.Call("text", /* expectsSeq= */ true));
+    }
+  }
+
+  void erase(String type, FlowId flow) throws SQLException {
+    try (var connection = DriverManager.getConnection(url("app"))) {
+      EntryTable.erase(connection, type, flow.value());
+    }
   }
 
   /** A plain dump of everything but the application's tables. */
@@ -149,8 +157,12 @@ record Database(PostgresServer server, String name, String schema, Queue<Connect
 
   /** Ends all sessions and gives the copy this database's name. The services keep running. */
   void replaceWith(Database copy) {
-    server.query("DROP DATABASE %s WITH (FORCE)".formatted(name));
+    drop();
     server.query("ALTER DATABASE %s RENAME TO %s".formatted(copy.name, name));
+  }
+
+  void drop() {
+    server.query("DROP DATABASE %s WITH (FORCE)".formatted(name));
   }
 
   private String uri() {

@@ -12,43 +12,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * One reader of one producer's feed.
  *
  * @param type the only type that it reads
- * @param start present if the reader joins late
+ * @param start present if the reader reads from now
  */
 record Edge(
     Peer producer, Peer reader, FeedLinks.Link link, Optional<String> type, Optional<Start> start) {
 
-  /**
-   * The last seq of each flow that the reader's handlers miss, before the reader was started and
-   * after its first fetch. With {@code from: now} they miss what is committed, and otherwise what
-   * is deleted.
-   */
-  static final class Start {
-    final boolean isFromNow;
-    final Map<FlowId, Long> before = new ConcurrentHashMap<>();
-    final Map<FlowId, Long> after = new ConcurrentHashMap<>();
-
-    private Start(boolean isFromNow) {
-      this.isFromNow = isFromNow;
-    }
-
-    static Start fromNow() {
-      return new Start(/* isFromNow= */ true);
-    }
-
-    static Start fromBeginning() {
-      return new Start(/* isFromNow= */ false);
-    }
-
-    Map<FlowId, Long> missed(Database producer) throws SQLException {
-      return isFromNow ? lastSeqs(producer.events()) : producer.bases();
-    }
-  }
+  /** The last seq of each flow before the reader was started, and after its first fetch. */
+  record Start(Map<FlowId, Long> before, Map<FlowId, Long> after) {}
 
   static Map<FlowId, Long> lastSeqs(List<Event> events) {
     return events.stream().collect(groupingBy(Event::flowId, counting()));
@@ -60,7 +35,7 @@ record Edge(
         .formatted(
             producer,
             link.url(),
-            start.filter(own -> own.isFromNow).isPresent() ? "now" : "beginning",
+            start.isPresent() ? "now" : "beginning",
             type.map(", types: [%s]"::formatted).orElse(""));
   }
 
@@ -74,12 +49,26 @@ record Edge(
   /** The last seq of each flow that the reader must apply. */
   Map<FlowId, Long> toApply() throws SQLException {
     var flows = new HashMap<>(lastSeqs(events()));
-    start.filter(own -> own.isFromNow).ifPresent(own -> own.after.forEach(flows::remove));
+    start.ifPresent(own -> own.after.forEach(flows::remove));
     return flows;
   }
 
   Inbox inbox() {
-    return new Inbox(toString(), reader::consumer, producer.name, this::events);
+    return new Inbox(
+        toString(),
+        reader::consumer,
+        reader.tables(producer.name),
+        producer.name,
+        producer::producer,
+        producer.database(),
+        this::events,
+        this::toApply);
+  }
+
+  boolean isBeforeStart(Event event) {
+    return start
+        .filter(own -> event.seq() <= own.before.getOrDefault(event.flowId(), 0L))
+        .isPresent();
   }
 
   /** How far the reader says that it has applied a flow; empty if it cannot tell. */
@@ -91,7 +80,7 @@ record Edge(
         : Optional.empty();
   }
 
-  /** How far the producer says that the reader has applied a flow. */
+  /** How far the producer says that the reader has applied a flow, in all of its copies. */
   long claimed(FlowId flow) {
     return producer
         .producer()
@@ -99,9 +88,10 @@ record Edge(
         .body()
         .path("readers")
         .valueStream()
-        .filter(each -> each.path("name").asText().equals(reader.name))
+        .filter(each -> each.path("name").asText().matches(reader.name + "(~.*)?"))
         .mapToLong(each -> each.path("applied").asLong())
-        .sum();
+        .min()
+        .orElse(0);
   }
 
   /** The producer's view of the reader. */

@@ -1,14 +1,17 @@
 package dev.inorder.system.random;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.launcher.client.Client;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -17,9 +20,18 @@ import java.util.stream.Stream;
  * One source's inbox at a consumer.
  *
  * @param committed the events that are meant for it, by the application's tables
+ * @param origin the producer's database
+ * @param toApply the last seq of each flow that it must apply
  */
 record Inbox(
-    String name, Supplier<Client> consumer, String source, Callable<List<Event>> committed) {
+    String name,
+    Supplier<Client> consumer,
+    InboxTables tables,
+    String source,
+    Supplier<Client> producer,
+    Database origin,
+    Callable<List<Event>> committed,
+    Callable<Map<FlowId, Long>> toApply) {
   private static final int BATCH = 500;
 
   JsonNode projection(FlowId flow) {
@@ -28,6 +40,33 @@ record Inbox(
 
   JsonNode get(String pathAndQuery) {
     return consumer.get().get(pathAndQuery + "source=" + source).body();
+  }
+
+  JsonNode atProducer(FlowId flow) {
+    return producer.get().get("/flows/" + flow.encoded()).body();
+  }
+
+  boolean isReportedErased(FlowId flow) {
+    return atProducer(flow).path("erasure").asText().equals("erased");
+  }
+
+  /** The flows whose payloads are here after their producer has called them erased. */
+  List<String> erasedPayloads() throws SQLException {
+    var erased = tables.flowsWithMarkers().stream().filter(this::isReportedErased).toList();
+    return tables.flowsWithMarkers().stream()
+        .filter(erased::contains)
+        .map(flow -> "reported as erased, but stored: " + flow)
+        .toList();
+  }
+
+  /** The flows that are shown as blocked, parked or quarantined. */
+  Set<String> stalledFlows() {
+    return Stream.of(
+            get("/projection?progress=blocked&limit=500&"),
+            get("/parked?limit=500&"),
+            producer.get().get("/outbox?delivery=quarantined&limit=500").body())
+        .flatMap(page -> page.path("items").findValuesAsText("flow_id").stream())
+        .collect(toSet());
   }
 
   /** The seq that a flow is applied up to. An erasure counts while it waits for the handlers. */

@@ -3,9 +3,7 @@ package dev.inorder.system.random;
 import dev.inorder.event.FlowId;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.postgres.PostgresUrl;
-import dev.inorder.system.handlers.HandledTable;
 import dev.inorder.system.handlers.Judge;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +20,7 @@ enum Invariant {
   SERVICES_ARE_READY(Invariant::unready, ignored -> true),
   NO_FLOW_IS_BEHIND_OR_DIVERGED(
       world -> ofEach(world.added, Invariant::unapplied), fault -> fault.startsWith("unapplied")),
-  WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER(
-      world -> ofEach(world.added, source -> tableFaults(world, source)), Invariant::isLoss),
-  RECEIVER_GETS_EACH_ENTRY_IN_ORDER(
-      world -> ofEach(world.added, source -> receiverFaults(world, source)), Invariant::isLoss),
+  EVERY_EVENT_IS_ACCOUNTED_FOR(Stage::unaccounted, Judge::isLoss),
   SUBSCRIPTIONS_HAVE_NO_LAG(Invariant::lagging, ignored -> true),
   ERASURES_FINISH(
       world ->
@@ -33,6 +28,7 @@ enum Invariant {
               world.added,
               source -> Aftermath.unfinishedErasures(source.database(), source.producer())),
       ignored -> true),
+  ERASED_FLOWS_HAVE_NO_PAYLOADS(Stage::erasedPayloads, ignored -> true),
   CHECK_PASSES(world -> ofEach(world.added, source -> findings(world, source)), ignored -> false);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
@@ -75,10 +71,6 @@ enum Invariant {
     source.application().start();
   }
 
-  static boolean isLoss(String fault) {
-    return fault.startsWith("lost: ");
-  }
-
   static <T> List<String> ofEach(List<T> subjects, Faults<T> faults) throws Exception {
     List<String> all = new ArrayList<>();
     for (var subject : subjects) {
@@ -112,31 +104,6 @@ enum Invariant {
 
   private static Map<FlowId, Long> entriesPerFlow(Source source) throws SQLException {
     return Edge.lastSeqs(source.application().events());
-  }
-
-  private static List<String> tableFaults(World world, Source source) throws SQLException {
-    var events = source.application().events();
-    List<String> faults = new ArrayList<>();
-    for (var name : List.of(World.ALL, World.FILTERED)) {
-      var wanted =
-          events.stream()
-              .filter(event ->
-                  name.equals(World.ALL)
-                      ? !event.kind().isErasure()
-                      : event.kind().value().startsWith(Catalog.TYPE)
-                          && !event.kind().value().equals(Catalog.NOTED))
-              .toList();
-      new Judge(wanted)
-          .ofTable(world.consumerDb.read(HandledTable.SELECT, name, source.id()))
-          .forEach(fault -> faults.add(fault + " in subscription " + name));
-    }
-    return faults;
-  }
-
-  private static List<String> receiverFaults(World world, Source source)
-      throws SQLException, IOException {
-    var wanted = source.application().events().stream().filter(event -> !event.kind().isErasure());
-    return new Judge(wanted.toList()).ofReceiver(world.received(source.id()));
   }
 
   private static List<String> lagging(World world) {

@@ -4,7 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.event.Event;
 import dev.inorder.launcher.stack.NodeProcess;
+import dev.inorder.system.handlers.Decisions.Range;
 import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.handlers.LibraryWorker;
 import dev.inorder.system.handlers.Slot;
@@ -21,6 +23,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A saga of three nodes on PostgreSQL, and a fourth on SQLite that joins late. Every fetch goes
@@ -43,6 +47,7 @@ final class Network extends Stage {
 
   final List<Edge> edges = new CopyOnWriteArrayList<>();
   final FeedLinks links;
+  final Deployments deployments = new Deployments(this);
   final ProgressWatch watch = new ProgressWatch(edges);
 
   private final Map<Peer, Slot> workerOf = new HashMap<>();
@@ -66,6 +71,16 @@ final class Network extends Stage {
   @Override
   List<Inbox> inboxes() {
     return edges.stream().map(Edge::inbox).toList();
+  }
+
+  @Override
+  List<Subscriber> subscribers() {
+    return Stream.of(payments, shipping, orders, audit)
+        .flatMap(reader -> upstreamsOf(reader).stream())
+        .flatMap(edge ->
+            edge.reader().subscriptions.stream()
+                .map(name -> new Subscriber(this, edge.inbox(), name, wants(edge, name))))
+        .toList();
   }
 
   @Override
@@ -125,7 +140,10 @@ final class Network extends Stage {
                 links.to(payments::anyProducerUrl),
                 Optional.of("charge"),
                 Optional.empty())));
-    start(orders, edges, "all: { from: beginning }");
+    if (shipping.hasRetention()) {
+      deployments.parcels().link().cut();
+    }
+    orders.start(deployments.ordersFile());
     start(payments, edges, "saga: { from: beginning, kinds: [ledger.*, ledger.@erased] }");
     start(
         shipping,
@@ -147,24 +165,27 @@ final class Network extends Stage {
               String.join(",", peer.subscriptions),
               SqlWorker.Mode.ONE_TRANSACTION.name()));
     }
+    if (shipping.hasRetention()) {
+      deployments.admitFirstReader();
+    }
     own(watch).start();
     replays.start();
   }
 
   /** Starts {@link #audit}, unless it runs, and returns once it has fetched from each upstream. */
-  void join() throws SQLException {
+  void join() throws Exception {
     if (peers.contains(audit)) {
       return;
     }
-    var joining =
-        List.of(
-            late(orders, Edge.Start.fromBeginning()),
-            late(payments, Edge.Start.fromBeginning()),
-            late(shipping, Edge.Start.fromNow()));
-    for (var edge : joining) {
-      var start = edge.start().orElseThrow();
-      start.before.putAll(start.missed(edge.producer().database()));
-    }
+    var now = new Edge.Start(Edge.lastSeqs(shipping.database().events()), new HashMap<>());
+    var fromNow =
+        new Edge(
+            shipping,
+            audit,
+            links.to(shipping::anyProducerUrl),
+            Optional.empty(),
+            Optional.of(now));
+    var joining = List.of(edge(orders, audit), edge(payments, audit), fromNow);
     start(
         audit,
         joining,
@@ -173,11 +194,32 @@ final class Network extends Stage {
     audit.node().awaitStart();
     for (var edge : joining) {
       await(edge.toString()).until(() -> edge.atReader().has("source"));
-      var start = edge.start().orElseThrow();
-      start.after.putAll(start.missed(edge.producer().database()));
     }
+    var unwanted = fromNow.events();
+    now.after().putAll(Edge.lastSeqs(unwanted));
     peers.add(audit);
     edges.addAll(joining);
+    subscribersOf(fromNow.inbox()).getFirst().decisions().waive(Range.upTo(unwanted));
+    for (var edge : joining.subList(0, 2)) {
+      Operator.startedLate(subscribersOf(edge.inbox()).getFirst(), "deleted_at_producer", "erased");
+    }
+  }
+
+  void defineStream(String type, Peer producer) {
+    put(producer.producer(), "/flow-types/" + type, "{\"type\":\"%s\"}".formatted(type));
+  }
+
+  /** Runs a task without network faults, whose backoffs would prolong each of its steps. */
+  void calmly(Task task) throws Exception {
+    links.calm();
+    task.run();
+    links.storm();
+  }
+
+  private Predicate<Event> wants(Edge edge, String subscription) {
+    return subscription.equals(EntryTable.SAGA)
+        ? event -> edge.reader().equals(payments) || event.kind().value().startsWith("charge.")
+        : Subscriber.WILDCARD.and(event -> !edge.isBeforeStart(event));
   }
 
   private Peer peer(String name, String... subscriptions) {
@@ -188,11 +230,6 @@ final class Network extends Stage {
   private Edge edge(Peer producer, Peer reader) {
     return new Edge(
         producer, reader, links.to(producer::anyProducerUrl), Optional.empty(), Optional.empty());
-  }
-
-  private Edge late(Peer producer, Edge.Start start) {
-    return new Edge(
-        producer, audit, links.to(producer::anyProducerUrl), Optional.empty(), Optional.of(start));
   }
 
   private static void start(Peer peer, List<Edge> edges, String subscriptions) {
@@ -209,8 +246,6 @@ final class Network extends Stage {
     put(orders.producer(), "/flow-types/" + Catalog.TYPE, catalog.nextType());
     catalog.useNextVersion();
     catalog.useNextKind();
-    Map.of("charge", payments, "receipt", payments, "parcel", shipping)
-        .forEach((type, peer) ->
-            put(peer.producer(), "/flow-types/" + type, "{\"type\":\"%s\"}".formatted(type)));
+    Map.of("charge", payments, "receipt", payments, "parcel", shipping).forEach(this::defineStream);
   }
 }

@@ -1,6 +1,7 @@
 package dev.inorder.system.random;
 
 import dev.inorder.launcher.stack.NodeProcess;
+import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.random.Play.Step;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,9 +29,17 @@ enum NetworkAction {
   TUNE_SEQUENCE(NetworkAction::tuneSequence),
   STEP_CLOCK_BACK(NetworkAction::stepClockBack),
   CHANGE_TYPE(NetworkAction::changeType),
+  ROLL_OUT(network -> network.calmly(network.deployments::rollOut)),
+  DRILL_RESTORE(network -> network.calmly(network.deployments::drillRestore)),
+  SUBSCRIBE_LATE(network ->
+      network.calmly(() ->
+          network.operator.subscribeLate(
+              network.upstreamsOf(network.shipping).getFirst().inbox()))),
+  REPLAY(NetworkAction::replay),
   RESTORE_PRODUCER(NetworkAction::restoreProducer),
   RESTORE_SAGA_NODE(NetworkAction::restoreSagaNode),
-  RESTORE_SQLITE_READER(NetworkAction::restoreSqliteReader);
+  RESTORE_SQLITE_READER(NetworkAction::restoreSqliteReader),
+  RESTORE_SQLITE_READER_BEYOND_RETENTION(NetworkAction::restoreBeyondRetention);
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Step<Network> step;
@@ -104,6 +113,16 @@ enum NetworkAction {
     network.awaitTraffic();
   }
 
+  /** The saga's handlers would append their replies again, so they are left out. */
+  private static void replay(Network network) throws Exception {
+    network.operator.replay(
+        network.anyOf(
+            network.subscribers().stream()
+                .filter(each -> each.inbox().source().equals(network.orders.name))
+                .filter(each -> !each.name().equals(EntryTable.SAGA))
+                .toList()));
+  }
+
   private static void changeType(Network network) {
     network.put(
         network.anyOf(network.orders.replicas).producer(),
@@ -154,8 +173,17 @@ enum NetworkAction {
     long before = edge.events().size();
     network.await(peer + " appends").until(() -> edge.events().size() > before);
     awaitApplied(network, edge);
+    network.worker(peer).close();
+    var booked = Edge.lastSeqs(peer.database().events());
     replace(network, peer, copy);
     awaitCatchUp(network, peer);
+    network
+        .await(peer + " books its entries again")
+        .until(
+            () -> Edge.lastSeqs(peer.database().events()),
+            now ->
+                booked.entrySet().stream()
+                    .allMatch(flow -> now.getOrDefault(flow.getKey(), 0L) >= flow.getValue()));
     holds.forEach(Hold::release);
   }
 
@@ -179,6 +207,7 @@ enum NetworkAction {
     network.worker(peer).close();
     network.watch.excuse(peer);
     peer.database().replaceWith(copy);
+    network.upstreamsOf(peer).forEach(edge -> network.restored.add(edge.inbox().name()));
     for (var edge : network.readersOf(peer)) {
       edge.link().mend();
     }
@@ -200,30 +229,51 @@ enum NetworkAction {
   }
 
   /** The backup has the payloads of a flow that is erased before the restore. */
-  private static void restoreSqliteReader(Network network) throws SQLException {
+  private static void restoreSqliteReader(Network network) throws Exception {
     network.join();
-    var node = network.audit.node();
-    var backup =
-        node.file().resolveSibling("backup" + network.random.nextLong(Long.MAX_VALUE)).toString();
     var holds = holdUpstreams(network, network.audit);
     var inbox = network.upstreamsOf(network.audit).getFirst().inbox();
     var marked = network.application().bookMarked(network.random);
     network.awaitReached(inbox, Map.of(marked, 1L));
-    // A base that the backup has yet to apply would block after the restore.
-    awaitCatchUp(network, network.audit);
-    network.audit.run("backup", backup);
+    var backup = backUpAudit(network);
     network.application().erase(marked);
     network.awaitErased(inbox, marked);
     network.awaitTraffic();
     network.receivers.getFirst().awaitWork();
+    restoreAudit(network, backup);
+    awaitCatchUp(network, network.audit);
+    holds.forEach(Hold::release);
+  }
+
+  /** Nothing holds the events after the backup, so the producers delete some. A replay follows. */
+  private static void restoreBeyondRetention(Network network) throws Exception {
+    network.join();
+    var inboxes = network.upstreamsOf(network.audit).stream().map(Edge::inbox).toList();
+    var backup = backUpAudit(network);
+    network.links.calm();
+    network.operator.outlastRetention(inboxes.getFirst());
+    restoreAudit(network, backup);
+    network.operator.recoverFromOldBackup(inboxes);
+    network.operator.replay(network.subscribersOf(inboxes.getFirst()).getFirst());
+    network.links.storm();
+  }
+
+  private static String backUpAudit(Network network) throws SQLException {
+    var backup = network.file(network.unique("backup")).toString();
+    // A base that the backup has yet to apply would block after the restore.
+    awaitCatchUp(network, network.audit);
+    network.audit.run("backup", backup);
+    return backup;
+  }
+
+  private static void restoreAudit(Network network, String backup) {
+    var node = network.audit.node();
     network.watch.excuse(network.audit);
     node.process().kill();
     network.audit.run("restore", "consumer", backup);
     network.consumerWasRestored();
     node.start(Map.of());
     node.awaitStart();
-    awaitCatchUp(network, network.audit);
-    holds.forEach(Hold::release);
   }
 
   /** Returns when a reader has applied what is committed by now. */

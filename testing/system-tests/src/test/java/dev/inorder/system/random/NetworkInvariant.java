@@ -2,18 +2,11 @@ package dev.inorder.system.random;
 
 import static dev.inorder.system.random.Invariant.ofEach;
 
-import dev.inorder.event.Event;
-import dev.inorder.event.FlowId;
-import dev.inorder.system.handlers.EntryTable;
-import dev.inorder.system.handlers.HandledTable;
 import dev.inorder.system.handlers.Judge;
-import dev.inorder.system.handlers.ReceiverLog;
 import dev.inorder.system.random.Invariant.Faults;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,8 +15,7 @@ enum NetworkInvariant {
   APPENDS_ARE_NOT_REFUSED(Stage::refusals, ignored -> false),
   NODES_ARE_READY(NetworkInvariant::unready, ignored -> true),
   /** Each worker books the next entry with its row, so when none is missing the saga is over. */
-  WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER(NetworkInvariant::tableFaults, Invariant::isLoss),
-  RECEIVER_GETS_EACH_ENTRY_IN_ORDER(NetworkInvariant::receiverFaults, Invariant::isLoss),
+  EVERY_EVENT_IS_ACCOUNTED_FOR(Stage::unaccounted, Judge::isLoss),
   READERS_HAVE_NO_LAG_AND_NOTHING_PARKED(
       network -> ofEach(network.edges, NetworkInvariant::behind), ignored -> true),
   SUBSCRIPTIONS_HAVE_NO_LAG(
@@ -38,6 +30,7 @@ enum NetworkInvariant {
               peer -> Aftermath.unfinishedErasures(peer.database(), peer.producer())),
       ignored -> true),
   PROGRESS_IS_NEVER_OVERSTATED(NetworkInvariant::overstated, ignored -> false),
+  ERASED_FLOWS_HAVE_NO_PAYLOADS(Stage::erasedPayloads, ignored -> true),
   CHECK_PASSES(network -> ofEach(network.peers, peer -> peer.errorsOf("check")), ignored -> false),
   CHECK_PASSES_AGAINST_EACH_UPSTREAM(
       network -> ofEach(network.edges, NetworkInvariant::findings), ignored -> false);
@@ -66,70 +59,6 @@ enum NetworkInvariant {
         network.peers.stream()
             .flatMap(peer -> peer.replicas.stream())
             .flatMap(node -> Stream.of(node.producer(), node.consumer())));
-  }
-
-  /**
-   * The tables are read one after another while the saga still runs, and after a restore a reader
-   * may be ahead of its producer's application. So each edge is judged only once those before it
-   * are complete.
-   */
-  private static List<String> tableFaults(Network network) throws Exception {
-    for (var reader : List.of(network.payments, network.shipping, network.orders)) {
-      var faults = ofEach(network.upstreamsOf(reader), NetworkInvariant::tableFaults);
-      if (!faults.isEmpty()) {
-        return faults;
-      }
-    }
-    return List.of();
-  }
-
-  private static List<String> tableFaults(Edge edge) throws SQLException {
-    var reader = edge.reader();
-    var events = edge.events();
-    List<String> faults = new ArrayList<>();
-    for (var name : reader.subscriptions) {
-      boolean wantsOnlyCharges =
-          name.equals(EntryTable.SAGA) && reader.subscriptions.contains(Stage.ALL);
-      var wanted =
-          events.stream()
-              .filter(event -> name.equals(EntryTable.SAGA) || !event.kind().isErasure())
-              .filter(event -> !wantsOnlyCharges || event.kind().value().startsWith("charge."))
-              .toList();
-      new Judge(wanted)
-          .ofTable(reader.database().read(HandledTable.SELECT, name, edge.producer().name))
-          .forEach(fault -> faults.add(fault + " in subscription " + name));
-    }
-    return faults;
-  }
-
-  private static List<String> receiverFaults(Network network) throws Exception {
-    return ofEach(
-        network.edges.stream().filter(edge -> !edge.reader().isOnPostgres()).toList(),
-        edge -> {
-          var log = network.received(edge.producer().name);
-          return new Judge(wanted(edge, log)).ofReceiver(log);
-        });
-  }
-
-  /**
-   * At a late reader, each flow starts somewhere between the bounds of its {@link Edge.Start}. The
-   * log shows where.
-   */
-  private static List<Event> wanted(Edge edge, List<ReceiverLog.Entry> log) throws SQLException {
-    Map<FlowId, Long> skipped = new HashMap<>();
-    edge.start()
-        .ifPresent(start -> {
-          skipped.putAll(start.after);
-          for (var entry : log) {
-            var flow = new FlowId(entry.flow());
-            long before = Math.max(entry.seq() - 1, start.before.getOrDefault(flow, 0L));
-            skipped.computeIfPresent(flow, (ignored, seq) -> Math.min(seq, before));
-          }
-        });
-    return edge.events().stream()
-        .filter(event -> !event.kind().isErasure())
-        .filter(event -> event.seq() > skipped.getOrDefault(event.flowId(), 0L))
-        .toList();
   }
 
   private static List<String> behind(Edge edge) {

@@ -9,6 +9,7 @@ import dev.inorder.launcher.stack.Surroundings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ final class Peer implements AutoCloseable {
     Map<String, String> contents = new HashMap<>();
     try (var files =
         Files.newDirectoryStream(
-            node().file().resolveSibling("data/" + name),
+            folder(),
             file -> !file.getFileName().toString().matches(".*(\\.until-.*|\\.lock|-shm)"))) {
       for (var file : files) {
         contents.put(file.toString(), Files.readString(file, ISO_8859_1));
@@ -70,17 +71,23 @@ final class Peer implements AutoCloseable {
 
   /** Starts all replicas with more keys in their files, and does not wait. */
   void start(String keys) {
-    var storage =
-        database.map(own -> "database: \"%s\"\n".formatted(own.url("service"))).orElse("");
     for (var replica : replicas) {
-      replica.configure(
-          storage + (hasRetention ? "retention: " + Stage.RETENTION + "\n" : "") + keys);
+      configure(replica, keys);
       replica.start(Map.of());
     }
   }
 
-  boolean isOnPostgres() {
-    return database.isPresent();
+  void configure(NodeProcess replica, String keys) {
+    var storage =
+        database.map(own -> "database: \"%s\"\n".formatted(own.url("service"))).orElse("");
+    replica.configure(
+        storage + (hasRetention ? "retention: " + Stage.RETENTION + "\n" : "") + keys);
+  }
+
+  InboxTables tables(String source) {
+    return database
+        .map(own -> InboxTables.of(own, "inbox_" + source))
+        .orElseGet(() -> InboxTables.of(folder(), source));
   }
 
   Database database() {
@@ -92,11 +99,11 @@ final class Peer implements AutoCloseable {
   }
 
   Client producer() {
-    return node().producer();
+    return running().producer();
   }
 
   Client consumer() {
-    return node().consumer();
+    return running().consumer();
   }
 
   /** As a load balancer without health checks would choose. */
@@ -123,5 +130,14 @@ final class Peer implements AutoCloseable {
   @Override
   public String toString() {
     return name;
+  }
+
+  /** The first replica, or the last while that is down. */
+  private NodeProcess running() {
+    return replicas.size() == 1 || node().process().isAlive() ? node() : replicas.getLast();
+  }
+
+  private Path folder() {
+    return node().file().resolveSibling("data/" + name);
   }
 }

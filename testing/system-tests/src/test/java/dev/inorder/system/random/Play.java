@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Deals actions into rounds and runs them under load. {@code -Dinorder.seed=} repeats the actions,
- * though not their timing, and {@code -Dinorder.rounds=} sets the number of rounds.
+ * though not their timing, and {@code -Dinorder.rounds=} sets the number of rounds. {@code
+ * -Dinorder.actions=A,B} runs these actions in every round.
  */
 final class Play {
   final long seed = Long.getLong("inorder.seed", System.nanoTime());
@@ -41,6 +43,14 @@ final class Play {
    * Deals a shuffled deck over each cycle of rounds. One action is among the deck's first third.
    */
   static <A extends Enum<A>> List<List<A>> plan(A early, int cycle, int rounds, Random random) {
+    var chosen = System.getProperty("inorder.actions");
+    if (chosen != null) {
+      return Collections.nCopies(
+          rounds,
+          Stream.of(chosen.split(","))
+              .map(name -> Enum.valueOf(early.getDeclaringClass(), name))
+              .toList());
+    }
     List<List<A>> plan = new ArrayList<>();
     while (plan.size() < rounds) {
       var deck = new ArrayList<>(List.of(early.getDeclaringClass().getEnumConstants()));

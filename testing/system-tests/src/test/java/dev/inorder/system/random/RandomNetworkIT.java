@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.system.StackTest;
+import dev.inorder.system.handlers.Judge;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +50,7 @@ class RandomNetworkIT {
             for (var invariant : NetworkInvariant.values()) {
               invariant.await(network);
             }
+            network.subscribers().forEach(Subscriber::acknowledge);
           }
           play.note("aftermath");
           Aftermath.verify(network);
@@ -61,6 +63,11 @@ class RandomNetworkIT {
             assertThat(edge.events()).isNotEmpty();
             System.out.printf("random: %d events for %s%n", edge.events().size(), edge);
           }
+          play.note("reuse a seq");
+          network.worker(network.shipping).close();
+          network.operator.reuseSeq(
+              network.readersOf(network.shipping).stream().map(Edge::inbox).toList(),
+              "parcel.made");
         });
   }
 
@@ -77,9 +84,8 @@ class RandomNetworkIT {
           CursorCrash.BEFORE_COMMIT_WITH_CURSOR_FIRST.play(network, network.payments);
           NetworkInvariant.READERS_HAVE_NO_LAG_AND_NOTHING_PARKED.await(network);
           NetworkInvariant.SUBSCRIPTIONS_HAVE_NO_LAG.await(network);
-          assertThat(NetworkInvariant.WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER.faults(network))
-              .anyMatch(
-                  fault -> Invariant.isLoss(fault) && fault.endsWith("(payments reading orders)"));
+          assertThat(NetworkInvariant.EVERY_EVENT_IS_ACCOUNTED_FOR.faults(network))
+              .anyMatch(fault -> Judge.isLoss(fault) && fault.endsWith("payments reading orders)"));
           assertThat(NetworkInvariant.PROGRESS_IS_NEVER_OVERSTATED.faults(network)).isNotEmpty();
           assertThat(NetworkInvariant.CHECK_PASSES_AGAINST_EACH_UPSTREAM.faults(network))
               .anyMatch(fault -> fault.contains("missing from reader"));

@@ -52,12 +52,16 @@ class RandomSystemIT {
             for (var invariant : Invariant.values()) {
               invariant.await(world);
             }
+            world.subscribers().forEach(Subscriber::acknowledge);
           }
           play.note("aftermath");
           Aftermath.verify(world);
           for (var invariant : Invariant.values()) {
             invariant.await(world);
           }
+          play.note("reuse a seq");
+          world.operator.reuseSeq(
+              List.of(world.anyOf(world.inboxes())), world.catalog.newestKind());
         });
     for (var source : world.sources) {
       var events = source.application().events();
@@ -74,7 +78,7 @@ class RandomSystemIT {
     play.act(world, List.of(Action.KILL_WORKER_IN_TRANSACTION), action -> action.run(world));
     Invariant.NO_FLOW_IS_BEHIND_OR_DIVERGED.await(world);
     Invariant.SUBSCRIPTIONS_HAVE_NO_LAG.await(world);
-    assertThat(Invariant.WORKERS_HANDLE_EACH_ENTRY_ONCE_IN_ORDER.faults(world))
+    assertThat(Invariant.EVERY_EVENT_IS_ACCOUNTED_FOR.faults(world))
         .anyMatch(fault -> fault.startsWith("lost: "));
   }
 }

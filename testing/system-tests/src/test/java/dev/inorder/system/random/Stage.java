@@ -10,6 +10,7 @@ import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.StackTest;
+import dev.inorder.system.handlers.Decisions;
 import dev.inorder.system.handlers.HandledTable;
 import dev.inorder.system.handlers.Handler;
 import dev.inorder.system.handlers.Receiver;
@@ -19,15 +20,18 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -71,11 +75,24 @@ abstract class Stage {
   final PostgresServer server = PostgresServer.with("fsync=off");
   final List<Slot> workers = new CopyOnWriteArrayList<>();
   final List<Slot> receivers = new ArrayList<>();
+  final Operator operator = new Operator(this);
+
+  /** By the name of their {@link Subscriber}. */
+  final Map<String, Decisions> decisions = new HashMap<>();
+
+  /** The names of the inboxes that have been restored. */
+  final Set<String> restored = new HashSet<>();
 
   private final Path folder;
   private final Path receiverLog;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>(List.of(server));
   private volatile boolean wasConsumerRestored;
+  private int names;
+
+  @FunctionalInterface
+  interface Task {
+    void run() throws Exception;
+  }
 
   Stage(Path folder, long seed) {
     this.folder = folder;
@@ -89,11 +106,65 @@ abstract class Stage {
   /** For any thread. */
   abstract List<Inbox> inboxes();
 
+  /** In the order in which events reach them. */
+  abstract List<Subscriber> subscribers();
+
   /** Each outbox and inbox that has a retention, by a name. It lists its events for a query. */
   abstract Map<String, Function<String, JsonNode>> deletingLists();
 
   /** The dump of each PostgreSQL database and the bytes of each SQLite file, by a name. */
   abstract Map<String, String> contents() throws IOException;
+
+  List<Subscriber> subscribersOf(Inbox inbox) {
+    return subscribers().stream().filter(each -> each.inbox().name().equals(inbox.name())).toList();
+  }
+
+  /**
+   * The faults of the first subscriber that has any. The tables are read one after another while a
+   * saga still runs, so each subscriber is judged only once those before it are complete.
+   */
+  List<String> unaccounted() throws Exception {
+    for (var subscriber : subscribers()) {
+      var faults = Invariant.ofEach(List.of(subscriber), Subscriber::faults);
+      if (!faults.isEmpty()) {
+        return faults;
+      }
+    }
+    return List.of();
+  }
+
+  List<String> erasedPayloads() throws Exception {
+    return Invariant.ofEach(inboxes(), Inbox::erasedPayloads);
+  }
+
+  /** Judges one flow, because a restore earlier in the round may have brought others back. */
+  void requireErasedIfReported(Inbox inbox, FlowId flow) throws SQLException {
+    assertThat(inbox.erasedPayloads())
+        .as("%s", inbox)
+        .noneMatch(fault -> fault.endsWith(" " + flow));
+  }
+
+  void kindWasAdded(Subscriber subscriber) throws Exception {
+    if (restored.contains(subscriber.inbox().name())) {
+      subscriber.decisions().addKindAfterRestore(subscriber.inbox().committed().call());
+    }
+  }
+
+  /** Stops the applications for a task. */
+  void atRest(Task task) throws Exception {
+    applications().forEach(Application::stop);
+    task.run();
+    applications().forEach(Application::start);
+  }
+
+  String unique(String prefix) {
+    return prefix + ++names;
+  }
+
+  /** The body of an operator action with another member. */
+  static String signed(String member) {
+    return "{" + member + "," + SIGNATURE.substring(1);
+  }
 
   Path file(String name) {
     return folder.resolve(name);

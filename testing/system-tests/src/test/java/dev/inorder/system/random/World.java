@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.system.handlers.LibraryWorker;
 import dev.inorder.system.handlers.SqlWorker;
 import dev.inorder.system.wire.FaultProxy;
@@ -54,13 +55,42 @@ final class World extends Stage {
     return added.stream().map(this::inbox).toList();
   }
 
+  @Override
+  List<Subscriber> subscribers() {
+    return inboxes().stream()
+        .flatMap(inbox ->
+            Stream.of(
+                new Subscriber(this, inbox, ALL, Subscriber.WILDCARD),
+                filtered(inbox),
+                new Subscriber(this, inbox, WEBHOOK, Subscriber.WILDCARD)))
+        .toList();
+  }
+
+  Subscriber filtered(Inbox inbox) {
+    return new Subscriber(
+        this,
+        inbox,
+        FILTERED,
+        event ->
+            event.kind().value().startsWith(Catalog.TYPE)
+                && !event.kind().value().equals(Catalog.NOTED));
+  }
+
   /** At either replica. */
   Inbox inbox(Source source) {
     return new Inbox(
         "the inbox of " + source,
         () -> sites.get(ThreadLocalRandom.current().nextInt(sites.size())).client(Service.CONSUMER),
+        InboxTables.of(
+            consumerDb,
+            source.equals(added.getFirst())
+                ? "inbox"
+                : PostgresUrl.schemaOfSource("inbox", source.id())),
         source.id(),
-        source.application()::events);
+        source::producer,
+        source.database(),
+        source.application()::events,
+        () -> Edge.lastSeqs(source.application().events()));
   }
 
   @Override
