@@ -109,6 +109,8 @@ final class Deployments {
     var database = real.database().emptyCopy();
     real.database().dumpInto(database, "--schema=outbox|inbox*");
     real.node().process().stop();
+    // The producer shows the progress of the database that has the name (decision 0049).
+    network.watch.excuse(real);
     try (var copy = new Peer(real.name, Optional.of(database), List.of())) {
       copy.addReplica(network.surroundings("drill"));
       copy.start("upstreams: { %s }".formatted(edge.upstream()));
@@ -143,9 +145,9 @@ final class Deployments {
 
   /** A reader that a copy has displaced gets a name with a tilde. */
   private static boolean waitsAtMostForStoppedReader(JsonNode flow) {
-    var holds = flow.path("erasure_held_by");
+    var readers = flow.path("erasure_held_by").findValuesAsText("name");
     return flow.path("erasure").asText().equals("erased")
-        || (holds.size() == 1 && holds.toString().contains("~"));
+        || (readers.size() == 1 && readers.getFirst().contains("~"));
   }
 
   private static void handOver(NodeProcess running, NodeProcess stopped) {

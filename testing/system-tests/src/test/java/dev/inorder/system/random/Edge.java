@@ -80,7 +80,7 @@ record Edge(
         : Optional.empty();
   }
 
-  /** How far the producer says that the reader has applied a flow, in all of its copies. */
+  /** How far the producer says that the reader has applied a flow. */
   long claimed(FlowId flow) {
     return producer
         .producer()
@@ -88,10 +88,9 @@ record Edge(
         .body()
         .path("readers")
         .valueStream()
-        .filter(each -> each.path("name").asText().matches(reader.name + "(~.*)?"))
+        .filter(each -> each.path("name").asText().equals(reader.name))
         .mapToLong(each -> each.path("applied").asLong())
-        .min()
-        .orElse(0);
+        .sum();
   }
 
   /** The producer's view of the reader. */

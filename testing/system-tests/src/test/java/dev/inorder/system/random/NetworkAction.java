@@ -1,12 +1,16 @@
 package dev.inorder.system.random;
 
+import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.random.Play.Step;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * What happens to the {@link Network} while its application runs, as {@link Action} does to a pipe.
@@ -50,6 +54,15 @@ enum NetworkAction {
 
   void run(Network network) throws Exception {
     step.run(network);
+  }
+
+  /** All actions, except that the small size has time for only one of three slow ones. */
+  static List<NetworkAction> deck(Random random) {
+    var slow =
+        new ArrayList<>(List.of(ROLL_OUT, DRILL_RESTORE, RESTORE_SQLITE_READER_BEYOND_RETENTION));
+    Collections.shuffle(slow, random);
+    var omitted = slow.subList(TestSize.of(slow.size(), 1), slow.size());
+    return Stream.of(values()).filter(action -> !omitted.contains(action)).toList();
   }
 
   private static Peer anySagaPeer(Network network) {

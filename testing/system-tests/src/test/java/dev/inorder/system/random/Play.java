@@ -40,9 +40,12 @@ final class Play {
   }
 
   /**
-   * Deals a shuffled deck over each cycle of rounds. One action is among the deck's first third.
+   * Deals a shuffled deck over each cycle of rounds. The first action is among the deck's first
+   * third.
    */
-  static <A extends Enum<A>> List<List<A>> plan(A early, int cycle, int rounds, Random random) {
+  static <A extends Enum<A>> List<List<A>> plan(
+      List<A> actions, int cycle, int rounds, Random random) {
+    var early = actions.getFirst();
     var chosen = System.getProperty("inorder.actions");
     if (chosen != null) {
       return Collections.nCopies(
@@ -53,7 +56,7 @@ final class Play {
     }
     List<List<A>> plan = new ArrayList<>();
     while (plan.size() < rounds) {
-      var deck = new ArrayList<>(List.of(early.getDeclaringClass().getEnumConstants()));
+      var deck = new ArrayList<>(actions);
       Collections.shuffle(deck, random);
       Collections.swap(deck, deck.indexOf(early), random.nextInt(deck.size() / 3));
       for (int i = 0; i < cycle; i++) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @ResourceLock(StackTest.STEADY_LOAD)
 class RandomNetworkIT {
-  /** Each action runs once in this many rounds, which is what CI runs. */
+  /** Each action of the deck runs once in this many rounds, which is what CI runs. */
   private static final int CYCLE = 2;
 
   private final Play play = new Play();
@@ -42,7 +42,8 @@ class RandomNetworkIT {
         TestSize.of(3 * CYCLE, CYCLE),
         rounds -> {
           network.start();
-          for (var round : Play.plan(NetworkAction.JOIN_LATE, CYCLE, rounds, network.random)) {
+          for (var round :
+              Play.plan(NetworkAction.deck(network.random), CYCLE, rounds, network.random)) {
             network.links.storm();
             play.act(network, round, action -> action.run(network));
             network.links.calm();

@@ -46,7 +46,7 @@ class RandomSystemIT {
           world.start(Service.values());
           world.startLibraryWorker();
           world.startSqlWorker(SqlWorker.Mode.ONE_TRANSACTION);
-          for (var round : Play.plan(Action.ADD_SOURCE, CYCLE, rounds, world.random)) {
+          for (var round : Play.plan(List.of(Action.values()), CYCLE, rounds, world.random)) {
             play.act(world, round, action -> action.run(world));
             play.note("verify");
             for (var invariant : Invariant.values()) {
