@@ -20,7 +20,8 @@ enum CursorCrash {
       AT ENTRY
       IF !$2.entries().isEmpty()
       DO $0.keep($1, new dev.inorder.consumer.upstream.Feed$Page($2.source(), $2.cursor(), $2.lag(), $2.isRewound(),
-        $2.hasForgotten(), $2.definitions(), java.util.Collections.emptyList(), $2.ends(), $2.receipt()), $3)
+        $2.hasForgotten(), $2.definitions(), java.util.Collections.emptyList(), $2.ends(), $2.receipt(),
+        $2.epoch(), $2.isRolledBack()), $3)
       ENDRULE
       RULE store the events without the cursor
       CLASS dev.inorder.consumer.upstream.UpstreamStore
