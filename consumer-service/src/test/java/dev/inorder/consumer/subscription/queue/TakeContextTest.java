@@ -58,7 +58,7 @@ class TakeContextTest extends TakeFixture {
   void fullBatchFromAnotherReplicaAndSourceHasItsContext() throws SQLException {
     applyTo("?source=" + SOURCE, logged("A", 1));
     try (var ignored = RunningConsumer.with(settings, InstantSource.system())) {
-      addSecondSource();
+      addOtherSource();
       applyWithContext(
           "?source=" + OTHER_SOURCE,
           IntStream.rangeClosed(1, 1000).mapToObj(seq -> logged("B", seq)).toArray(String[]::new));
@@ -101,7 +101,7 @@ class TakeContextTest extends TakeFixture {
   @Test
   void onlyListedNamesAreSourcesAndHandlersSeeTheName() throws SQLException {
     applyTo("?source=" + SOURCE, logged("A", 1));
-    addSecondSource();
+    addOtherSource();
     applyWithContext("?source=" + OTHER_SOURCE, logged("A", 1), logged("B", 1));
     var second = schema + "_" + OTHER_SOURCE.replace('-', '_');
     eventually(() ->
@@ -137,7 +137,7 @@ class TakeContextTest extends TakeFixture {
     }
   }
 
-  private void addSecondSource() {
+  private void addOtherSource() {
     eventually(
         () -> assertThat(consumer.put("/sources/" + OTHER_SOURCE, "{}").status()).isEqualTo(200));
   }
