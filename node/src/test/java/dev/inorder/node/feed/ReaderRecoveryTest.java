@@ -119,6 +119,12 @@ class ReaderRecoveryTest extends Network {
 
     orders.restart();
     payments.restart();
+    // The moved file could be put back, so the erasure waits for it too.
+    eventually(() -> assertThat(orders.producer("/readers/payments").path("copies")).hasSize(1));
+    orders.producer(
+        "DELETE",
+        "/readers/" + orders.producer("/readers/payments").at("/copies/0/name").asText(),
+        SIGNED);
     assertThat(check(payments, orders).ok()).contains("1 pending");
     assertThat(payments.consumer("/projection/A?source=orders").path("erasure").asText())
         .isEqualTo("erasing");
