@@ -12,7 +12,6 @@ import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.model.Epoch;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -31,7 +30,7 @@ public record EpochRoutes(
       // The epoch's number is a whole second, by which consumers tell recommitted events from new
       // ones.
       // The further half second allows for a database server whose clock is behind.
-      Thread.sleep(Duration.ofMillis(1_500).minusNanos(clock.instant().getNano()));
+      Thread.sleep(1_500 - clock.millis() % 1_000);
     }
     var epoch = recovery.goOn(by).orElseThrow(EpochRoutes::notRestored);
     resumed.run();
