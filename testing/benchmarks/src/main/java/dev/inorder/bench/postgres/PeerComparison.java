@@ -49,6 +49,9 @@ public final class PeerComparison {
   /** Code that runs once per batch stays uncompiled while the batches are large. */
   private static final int PACED_WARM_UP_SECONDS = 60;
 
+  /** Two builds differ far less than two products. */
+  private static final int BASELINE_ROUNDS = 21;
+
   private static final int FEW_ROUNDS = 3;
   private static final int PACED_PER_SECOND = 200;
   private static final int PACED_SECONDS = 6;
@@ -126,7 +129,7 @@ public final class PeerComparison {
     List<Entrant> all = new ArrayList<>();
     try {
       for (var peer : peers) {
-        (peer.equals("relay") ? builds : builds.subList(0, 1))
+        (peer.matches("relay|node") ? builds : builds.subList(0, 1))
             .stream()
                 .filter(build ->
                     group.stream().anyMatch(row -> (build.prefix() + peer).matches(row.peers)))
@@ -148,7 +151,11 @@ public final class PeerComparison {
 
   private void throughput(List<Entrant> all) {
     throughput("throughput, 4 callers", all, 4, FEW_ROUNDS);
-    throughput("throughput, 64 callers", all, 64, Turns.rounds(scale));
+    throughput(
+        "throughput, 64 callers",
+        all,
+        64,
+        builds.size() > 1 ? BASELINE_ROUNDS : Turns.rounds(scale));
   }
 
   private void throughput(String title, List<Entrant> all, int callers, int count) {
