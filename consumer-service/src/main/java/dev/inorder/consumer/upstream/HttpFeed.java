@@ -27,6 +27,7 @@ public final class HttpFeed implements Feed {
   private final HttpOwnFeed own;
   private final CompletableFuture<Reply> closed = new CompletableFuture<>();
   private volatile CompletableFuture<Reply> running = closed;
+  private boolean knowsRestored;
 
   /**
    * Who fetches from whom.
@@ -60,7 +61,11 @@ public final class HttpFeed implements Feed {
 
   @Override
   public Optional<Page> fetch(Fetch request, Replica from) throws InterruptedException {
-    var body = FetchJson.write(caller, request, from).put("max", sizes.events()).toString();
+    var body =
+        FetchJson.write(caller, request, from)
+            .put("max", sizes.events())
+            .put("knows_restored", knowsRestored || client.isEmpty())
+            .toString();
     int sent = body.getBytes(UTF_8).length;
     long waitedUntil = System.nanoTime() + request.longestWait().toNanos();
     Supplier<Duration> took = () -> Duration.ofNanos(System.nanoTime() - waitedUntil);
@@ -79,6 +84,7 @@ public final class HttpFeed implements Feed {
       sizes.failed(sent, took.get());
     }
     var page = page(reply, request);
+    knowsRestored = false;
     sizes.served(
         new FetchSizes.Transfer(sent, reply.text().length(), page.entries().size(), took.get()));
     return Optional.of(page);
@@ -91,6 +97,7 @@ public final class HttpFeed implements Feed {
   }
 
   private Page page(Reply reply, Fetch request) {
+    knowsRestored |= reply.status() == 503 && reply.text("code").equals(Optional.of("restored"));
     if (reply.status() != 200) {
       throw new PeerFailed(reply.failed("from " + where()).getMessage() + remedy(reply, request));
     }

@@ -38,7 +38,7 @@ public @Command(
       names = "--as-it-is",
       description =
           "Resume without recovering events from the consumer. If the consumer is ahead in a flow, it"
-              + " rejects that flow's next event, and the flow is quarantined. A consumer that has deleted events must be emptied.")
+              + " rejects that flow's next event, and the flow is quarantined or parked.")
   private boolean isAsItIs;
 
   @Option(

@@ -92,6 +92,28 @@ class LostCursorTest extends Network {
     assertThat(orders.producer("/readers/r").path("ahead").asBoolean()).isTrue();
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void delayedFetchDoesNotHideThatAReaderIsAhead(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var early = fetch(orders, "", "'max':1").json().path("cursor").asText();
+    var restore = backUp(orders);
+    orders.append("order.placed", "lost", 1);
+    var late = fetch(orders, "", "'max':1").json().path("cursor").asText();
+    restore.call();
+    // Another reader reveals the rollback of a SQLite file.
+    orders.producer(
+        "POST",
+        "/readers/other/fetch",
+        "{'consumer':'o','from':'beginning','cursor':'%s'}".formatted(late));
+
+    assertThat(fetch(orders, early, "'knows_restored':false").status()).isEqualTo(503);
+    assertThat(orders.producer("/readers/r").has("ahead")).isFalse();
+    fetch(orders, late, "'max':1");
+    fetch(orders, early, "'max':1");
+    assertThat(orders.producer("/readers/r").path("ahead").asBoolean()).isTrue();
+  }
+
   @Test
   void readerThatAResumeSentBackStillCountsAsAhead() throws Exception {
     var orders = orders(Engine.SQLITE);

@@ -71,6 +71,8 @@ record Fetch(
    * @param url where its consumer listens
    * @param producer the name that it expects here
    * @param source the ID that it expects here
+   * @param mayPredateRestore whether it has yet to hear of a restore, so that this may be a delayed
+   *     fetch from before
    */
   record Caller(
       String name,
@@ -78,7 +80,8 @@ record Fetch(
       Optional<String> url,
       Optional<String> producer,
       Optional<SourceId> source,
-      Optional<ReaderInstance> instance) {}
+      Optional<ReaderInstance> instance,
+      boolean mayPredateRestore) {}
 
   /** The response to a fetch, in the order of the checks. */
   sealed interface FetchOutcome {

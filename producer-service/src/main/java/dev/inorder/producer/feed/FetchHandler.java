@@ -119,6 +119,7 @@ public record FetchHandler(
     recovery
         .epoch()
         .restored()
+        .filter(ignored -> place.isAhead() || !request.caller().mayPredateRestore())
         .ifPresent(restored -> {
           readers.compared(
               reader.name(),

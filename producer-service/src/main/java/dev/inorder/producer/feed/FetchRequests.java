@@ -130,7 +130,8 @@ final class FetchRequests {
             ? fields
                 .spelled("instance", "must be four hashes separated by dots", ReaderInstance::parse)
                 .map(instance -> instance.from(host))
-            : Optional.empty());
+            : Optional.empty(),
+        fields.has("knows_restored") && !fields.flag("knows_restored").orElse(true));
   }
 
   private SequencedMap<FlowId, Long> flows() {

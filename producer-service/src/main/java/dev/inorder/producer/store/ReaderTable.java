@@ -66,8 +66,15 @@ public final class ReaderTable {
   private static final String MOVE =
       "UPDATE reader SET types = ?, past_types = ?, is_narrowed = ?, url = ?, fetched = ?, proven = ?, stalled_flows = ?, seen_at = ? WHERE name = ?";
 
+  /**
+   * A reader stays ahead for the whole restore, because a delayed fetch may have an older cursor.
+   */
   private static final String COMPARED =
-      "UPDATE reader SET url = ?, restored_at = ?, ahead = ?, seen_at = ? WHERE name = ?";
+      """
+      UPDATE reader SET url = ?1, restored_at = ?2, ahead = CASE WHEN restored_at = ?2 AND ahead = 1 THEN 1 ELSE ?3 END, seen_at = ?4
+      WHERE name = ?5\
+      """;
+
   private static final String DELETE = "DELETE FROM reader WHERE name = ?";
 
   private static final String TYPES = "SELECT type FROM flow_type";
