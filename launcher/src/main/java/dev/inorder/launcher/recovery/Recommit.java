@@ -27,6 +27,7 @@ import java.util.Set;
 /** Commits one consumer's events at a restored producer in batches, and notes the refusals. */
 final class Recommit {
   private static final Query ADVANCE = new Query("/flows/advance");
+  private static final Query RECOVER = ADVANCE.with("recovered", true);
   private static final String COMMITTED_AT = "committed_at";
   private static final int BATCH_EVENTS = 500;
   private static final int BATCH_BYTES = Limits.BATCH_BYTES / 4;
@@ -144,7 +145,7 @@ final class Recommit {
       }
     }
     sent.forEach(this::addCommitTime);
-    var results = send(sent, ADVANCE.with("recovered", true));
+    var results = send(sent, RECOVER);
     for (int i = 0; i < results.size(); i++) {
       count(sent.get(i), results.get(i));
     }
@@ -171,8 +172,9 @@ final class Recommit {
   }
 
   /**
-   * The producer's last seq of the flow if the holder has another event there, else no limit. An
-   * erasure or a base cannot be compared by sending it in the ordinary way.
+   * The producer's last seq of the flow if the holder has another event there, else no limit. The
+   * holder's event is sent as a recovered one, because only that response says whether the producer
+   * has deleted its own. Its seq is taken, so nothing is committed.
    */
   private long forkedSeq(String flow) {
     long last = committedSeq(flow);
@@ -182,7 +184,7 @@ final class Recommit {
         if (toAdvance(item).path("expected_seq").asLong() == last - 1
             && holder.permission().permits(item.path("event"))
             && kind(item.path("event")).filter(Kind::isReserved).isEmpty()
-            && isRefused(item, send(List.of(item), ADVANCE).getFirst())) {
+            && isRefused(item, send(List.of(item), RECOVER).getFirst())) {
           return last;
         }
       }

@@ -138,6 +138,22 @@ class ReaderRecoveryTest extends Network {
     check(payments, orders).ok();
   }
 
+  @Test
+  void resumeContinuesAFlowWhoseLastEventOnlyTheReaderStillHas() throws Exception {
+    var orders = orders(Engine.SQLITE).start(RETENTION);
+    var payments = reader(Engine.SQLITE, "payments", orders, BEGINNING);
+    orders.append("order.noted", "A", 1);
+    orders.append("order.noted", "B", 1);
+    awaitBase(orders, "A", 1);
+    var restore = backUp(orders);
+    orders.append("order.noted", "A", 2);
+    awaitHandled(payments, "A-2");
+    restore.call();
+    awaitAhead(orders, payments);
+
+    assertThat(at(orders, "resume --timeout=0").ok()).contains("1 events from reader payments");
+  }
+
   private static void appendMarker(TestNode orders, TestNode reader) {
     var advance = "{'event_id':'A-1','kind':'order.noted','payload':{'mail':'" + MARKER + "'}}";
     orders.producer("POST", "/flows/A/advance", advance);
