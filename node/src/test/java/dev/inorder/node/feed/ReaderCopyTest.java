@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.Engine;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -86,6 +87,26 @@ class ReaderCopyTest extends Network {
       fetch(orders, "copy9.two.there9.pod", late);
       assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
     });
+  }
+
+  @Test
+  void upgradedReplicaThatAReleasedOneHasOvertakenIsNoCopy() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    var path = "/readers/mail/fetch";
+    var released = "{'consumer':'c','from':'beginning','complete':true,'cursor':'%s'}";
+    var early =
+        orders.producer("POST", path, released.formatted("")).json().path("cursor").asText();
+    orders.append("order.noted", "A", 1);
+    var late =
+        orders.producer("POST", path, released.formatted(early)).json().path("cursor").asText();
+    eventually(() -> {
+      orders.producer("POST", path, released.formatted(late));
+      assertThat(orders.producer("/readers/mail").path("lag").asInt()).isZero();
+    });
+
+    assertThat(fetch(orders, "first.one.here.host", early).status()).isEqualTo(200);
+
+    assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
   }
 
   private static TestNode.Reply fetch(TestNode producer, String instance, String cursor) {

@@ -35,15 +35,13 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
    * from.
    */
   Optional<Reader> find(Optional<ReaderInstance> caller) {
-    var all = current(caller);
-    return all.stream()
-        .filter(each -> isOf(each, caller))
-        .findFirst()
-        .or(() -> all.stream().findFirst().filter(ignored -> caller.isEmpty()));
+    return current(caller).stream()
+        .filter(each -> caller.isEmpty() || isOf(each, caller))
+        .findFirst();
   }
 
   private static boolean isOf(Reader row, Optional<ReaderInstance> caller) {
-    return caller.map(row::isAt).orElse(row.copy().isEmpty());
+    return caller.filter(row::isAt).isPresent();
   }
 
   /** The reader, followed by those other copies that have not expired. */
@@ -81,12 +79,13 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     }
     Predicate<Reader> isAhead =
         each -> fetched.filter(number -> number < each.progress().fetched()).isPresent();
+    // A row without an instance is adopted even if it is ahead, as a released replica can be.
     var replaced =
         all.stream()
             .filter(each ->
                 each.copy()
                     .map(copy -> instance.replaces(copy.instance(), isAhead.test(each)))
-                    .orElse(!isAhead.test(each)))
+                    .orElse(true))
             .findFirst();
     var earlier = replaced.orElse(named);
     boolean isRolledBack =
