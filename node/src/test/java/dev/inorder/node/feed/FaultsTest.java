@@ -186,8 +186,10 @@ class FaultsTest extends Network {
     failsWith(payments, "restored", "resume");
     failsWith(shipping.restart(), "restored");
     assertThat(orders.advance("B", "", "order.placed", "B-1").status()).isEqualTo(503);
-    assertThat(orders.producer("/readers").findValuesAsText("ahead"))
-        .containsExactly("true", "false");
+    // A reader counts as not ahead only with the fetch after it has heard of the restore.
+    eventually(() ->
+        assertThat(orders.producer("/readers").findValuesAsText("ahead"))
+            .containsExactly("true", "false"));
 
     assertThat(orders.producer("POST", "/epoch", SIGNED).status()).isEqualTo(200);
     orders.append("order.placed", "B", 1, 2);
