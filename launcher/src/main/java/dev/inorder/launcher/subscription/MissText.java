@@ -64,12 +64,18 @@ final class MissText {
     };
   }
 
-  static List<String> remedies(String name, String options) {
+  static List<String> remedies(String name, JsonNode incidents, String options) {
+    var acknowledge = Hint.command("subscriptions acknowledge", name, options + " --reason TEXT");
+    if (incidents.findValuesAsText("cause").stream().allMatch("source_lost"::equals)) {
+      return List.of(
+          "Check your data for missing and repeated events, and then acknowledge the loss:",
+          acknowledge);
+    }
     return List.of(
         "Preview and replay those that are still stored, and then acknowledge the rest:",
         Hint.command("subscriptions replay", name, options + " --missed --dry-run"),
         Hint.command("subscriptions replay", name, options + " --missed --reason TEXT"),
-        Hint.command("subscriptions acknowledge", name, options + " --reason TEXT"));
+        acknowledge);
   }
 
   /** What an operator should know about a replay, besides its size. */

@@ -211,7 +211,7 @@ public final class SubscriptionsCommand extends ClientCommand {
           lines.addAll(MissText.incident(incident, output.terminal()));
         }
       }
-      lines.addAll(MissText.remedies(name, servers.consumerOptions()));
+      lines.addAll(MissText.remedies(name, subscription.path("misses"), servers.consumerOptions()));
     }
     output.print(subscription, () -> lines);
   }
