@@ -96,11 +96,8 @@ public final class SqlChanges implements Changes {
   public void recordRollback(String position) {
     var own = incarnation.get();
     if (position.startsWith(own + ".")) {
-      database.writeReadCommitted(tx -> {
-        // The day bounds the rows that mistyped positions can add.
-        RestoredTypeTable.add(tx, own + " " + LocalDate.now(ZoneOffset.UTC));
-        return true;
-      });
+      // The day bounds the rows that mistyped positions can add.
+      RestoredTypeTable.add(database, own + " " + LocalDate.now(ZoneOffset.UTC));
     }
   }
 

@@ -3,7 +3,6 @@ package dev.inorder.consumer.store;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,9 +13,7 @@ import java.util.function.BooleanSupplier;
  * is not taken for new.
  */
 public final class RestoredTypeTable {
-  /**
-   * A kind or subscription that is added this close to a restore may be one that the backup lacked.
-   */
+  /** A subscription that is created this close to a restore may be one that the backup lacked. */
   private static final Duration SUSPICION = Duration.ofDays(7);
 
   /**
@@ -36,7 +33,7 @@ public final class RestoredTypeTable {
 
   private static final String HAS = "SELECT 1 FROM restored_type WHERE type = ?";
   private static final String FIRST_POSITION =
-      "SELECT position FROM restored_type WHERE type = '@built-in' AND abs(at - ?) <= ? ORDER BY position LIMIT 1";
+      "SELECT position FROM restored_type WHERE type = '@built-in' AND at BETWEEN ? AND ? ORDER BY position LIMIT 1";
 
   private RestoredTypeTable() {}
 
@@ -45,21 +42,17 @@ public final class RestoredTypeTable {
     BooleanSupplier isCopy = () -> !database.incarnation().equals(database.identity());
     database.onReconnect(tx -> {
       if (isCopy.getAsBoolean()) {
-        add(tx, database.incarnation());
+        tx.change(ADD.in(tx), database.incarnation());
       }
     });
     if (isCopy.getAsBoolean()) {
-      var incarnation = database.incarnation();
-      database.writeReadCommitted(tx -> {
-        add(tx, incarnation);
-        return true;
-      });
+      add(database, database.incarnation());
     }
   }
 
   /** Records that the database has gone back to its present state, once for each key. */
-  public static void add(Transaction tx, String key) {
-    tx.change(ADD.in(tx), key);
+  public static void add(Database database, String key) {
+    database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key));
   }
 
   /** Whether the database was restored from a backup that had a flow type. */
@@ -67,11 +60,25 @@ public final class RestoredTypeTable {
     return view.exists(HAS, type.orElse("@built-in"));
   }
 
+  /** The last effect position of the earliest backup that may have lacked a subscription. */
+  public static Optional<Long> subscriptionLostAfter(Snapshot view, Instant createdAt) {
+    return firstPosition(view, createdAt, createdAt.plus(SUSPICION).toEpochMilli());
+  }
+
   /**
-   * The last effect position of the earliest backup that may have lacked what was added at a time.
+   * The last effect position of the earliest backup that may have lacked a subscription's kind.
+   *
+   * @param settledAt the time of its latest acknowledged miss, or else of its creation
    */
-  public static Optional<Long> firstPosition(Snapshot view, Instant addedAt) {
+  public static Optional<Long> kindLostAfter(Snapshot view, Instant settledAt) {
+    return firstPosition(view, settledAt, Long.MAX_VALUE);
+  }
+
+  private static Optional<Long> firstPosition(Snapshot view, Instant since, long latest) {
     return view.find(
-        FIRST_POSITION, row -> row.integer(1), addedAt.toEpochMilli(), SUSPICION.toMillis());
+        FIRST_POSITION,
+        row -> row.integer(1),
+        Math.max(1, since.minus(SUSPICION).toEpochMilli()),
+        latest);
   }
 }

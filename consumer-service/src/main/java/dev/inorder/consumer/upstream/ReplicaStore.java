@@ -101,11 +101,8 @@ public final class ReplicaStore {
     var key = id.get();
     // A fetch from before a restart of the server is merely late.
     if (instance.startsWith(hash(key))) {
-      recordedRollback =
-          database.writeReadCommitted(tx -> {
-            RestoredTypeTable.add(tx, key);
-            return instance;
-          });
+      RestoredTypeTable.add(database, key);
+      recordedRollback = instance;
     }
   }
 

@@ -60,6 +60,7 @@ public final class AccountingStore {
       hasMore =
           database.writeReadCommitted(tx -> {
             SubscriptionFeedTable.lockIfPresent(tx, id);
+            SubscriptionFeedTable.setAcknowledgedTo(tx, id, upTo);
             return MissTable.deleteSome(tx, id, upTo.toEpochMilli());
           });
     }

@@ -44,7 +44,13 @@ record SqlQueueFiller(
         history.ever().isEmpty()
             ? KindHistory.absent(kinds, lostAfter().orElse(start), Math.min(start, feed.end()))
             : history.changedTo(
-                kinds, feed.position(), feed.end(), RestoredTypeTable.firstPosition(tx, now)));
+                kinds,
+                feed.position(),
+                feed.end(),
+                RestoredTypeTable.kindLostAfter(
+                    tx,
+                    SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
+                        .orElse(subscription.createdAt()))));
     SubscriptionFeedTable.setKinds(tx, subscription.id(), definition);
     return history.ever();
   }
@@ -125,7 +131,7 @@ record SqlQueueFiller(
   private Optional<Long> lostAfter() {
     return subscription.isHandedOver() || subscription.isTemporary()
         ? Optional.empty()
-        : RestoredTypeTable.firstPosition(tx, subscription.createdAt());
+        : RestoredTypeTable.subscriptionLostAfter(tx, subscription.createdAt());
   }
 
   /**

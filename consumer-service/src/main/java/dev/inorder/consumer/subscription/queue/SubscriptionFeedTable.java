@@ -14,6 +14,7 @@ import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -45,6 +46,10 @@ final class SubscriptionFeedTable {
       "UPDATE subscription_feed SET kinds = ?, has_work = 1 WHERE subscription = ?";
   private static final String SET_HAS_WORK =
       "UPDATE subscription_feed SET has_work = ? WHERE subscription = ?";
+  private static final String SET_ACKNOWLEDGED =
+      "UPDATE subscription_feed SET acknowledged_to = ? WHERE subscription = ?";
+  private static final String ACKNOWLEDGED =
+      "SELECT acknowledged_to FROM subscription_feed WHERE subscription = ?";
   private static final String SET_INCARNATION =
       "UPDATE subscription_feed SET incarnation = ? WHERE subscription = ?";
 
@@ -147,6 +152,14 @@ final class SubscriptionFeedTable {
 
   static void setHasWork(Transaction tx, long id, boolean hasWork) {
     tx.defer(SET_HAS_WORK, hasWork, id);
+  }
+
+  static void setAcknowledgedTo(Transaction tx, long id, Instant time) {
+    tx.defer(SET_ACKNOWLEDGED, time.toEpochMilli(), id);
+  }
+
+  static Optional<Instant> acknowledgedTo(Snapshot view, long id) {
+    return view.one(ACKNOWLEDGED, row -> row.time(1), id);
   }
 
   /**

@@ -3,6 +3,9 @@
 ALTER TABLE subscription_feed ADD COLUMN kinds TEXT;
 ALTER TABLE subscription_feed ADD COLUMN has_work INTEGER NOT NULL DEFAULT 0;
 
+-- acknowledged_to is the time of the latest miss that an operator has acknowledged.
+ALTER TABLE subscription_feed ADD COLUMN acknowledged_to INTEGER;
+
 -- NULL in a row of an earlier release.
 ALTER TABLE subscription ADD COLUMN created_at INTEGER;
 

@@ -140,7 +140,7 @@ class KindChangeTest extends SubscriptionFixture {
   }
 
   @Test
-  void whatIsAddedSoonAfterARestoreMissesTheEventsSinceTheBackup() {
+  void whatIsAddedAfterARestoreMissesTheEventsSinceTheBackup() {
     var second = addSecondSource();
     apply(logged("A", 1));
     applyTo(second, logged("B", 1));
@@ -152,7 +152,7 @@ class KindChangeTest extends SubscriptionFixture {
                 .formatted(engine == Engine.SQLITE ? "incarnation" : "cluster")));
     start(InstantSource.system());
     apply(logged("A", 2), event("A", 3, "log.b", "{}"));
-    applyTo(second, logged("B", 2), event("B", 3, "log.c", "{}"));
+    applyTo(second, logged("B", 2), event("B", 3, "log.c", "{}"), event("B", 4, "log.d", "{}"));
 
     subscribe("listen", receiver.webhook(",\"temporary\":true"));
     kinds("log.noted");
@@ -164,6 +164,13 @@ class KindChangeTest extends SubscriptionFixture {
     assertThat(receiver.steps()).containsExactlyInAnyOrder("A2", "A3", "B2");
 
     sources.forEach(tables -> tables.change("UPDATE restored_type SET at = at - 8 * 86400000"));
+    consumer
+        .tables()
+        .change("UPDATE subscription SET created_at = created_at - 8 * 86400000 WHERE name = 's'");
+    restart();
+    kinds("log.noted", "log.b", "log.c");
+    awaitStatus("s", "/missed", 1);
+    act("s/acknowledge", "");
     kinds("log.*");
     subscribe("late", receiver.webhook(""));
     Stream.of("s", "late", "listen").forEach(this::awaitHandled);
