@@ -38,6 +38,9 @@ class ReaderCopyTest extends Network {
         .containsExactly(
             "http://127.0.0.1:" + mail.consumerPort, "http://127.0.0.1:" + drill.consumerPort);
     drill.stop();
+    orders.inOutbox("UPDATE epoch SET incarnation = 'earlier'");
+    assertThat(at(orders.restart(), "resume --timeout=0").exit(1))
+        .contains("reader mail has a second database");
     assertThat(at(orders, "readers mail").paste("readers delete").ok())
         .contains("deleted: reader mail~");
   }

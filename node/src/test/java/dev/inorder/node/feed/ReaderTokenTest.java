@@ -217,9 +217,10 @@ class ReaderTokenTest extends Network {
         .doesNotContain("voided");
   }
 
-  @Test
-  void narrowedTokenIsReportedUntilTheReaderListsItsTypes() throws Exception {
-    var orders = guarded(Engine.SQLITE, "shop");
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void narrowedTokenIsReportedUntilTheReaderListsItsTypes(Engine engine) throws Exception {
+    var orders = guarded(engine, "shop");
     var shop = readerOf(orders, "shop");
     orders.append("refund.noted", "R", 1);
     eventually(() -> assertThat(shop.handled("orders", "R")).hasSize(1));

@@ -127,6 +127,14 @@ class MixedVersionsIT {
     }
     Handled.takeOnly(billingUrl, "charge", expected.toString());
     assertFlow(oldBilling.consumer(), "loan:a" + SOURCE, "7 open");
+    assertThat(
+            billing
+                .consumer()
+                .post("/subscriptions/charge/replay", WebhookReceiver.OPERATOR)
+                .status())
+        .isEqualTo(200);
+    Handled.takeOnly(billingUrl, "charge", "a 1," + expected);
+    assertThat(billing.consumer().get("/missed").body().path("items")).isEmpty();
     assertThat(erase(library.producer(), "loan:a")).isEqualTo("erasing");
     await().until(() -> erase(oldLibrary.producer(), "loan:a"), "erased"::equals);
 
