@@ -229,7 +229,7 @@ public final class ProducerService implements AutoCloseable {
     return Route.join(
         hasRelay ? ofRelay : ofRelay.stream().map(RelayRoutes::switchedOff).toList(),
         new EpochRoutes(recovery, source, clock, deletion.loop()::wake).routes(),
-        new OutboxRoutes(outbox, watches, clock, notifier::released).routes(),
+        new OutboxRoutes(outbox, recovery, watches, clock, notifier::released).routes(),
         new InterventionRoutes(interventions).routes());
   }
 

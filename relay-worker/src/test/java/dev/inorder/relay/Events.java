@@ -37,6 +37,7 @@ public final class Events {
                 body,
                 small.trace(),
                 small.committedAt(),
+                Optional.empty(),
                 small.origin()))
         .toList();
   }
@@ -56,6 +57,7 @@ public final class Events {
         event.flowId(),
         event.digest(),
         event.body(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Origin.UNKNOWN);

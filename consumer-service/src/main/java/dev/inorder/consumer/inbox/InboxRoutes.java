@@ -51,7 +51,9 @@ public record InboxRoutes(Inbox inbox, Received received) {
   /** A parameter for one event, so that a signature covers it, and a list in a batch. */
   private static final String COMMITTED_AT = "committed_at";
 
-  private static final Set<String> BATCH = Set.of("events", "traceparents", COMMITTED_AT);
+  private static final String CONFLICTS_BEFORE = "conflicts_before";
+  private static final Set<String> BATCH =
+      Set.of("events", "traceparents", COMMITTED_AT, CONFLICTS_BEFORE);
   private static final Set<String> LIST_PARAMETERS =
       Set.of("flow_id", "state", Paging.AFTER_SEQ, Paging.LIMIT, Paging.CURSOR);
 
@@ -67,7 +69,8 @@ public record InboxRoutes(Inbox inbox, Received received) {
 
   public List<Route> routes() {
     return List.of(
-        Route.post(Role.RELAY, "/inbox", Set.of(MARK, COMMITTED_AT), this::receive),
+        Route.post(
+            Role.RELAY, "/inbox", Set.of(MARK, COMMITTED_AT, CONFLICTS_BEFORE), this::receive),
         Route.post(Role.RELAY, "/inbox/batch", Set.of(MARK), this::receiveBatch),
         Route.get(Role.READ, "/inbox/{event_id}", this::show),
         Route.get(Role.READ, "/inbox", LIST_PARAMETERS, this::list));
@@ -75,9 +78,13 @@ public record InboxRoutes(Inbox inbox, Received received) {
 
   private Response receive(Request request) {
     var trace = request.header(TraceParent.NAME).flatMap(TraceParent::parse);
-    var time = Optional.ofNullable(request.query().get(COMMITTED_AT)).flatMap(Timestamp::parse);
+
     var outcomes =
-        receive(List.of(read(request)), request, ignored -> new EventContext(trace, time));
+        receive(
+            List.of(read(request)),
+            request,
+            ignored -> new EventContext(trace, time(request, COMMITTED_AT)),
+            ignored -> time(request, CONFLICTS_BEFORE));
     return ReceiveResponses.single(outcomes.getFirst());
   }
 
@@ -111,21 +118,28 @@ public record InboxRoutes(Inbox inbox, Received received) {
         receive(
             readings,
             request,
-            at -> new EventContext(fields.trace("traceparents", at), commitTime(fields, at))));
+            at ->
+                new EventContext(fields.trace("traceparents", at), time(fields, COMMITTED_AT, at)),
+            at -> time(fields, CONFLICTS_BEFORE, at)));
   }
 
   /** Like a malformed trace context, a malformed time must not hold its event back. */
-  private static Optional<Instant> commitTime(Fields batch, int at) {
-    return batch.has(COMMITTED_AT)
-            && batch.value(COMMITTED_AT).orElse(null) instanceof Json.Elements times
+  private static Optional<Instant> time(Fields batch, String name, int at) {
+    return batch.has(name)
+            && batch.value(name).orElse(null) instanceof Json.Elements times
             && at < times.elements().size()
             && times.elements().get(at) instanceof Json.Text(var text)
         ? Timestamp.parse(text)
         : Optional.empty();
   }
 
+  private static Optional<Instant> time(Request request, String name) {
+    return Optional.ofNullable(request.query().get(name)).flatMap(Timestamp::parse);
+  }
+
   /** A mark is a place in the outbox of somebody, who must be named. */
-  private static Provenance from(Request request, Map<Event, Signature> voided) {
+  private static Provenance from(
+      Request request, Map<Event, Signature> voided, Map<EventId, Instant> conflictTimes) {
     var source = SourceRoutes.source(request);
     var mark =
         Optional.ofNullable(request.query().get(MARK))
@@ -134,23 +148,28 @@ public record InboxRoutes(Inbox inbox, Received received) {
                     .filter(ignored -> source.isPresent())
                     .orElseThrow(() ->
                         Request.invalid(MARK, Mark.RULE + " and requires the source parameter")));
-    return new Provenance(source, mark, voided);
+    return new Provenance(source, mark, voided, conflictTimes);
   }
 
   /** Receives those that are events together, and answers all in their order. */
   private List<ReceiveOutcome> receive(
-      List<DeliveredEvent> readings, Request request, IntFunction<EventContext> contextAt) {
+      List<DeliveredEvent> readings,
+      Request request,
+      IntFunction<EventContext> contextAt,
+      IntFunction<Optional<Instant>> conflictTimeAt) {
     List<Event> events = new ArrayList<>();
     Map<EventId, EventContext> contexts = new HashMap<>();
     Map<Event, Signature> voided = new LinkedHashMap<>();
+    Map<EventId, Instant> conflictTimes = new HashMap<>();
     for (int i = 0; i < readings.size(); i++) {
       if (readings.get(i).reading() instanceof EventReader.Reading.Read(var event)) {
         events.add(event);
         readings.get(i).voided().ifPresent(by -> voided.put(event, by));
         contexts.putIfAbsent(event.eventId(), contextAt.apply(i));
+        conflictTimeAt.apply(i).ifPresent(time -> conflictTimes.put(event.eventId(), time));
       }
     }
-    var decided = keep(events, contexts, from(request, voided)).iterator();
+    var decided = keep(events, contexts, from(request, voided, conflictTimes)).iterator();
     List<ReceiveOutcome> answered = new ArrayList<>();
     for (var reading : readings) {
       answered.add(

@@ -120,9 +120,9 @@ public record SqlInbox(
       var context = contexts.getOrDefault(event.eventId(), EventContext.UNKNOWN);
       BooleanSupplier isSeqReused =
           () ->
-              from.resumeBefore(context)
-                  .filter(resume ->
-                      BaseTable.wasCommittedBefore(tx, event.flowId(), event.seq(), resume))
+              from.conflictsBefore(event.eventId(), context)
+                  .filter(
+                      time -> BaseTable.wasCommittedBefore(tx, event.flowId(), event.seq(), time))
                   .isPresent();
       var outcome =
           ReceiveRule.ofDeleted(event, holder, batch.applied(event), isSeqReused)

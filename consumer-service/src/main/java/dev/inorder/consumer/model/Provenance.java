@@ -1,6 +1,7 @@
 package dev.inorder.consumer.model;
 
 import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
@@ -14,27 +15,34 @@ import java.util.Optional;
  * @param source the producer's database
  * @param mark the latest place in its outbox among them
  * @param voided those that an operator voided after an earlier delivery
- * @param epoch the producer's; after a resume, this is the second at which it began
+ * @param conflictTimes the member {@code conflicts_before} of those that have it
  */
 public record Provenance(
     Optional<SourceId> source,
     Optional<Mark> mark,
     Map<Event, Signature> voided,
-    Optional<Long> epoch) {
+    Map<EventId, Instant> conflictTimes) {
   /** Of events whose sender says nothing of it. */
   public static final Provenance UNKNOWN =
       new Provenance(Optional.empty(), Optional.empty(), Map.of());
 
   public Provenance(Optional<SourceId> source, Optional<Mark> mark, Map<Event, Signature> voided) {
-    this(source, mark, voided, mark.map(Mark::epoch));
+    this(source, mark, voided, Map.of());
   }
 
-  /** When the producer last resumed, if it committed an event after that. */
-  public Optional<Instant> resumeBefore(InboxEntry.EventContext event) {
-    return event
-        .committedAt()
-        .flatMap(at -> epoch.filter(second -> second > 1 && second <= at.getEpochSecond()))
-        .map(Instant::ofEpochSecond);
+  /**
+   * The time before which an event with the same seq must be another one. Unless the event came
+   * with one, it is the start of the mark's epoch, whose number is that second.
+   */
+  public Optional<Instant> conflictsBefore(EventId event, InboxEntry.EventContext context) {
+    return Optional.ofNullable(conflictTimes.get(event))
+        .or(() ->
+            context
+                .committedAt()
+                .flatMap(at ->
+                    mark.map(Mark::epoch)
+                        .filter(second -> second > 1 && second <= at.getEpochSecond()))
+                .map(Instant::ofEpochSecond));
   }
 
   /** Events are not from where those of the inbox are from; the message says what is wrong. */

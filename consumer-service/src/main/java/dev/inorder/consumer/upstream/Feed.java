@@ -12,6 +12,7 @@ import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.types.FlowType;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +123,6 @@ public interface Feed extends AutoCloseable {
       List<Entry> entries,
       Map<FlowId, Long> ends,
       Optional<Receipt> receipt,
-      Optional<Long> epoch,
       boolean isRolledBack) {}
 
   /** A flow type as the producer stores it. */
@@ -133,6 +133,7 @@ public interface Feed extends AutoCloseable {
    *
    * @param event empty if the producer's row is damaged
    * @param history the producer's history of the flow after it
+   * @param conflictsBefore an event at its seq that is older than this is another one
    * @param isOnlyIfStored whether it matters only to an inbox that has other events of the flow
    */
   record Entry(
@@ -142,6 +143,7 @@ public interface Feed extends AutoCloseable {
       Optional<Signature> voided,
       History history,
       EventContext context,
+      Optional<Instant> conflictsBefore,
       boolean isOnlyIfStored) {
     /**
      * Makes this erasure applicable without the events before it, which the reader no longer reads.
@@ -167,11 +169,20 @@ public interface Feed extends AutoCloseable {
                       Optional.empty(),
                       History.UNKNOWN,
                       EventContext.UNKNOWN,
+                      Optional.empty(),
                       /* isOnlyIfStored= */ true));
       return Stream.concat(
           base.stream(),
           Stream.of(
-              new Entry(flow, seq, event, voided, history, context, /* isOnlyIfStored= */ true)));
+              new Entry(
+                  flow,
+                  seq,
+                  event,
+                  voided,
+                  history,
+                  context,
+                  conflictsBefore,
+                  /* isOnlyIfStored= */ true)));
     }
   }
 }

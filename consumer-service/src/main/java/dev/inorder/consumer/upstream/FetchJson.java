@@ -115,10 +115,6 @@ final class FetchJson {
     var entries = JsonRequests.objects(fields, "events", FeedLimits.PAGE_EVENTS, FetchJson::entry);
     var erasures =
         JsonRequests.objects(fields, "erasures", FeedLimits.PAGE_EVENTS, FetchJson::entry);
-    var epoch =
-        fields.has("epoch")
-            ? fields.whole("epoch", "must be positive", number -> number > 0)
-            : Optional.<Long>empty();
     boolean isRolledBack = fields.has("rolled_back") && fields.flag("rolled_back").orElse(false);
     var ends = JsonRequests.objects(fields, "ends", FeedLimits.FLOWS_BY_SEQ, FetchJson::end);
     if (!fields.faults().isEmpty()) {
@@ -139,7 +135,6 @@ final class FetchJson {
         fields.has("part")
             ? fields.value("part").map(Fields::ofAnswer).flatMap(FetchJson::receipt)
             : Optional.empty(),
-        epoch,
         isRolledBack);
   }
 
@@ -167,10 +162,7 @@ final class FetchJson {
             ? Optional.<DeliveredEvent>empty()
             : text(fields, "body").map(body -> DeliveredEvent.read(body.getBytes(UTF_8)));
     var history = History.of(fields.has("history") ? text(fields, "history") : Optional.empty());
-    var committedAt =
-        fields.has("committed_at")
-            ? text(fields, "committed_at").flatMap(Timestamp::parse)
-            : Optional.<Instant>empty();
+    var committedAt = time(fields, "committed_at");
     return flow.flatMap(id ->
         seq.map(at ->
             new Feed.Entry(
@@ -182,6 +174,7 @@ final class FetchJson {
                 delivered.flatMap(DeliveredEvent::voided),
                 history,
                 new EventContext(fields.trace(TraceParent.NAME), committedAt),
+                time(fields, "conflicts_before"),
                 /* isOnlyIfStored= */ false)));
   }
 
@@ -192,5 +185,9 @@ final class FetchJson {
 
   private static Optional<String> text(Fields fields, String name) {
     return fields.spelled(name, "must be a string", Optional::of);
+  }
+
+  private static Optional<Instant> time(Fields fields, String name) {
+    return fields.has(name) ? text(fields, name).flatMap(Timestamp::parse) : Optional.empty();
   }
 }

@@ -63,6 +63,7 @@ public final class SqlPageIntake {
   private final List<List<?>> starts = new ArrayList<>();
   private final List<Event> events = new ArrayList<>();
   private final Map<EventId, EventContext> contexts = new HashMap<>();
+  private final Map<EventId, Instant> conflictTimes = new HashMap<>();
   private final Map<Event, Signature> voided = new LinkedHashMap<>();
   private List<ReceiveOutcome> outcomes = List.of();
   private Map<FlowId, Projection> projections = Map.of();
@@ -90,8 +91,13 @@ public final class SqlPageIntake {
       tx.reusePlans();
       check(page.entries(), requested.isEmpty());
     }
+    // A known conflict stays one, even if a later resume has recommitted the producer's event.
+    requested.stream()
+        .filter(flow -> flow.reason() == Reason.SEQUENCE_CONFLICT)
+        .flatMap(flow -> flow.event().stream())
+        .forEach(event -> conflictTimes.put(event, now));
     if (!events.isEmpty()) {
-      var origin = new Provenance(Optional.empty(), Optional.empty(), voided, page.epoch());
+      var origin = new Provenance(Optional.empty(), Optional.empty(), voided, conflictTimes);
       var arrivals = shortcut.map(each -> each.applier().arrivals(tx, projections));
       outcomes =
           inbox.receiveInOrder(
@@ -217,6 +223,7 @@ public final class SqlPageIntake {
       links.put(flow, next);
       events.add(event);
       contexts.put(event.eventId(), entry.context());
+      entry.conflictsBefore().ifPresent(time -> conflictTimes.put(event.eventId(), time));
       entry.voided().ifPresent(by -> voided.put(event, by));
     }
   }

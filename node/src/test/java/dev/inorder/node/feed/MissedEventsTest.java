@@ -130,32 +130,6 @@ class MissedEventsTest extends Network {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
-  void seqThatIsUsedAgainAfterItsEventWasDeletedParksTheFlow(Engine engine) throws Exception {
-    var orders = orders(engine);
-    var mail = node(engine, "mail").start(SHORT + upstreams(orders.asUpstream(BEGINNING)));
-    orders.append("order.noted", "A", 1);
-    var restore = backUp(orders);
-    orders.append("order.noted", "A", "lost");
-    orders.append("order.noted", "Z", 1);
-    eventually(
-        () -> assertThat(mail.consumer("/projection/A").at("/base/seq").asInt()).isEqualTo(2));
-    restore.call();
-    eventually(() -> assertThat(orders.producer("/epoch").has("restored")).isTrue());
-    at(orders, "resume --as-it-is").exit(0);
-
-    orders.append("order.noted", "A", "new", 3);
-
-    eventually(() ->
-        assertThat(orders.producer("/readers/mail").path("stalled").toString())
-            .contains("sequence_conflict", "A-new"));
-    assertThat(orders.producer("/flows/A").at("/readers/0/applied").asInt()).isLessThan(2);
-    at(mail, "explain A").paste("acknowledge").ok();
-    eventually(
-        () -> assertThat(mail.handled("orders", "A")).containsExactly("A-1", "A-lost", "A-3"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("dev.inorder.fixtures.Engine#all")
   void manuallyDeletedLastEventIsCountedUntilTheNextOneShowsTheGap(Engine engine) throws Exception {
     var orders = orders(engine);
     orders.append("order.noted", "A", 1, 2);

@@ -131,7 +131,7 @@ public record AdvanceRoutes(
   private Function<List<Advance>, List<AdvanceOutcome>> advancer(Request request) {
     return switch (request.query().get(RECOVERED)) {
       case null -> advancer::advance;
-      case "true" -> advancer::commit;
+      case "true" -> advancer::recommit;
       default -> throw Request.invalid(RECOVERED, "must be true or omitted");
     };
   }

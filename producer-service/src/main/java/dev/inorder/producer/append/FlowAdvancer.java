@@ -34,7 +34,12 @@ public record FlowAdvancer(
   }
 
   /** Commits even if the producer was restored, to recover events that the consumer already has. */
-  public List<AdvanceOutcome> commit(List<Advance> requests) {
+  public List<AdvanceOutcome> recommit(List<Advance> requests) {
+    recovery.awaitRecommits();
+    return commit(requests);
+  }
+
+  private List<AdvanceOutcome> commit(List<Advance> requests) {
     if (requests.isEmpty()) {
       return List.of();
     }

@@ -8,11 +8,13 @@ import dev.inorder.producer.model.Epoch.Restored;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
+import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.service.AuditTable;
 import dev.inorder.storage.service.AuditTable.Entry;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -21,6 +23,8 @@ public record EpochStore(Database database) {
   private static final String LAST = "WHERE number = (SELECT max(number) FROM epoch)";
   private static final String PRESENT =
       "SELECT number, opened_at, restored_at, restored FROM epoch " + LAST;
+  private static final String ALL =
+      "SELECT number, opened_at, restored_at, restored FROM epoch ORDER BY number DESC";
   private static final String OPEN =
       """
       INSERT INTO epoch (number, incarnation, opened_at, actor, reason) VALUES (?, ?, ?, ?, ?)\
@@ -120,7 +124,7 @@ public record EpochStore(Database database) {
       tx.changeOne(OPEN, 1, identity, now.toEpochMilli(), Optional.empty(), Optional.empty());
     }
     boolean isUpgraded = tx.one(IS_UPGRADED.in(tx), row -> row.flag(1));
-    var why = isUpgraded ? Restored.UPGRADED : "the database was restored from a copy";
+    var why = isUpgraded ? Restored.UPGRADED : Restored.COPIED;
     tx.change(RESTORE_COPY, now.toEpochMilli(), why, database.incarnation(), Restored.UPGRADED);
     return stamp(tx);
   }
@@ -145,6 +149,15 @@ public record EpochStore(Database database) {
     return database
         .poll(view -> view.find(PRESENT_IF_STAMPED.in(view), EpochStore::epoch), ignored -> false)
         .orElseGet(() -> database.write(EpochStore::stamp));
+  }
+
+  List<Epoch> all() {
+    return database.read(EpochStore::all);
+  }
+
+  /** Every epoch, the latest first. */
+  public static List<Epoch> all(Snapshot view) {
+    return view.list(ALL, EpochStore::epoch);
   }
 
   /** Whether the outbox has the event of a mark at its place. */

@@ -2,9 +2,13 @@ package dev.inorder.producer.epoch;
 
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
+import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.service.Mutex;
 import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.model.OutboxEntry;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,6 +23,7 @@ public final class RestoreDetector {
   private final Consumer<Epoch> news;
   private volatile Epoch epoch;
   private volatile boolean compared;
+  private volatile List<Epoch> history = List.of();
 
   /** The latest that the consumer has heard of. */
   private long latestEpoch;
@@ -54,6 +59,31 @@ public final class RestoreDetector {
 
   public Epoch epoch() {
     return epoch;
+  }
+
+  /**
+   * See {@link Epoch#conflictsBefore}. The epochs are read again only once the current one has
+   * changed.
+   */
+  public Optional<Instant> conflictsBefore(OutboxEntry event) {
+    var known = history.contains(epoch) ? history : epochs.all();
+    history = known;
+    return event.times().committedAt().flatMap(at -> Epoch.conflictsBefore(known, at));
+  }
+
+  /** Waits until a recommitted event can no longer be taken for a new one. */
+  public void awaitRecommits() {
+    long millis =
+        epoch
+            .restored()
+            .map(found -> found.recommitsAfter().toEpochMilli() + 1 - clock.millis())
+            .orElse(0L);
+    try {
+      Thread.sleep(Math.clamp(millis, 0, Epoch.LAST_WRITES.toMillis() + 1));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StorageUnavailable("the producer is stopping");
+    }
   }
 
   public boolean isRestored() {

@@ -14,6 +14,7 @@ import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.feed.Fetch.FetchOutcome;
 import dev.inorder.producer.feed.Fetch.Page;
+import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.Reader.TypeFilter;
 import java.util.List;
 
@@ -113,10 +114,7 @@ public record FeedRoutes(FetchHandler fetchHandler) {
 
   private ObjectNode json(Page page) {
     var body = ProducerJson.object().put("source", fetchHandler.producer().source().value());
-    body.put("cursor", page.cursor())
-        .put("lag", page.lag())
-        .put("forgotten", page.hasForgotten())
-        .put("epoch", fetchHandler.recovery().epoch().number());
+    body.put("cursor", page.cursor()).put("lag", page.lag()).put("forgotten", page.hasForgotten());
     var definitions = body.putArray("definitions");
     page.definitions()
         .forEach(each ->
@@ -126,19 +124,23 @@ public record FeedRoutes(FetchHandler fetchHandler) {
                 .put("digest", each.digest())
                 .put("definition", each.json()));
     var events = body.putArray("events");
-    page.entries().forEach(entry -> events.add(json(entry)));
-    page.erasures().forEach(entry -> body.withArrayProperty("erasures").add(json(entry)));
+    page.entries().forEach(entry -> events.add(json(entry, page)));
+    page.erasures().forEach(entry -> body.withArrayProperty("erasures").add(json(entry, page)));
     var ends = body.putArray("ends");
     page.ends()
         .forEach((flow, seq) -> ends.addObject().put("flow_id", flow.value()).put("seq", seq));
     return body;
   }
 
-  private static ObjectNode json(Page.Entry entry) {
+  private static ObjectNode json(Page.Entry entry, Page page) {
     var event = ProducerJson.object().put("flow_id", entry.flow().value()).put("seq", entry.seq());
     entry.body().ifPresentOrElse(body -> event.put("body", body), () -> event.put("damaged", true));
     entry.history().ifPresent(history -> event.put("history", history));
     entry.committedAt().ifPresent(at -> event.put("committed_at", Timestamp.of(at)));
+    entry
+        .committedAt()
+        .flatMap(at -> Epoch.conflictsBefore(page.epochs(), at))
+        .ifPresent(at -> event.put("conflicts_before", Timestamp.of(at)));
     entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
     return event;
   }

@@ -2,6 +2,7 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.producer.epoch.EpochStore;
 import dev.inorder.producer.feed.Fetch.Page;
 import dev.inorder.producer.model.FeedCursor;
 import dev.inorder.producer.model.FeedCursor.FeedPoint;
@@ -96,7 +97,14 @@ public record FeedStore(Database database) {
             .filter(ignored -> request.flows().isEmpty() && missingTypes.isEmpty())
             .map(ignored ->
                 new Page(
-                    cursor.text(state.key), 0, false, List.of(), List.of(), List.of(), Map.of()));
+                    cursor.text(state.key),
+                    0,
+                    false,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Map.of(),
+                    List.of()));
     return new ReaderPosition(
         reader,
         Optional.of(cursor),
@@ -166,7 +174,8 @@ public record FeedStore(Database database) {
               definitions,
               events.entries(),
               events.erasures(),
-              events.ends());
+              events.ends(),
+              state.epoch > 1 ? EpochStore.all(view) : List.of());
       return new Read(page, held(request, cursor, state, Optional.of(reader), missing));
     });
   }

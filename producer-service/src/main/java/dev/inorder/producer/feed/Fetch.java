@@ -3,6 +3,7 @@ package dev.inorder.producer.feed;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
+import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.model.ReaderInstance;
@@ -120,6 +121,7 @@ record Fetch(
    * @param hasForgotten whether the reader's voids and acknowledgements may be missing here
    * @param erasures those of the types that the reader no longer reads
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
+   * @param epochs all of them, the latest first; empty if the producer has never resumed
    */
   record Page(
       String cursor,
@@ -128,7 +130,8 @@ record Fetch(
       List<Definition> definitions,
       List<Entry> entries,
       List<Entry> erasures,
-      Map<FlowId, Long> ends) {
+      Map<FlowId, Long> ends,
+      List<Epoch> epochs) {
     record Definition(String type, String digest, String json) {}
 
     /**

@@ -1,6 +1,9 @@
 package dev.inorder.producer.model;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,12 +13,58 @@ import java.util.Optional;
  * @param restored that the outbox was found to be older than what was handed out, if it was
  */
 public record Epoch(long number, Instant since, Optional<Restored> restored) {
+  /** A commit time is taken before the flow is locked, so a later seq can be slightly older. */
+  private static final Duration DISORDER = Duration.ofSeconds(1);
+
+  /**
+   * Other replicas learn of a rollback within 1 second, and a write that has begun is retried for
+   * 5.
+   */
+  public static final Duration LAST_WRITES = Duration.ofSeconds(6);
+
+  /**
+   * Says which of a consumer's events cannot be the one that was committed at some time: those that
+   * are older than the result. It is empty if no seq can have been reused by then, or if the event
+   * was recommitted.
+   *
+   * @param epochs all of them, the latest first
+   */
+  public static Optional<Instant> conflictsBefore(List<Epoch> epochs, Instant committedAt) {
+    return epochs.stream()
+        .filter(epoch -> epoch.number <= committedAt.getEpochSecond())
+        .findFirst()
+        .flatMap(epoch -> epoch.conflictsBefore(committedAt));
+  }
+
+  private Optional<Instant> conflictsBefore(Instant committedAt) {
+    if (restored.filter(found -> committedAt.isAfter(found.recommitsAfter())).isPresent()) {
+      return Optional.empty();
+    }
+    var start = Instant.ofEpochSecond(number);
+    // A rollback that only a consumer revealed may have happened at any time in this epoch.
+    if (restored.filter(Restored::wasUnnoticed).isPresent()) {
+      return Optional.of(Collections.max(List.of(start, committedAt.minus(DISORDER))));
+    }
+    return number > 1 ? Optional.of(start) : Optional.empty();
+  }
 
   /** When that was found, and how it showed. */
   public record Restored(Instant since, String why) {
+    /** Stored as {@code why} of a restore that was noticed at once, so the text must not change. */
+    public static final String COPIED = "the database was restored from a copy";
+
     /** Stored as {@code why}, so the text must not change. */
     public static final String UPGRADED =
         "PostgreSQL was upgraded, and the consumer has not yet confirmed that nothing was lost";
+
+    private boolean wasUnnoticed() {
+      return !why.equals(COPIED) && !why.equals(UPGRADED);
+    }
+
+    /** The time that separates the epoch's new events from the recommitted ones. */
+    public Instant recommitsAfter() {
+      return wasUnnoticed() ? since.plus(LAST_WRITES) : since;
+    }
   }
 
   /** Whether only the consumer's confirmation is needed to go on. */

@@ -12,7 +12,9 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
+import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.Outbox.Which;
@@ -31,6 +33,7 @@ import java.util.function.Consumer;
  */
 public record OutboxRoutes(
     Outbox outbox,
+    RestoreDetector recovery,
     FlowWatches watches,
     InstantSource clock,
     Consumer<List<OperatorAction.Released>> released) {
@@ -53,9 +56,12 @@ public record OutboxRoutes(
   private Response show(Request request) {
     var event = HttpInterventions.eventId(request);
     var entry = outbox.find(event).orElseThrow(() -> notFound(event));
-    return request.prefers(CloudEvent.MEDIA_TYPE) && !entry.isDamaged()
-        ? cloudEvent(entry)
-        : Response.json(200, ProducerJson.entry(entry));
+    if (request.prefers(CloudEvent.MEDIA_TYPE) && !entry.isDamaged()) {
+      return cloudEvent(entry);
+    }
+    var body = ProducerJson.entry(entry);
+    recovery.conflictsBefore(entry).ifPresent(at -> body.put("conflicts_before", Timestamp.of(at)));
+    return Response.json(200, body);
   }
 
   private static Response cloudEvent(OutboxEntry entry) {

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param body the event as the producer wrote it, byte for byte
  * @param trace where its advance stands in a trace, if that is known
  * @param committedAt when the producer committed it, if that is known
+ * @param conflictsBefore an older event at its seq is another one; empty if the mark says as much
  */
 public record ClaimedEvent(
     EventId eventId,
@@ -28,10 +29,13 @@ public record ClaimedEvent(
     String body,
     Optional<TraceParent> trace,
     Optional<Instant> committedAt,
+    Optional<Instant> conflictsBefore,
     Origin origin) {
 
   /** What the commit time is called on every transport. */
   public static final String COMMITTED_AT = "committed_at";
+
+  public static final String CONFLICTS_BEFORE = "conflicts_before";
 
   /** The size of the body in UTF-8. */
   public int bytes() {
@@ -45,12 +49,13 @@ public record ClaimedEvent(
 
   /** The same event, told to be from there. */
   public ClaimedEvent from(Origin other) {
-    return new ClaimedEvent(eventId, flowId, digest, body, trace, committedAt, other);
+    return new ClaimedEvent(
+        eventId, flowId, digest, body, trace, committedAt, conflictsBefore, other);
   }
 
-  /** The same event with this commit time. */
-  public ClaimedEvent committed(Optional<Instant> at) {
-    return new ClaimedEvent(eventId, flowId, digest, body, trace, at, origin);
+  /** The same event with other times. */
+  public ClaimedEvent withTimes(Optional<Instant> committed, Optional<Instant> conflicts) {
+    return new ClaimedEvent(eventId, flowId, digest, body, trace, committed, conflicts, origin);
   }
 
   /**

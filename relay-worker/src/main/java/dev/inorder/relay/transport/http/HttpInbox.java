@@ -89,13 +89,18 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   }
 
   private Reply postBatch(List<ClaimedEvent> events, Duration longest) {
-    var query = query(events.getFirst(), Optional.empty());
+    var query = query(events.getFirst(), Stream.empty());
     var body = batch(events);
     return consumer.post(address("inbox/batch", query), body, seal(query, body), longest);
   }
 
   private Reply post(ClaimedEvent event, Duration longest) {
-    var query = query(event, event.committedAt());
+    var query =
+        query(
+            event,
+            Stream.of(
+                parameter(ClaimedEvent.COMMITTED_AT, event.committedAt()),
+                parameter(ClaimedEvent.CONFLICTS_BEFORE, event.conflictsBefore())));
     Map<String, String> headers = new HashMap<>(seal(query, event.body()));
     event.trace().ifPresent(trace -> headers.put(TraceParent.NAME, trace.value()));
     return consumer.post(address("inbox", query), event.body(), headers, longest);
@@ -108,14 +113,17 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   }
 
   /** All events of a claim are from one outbox. */
-  private String query(ClaimedEvent event, Optional<Instant> committedAt) {
+  private String query(ClaimedEvent event, Stream<Optional<String>> more) {
     var source = event.origin().source().map(id -> "source=" + id);
     var mark = event.origin().mark().map(last -> "mark=" + last.encoded());
     var meant = fence.consumer().map(id -> "consumer=" + id);
-    var time =
-        committedAt.map(
-            at -> ClaimedEvent.COMMITTED_AT + "=" + Timestamp.of(at).replace(":", "%3A"));
-    return Stream.of(source, mark, meant, time).flatMap(Optional::stream).collect(joining("&"));
+    return Stream.concat(Stream.of(source, mark, meant), more)
+        .flatMap(Optional::stream)
+        .collect(joining("&"));
+  }
+
+  private static Optional<String> parameter(String name, Optional<Instant> time) {
+    return time.map(at -> name + "=" + Timestamp.of(at).replace(":", "%3A"));
   }
 
   private static String address(String path, String query) {
@@ -138,6 +146,10 @@ public final class HttpInbox implements Inbox, AutoCloseable {
             + beside(events, "traceparents", event -> event.trace().map(TraceParent::value))
             + beside(
                 events, ClaimedEvent.COMMITTED_AT, event -> event.committedAt().map(Timestamp::of))
+            + beside(
+                events,
+                ClaimedEvent.CONFLICTS_BEFORE,
+                event -> event.conflictsBefore().map(Timestamp::of))
             + "}";
     return events.stream().map(ClaimedEvent::body).collect(joining(",", "{\"events\":[", end));
   }
@@ -171,7 +183,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
       this.clock = clock;
     }
 
-    /** Makes one or two requests, within the timeout together. */
+    /** Makes up to three requests, within the timeout together. */
     Reply send(
         List<ClaimedEvent> events,
         Duration timeout,
@@ -181,7 +193,17 @@ public final class HttpInbox implements Inbox, AutoCloseable {
       }
       long begin = System.nanoTime();
       var reply = post.apply(events, timeout);
-      if (!refusesThem(reply) || events.stream().allMatch(event -> event.committedAt().isEmpty())) {
+      if (refuses(reply, ClaimedEvent.CONFLICTS_BEFORE)
+          && events.stream().anyMatch(event -> event.conflictsBefore().isPresent())) {
+        var left = timeout.minusNanos(System.nanoTime() - begin);
+        var plain =
+            events.stream()
+                .map(event -> event.withTimes(event.committedAt(), Optional.empty()))
+                .toList();
+        return left.isPositive() ? send(plain, left, post) : reply;
+      }
+      if (!refuses(reply, ClaimedEvent.COMMITTED_AT)
+          || events.stream().allMatch(event -> event.committedAt().isEmpty())) {
         return reply;
       }
       refusedAt = clock.instant();
@@ -189,14 +211,16 @@ public final class HttpInbox implements Inbox, AutoCloseable {
       return post.apply(without(events), left.toMillis() > 0 ? left : Duration.ofMillis(1));
     }
 
-    private static boolean refusesThem(Reply reply) {
+    private static boolean refuses(Reply reply, String member) {
       return reply.status() == 400
           && reply.text("code").equals(Optional.of("invalid_request"))
-          && reply.text().contains(ClaimedEvent.COMMITTED_AT);
+          && reply.text().contains(member);
     }
 
     private static List<ClaimedEvent> without(List<ClaimedEvent> events) {
-      return events.stream().map(event -> event.committed(Optional.empty())).toList();
+      return events.stream()
+          .map(event -> event.withTimes(Optional.empty(), Optional.empty()))
+          .toList();
     }
   }
 }

@@ -125,7 +125,14 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
     var trace = fields.trace(TraceParent.NAME);
     return Optional.of(
         new ClaimedEvent(
-            id, event.flowId(), event.digest(), body, trace, committedAt(fields), origin));
+            id,
+            event.flowId(),
+            event.digest(),
+            body,
+            trace,
+            time(fields, ClaimedEvent.COMMITTED_AT),
+            time(fields, ClaimedEvent.CONFLICTS_BEFORE),
+            origin));
   }
 
   /**
@@ -199,13 +206,14 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
         digest.orElseThrow(),
         body.orElseThrow(),
         fields.trace(TraceParent.NAME),
-        committedAt(fields),
+        time(fields, ClaimedEvent.COMMITTED_AT),
+        time(fields, ClaimedEvent.CONFLICTS_BEFORE),
         origin);
   }
 
   /** An older producer sends none, and an unreadable one is no reason to fail the claim. */
-  private static Optional<Instant> committedAt(Fields event) {
-    return ifGiven(event, ClaimedEvent.COMMITTED_AT, "must be a time", Timestamp::parse);
+  private static Optional<Instant> time(Fields event, String name) {
+    return ifGiven(event, name, "must be a time", Timestamp::parse);
   }
 
   private static ObjectNode object() {

@@ -36,6 +36,7 @@ final class EventRecord {
     add(headers, MARK, event.origin().mark().map(Mark::toString));
     add(headers, TraceParent.NAME, event.trace().map(TraceParent::value));
     add(headers, ClaimedEvent.COMMITTED_AT, event.committedAt().map(Timestamp::of));
+    add(headers, ClaimedEvent.CONFLICTS_BEFORE, event.conflictsBefore().map(Timestamp::of));
     return written;
   }
 
@@ -54,6 +55,7 @@ final class EventRecord {
                 body,
                 header(headers, TraceParent.NAME).flatMap(TraceParent::parse),
                 header(headers, ClaimedEvent.COMMITTED_AT).flatMap(Timestamp::parse),
+                header(headers, ClaimedEvent.CONFLICTS_BEFORE).flatMap(Timestamp::parse),
                 new Origin(
                     header(headers, SOURCE).flatMap(SourceId::parse),
                     header(headers, MARK).flatMap(Mark::parse))));

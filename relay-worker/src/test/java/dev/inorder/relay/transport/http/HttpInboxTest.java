@@ -75,6 +75,7 @@ class HttpInboxTest {
             a1.body(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             new Origin(Optional.of(source), Optional.of(mark)));
     try (var server = new ScriptedServer(ignored -> accepted(List.of(event)))) {
       new HttpInbox(contact(server.url()), Optional::empty).deliver(List.of(event), LONGEST);
@@ -126,7 +127,7 @@ class HttpInboxTest {
 
   @Test
   void commitTimesGoBesideTheEventsWhereTheSignatureCoversThem() {
-    var events = List.of(EVENTS.get(0), EVENTS.get(1).committed(TIME));
+    var events = List.of(EVENTS.get(0), EVENTS.get(1).withTimes(TIME, Optional.empty()));
     try (var server = new ScriptedServer(ignored -> accepted(events))) {
       var inbox = new HttpInbox(signed(server), Optional::empty);
       inbox.deliver(events, LONGEST);
@@ -141,18 +142,20 @@ class HttpInboxTest {
     }
   }
 
-  @Test
-  void releasedConsumerGetsTheEventsAgainWithoutCommitTimes() {
-    var event = EVENTS.getFirst().committed(TIME);
+  @ParameterizedTest
+  @ValueSource(strings = {"committed_at", "conflicts_before"})
+  void releasedConsumerGetsTheEventsAgainWithoutCommitTimes(String unknown) {
+    var event = EVENTS.getFirst().withTimes(TIME, TIME);
     var refusal =
         Answer.problem(
             400,
-            "{\"code\":\"invalid_request\",\"detail\":\"/committed_at is not a field of this object\"}");
+            "{\"code\":\"invalid_request\",\"detail\":\"/%s is not a field of this object\"}"
+                .formatted(unknown));
     try (var server =
         new ScriptedServer(asked ->
-            asked.toString().contains("committed_at")
+            asked.toString().contains(unknown)
                 ? refusal
-                : asked.path().equals("/inbox")
+                : !asked.path().startsWith("/inbox/batch")
                     ? Answer.json(202, element(event))
                     : accepted(List.of(event)))) {
       var batch = new HttpInbox(signed(server), Optional::empty).deliver(List.of(event), LONGEST);
@@ -161,7 +164,8 @@ class HttpInboxTest {
       assertThat(batch).containsExactly(new Receipt(event, RelayWord.ACCEPTED));
       assertThat(single.result()).isEqualTo(RelayWord.ACCEPTED);
       assertThat(server.asked).hasSize(4);
-      assertThat(server.seals.getLast().holds(Instant.now(), "", body(server), List.of(SECRET)))
+      var query = unknown.equals("committed_at") ? "" : "committed_at=2026-01-02T03%3A04%3A05.000Z";
+      assertThat(server.seals.getLast().holds(Instant.now(), query, body(server), List.of(SECRET)))
           .isTrue();
     }
   }
@@ -177,7 +181,7 @@ class HttpInboxTest {
       for (var later : List.of(Duration.ZERO, Duration.ofSeconds(1), HttpCommitTimes.OMITTED_FOR)) {
         now.updateAndGet(time -> time.plus(later));
         times.send(
-            List.of(EVENTS.getFirst().committed(TIME)),
+            List.of(EVENTS.getFirst().withTimes(TIME, Optional.empty())),
             LONGEST,
             (events, left) -> {
               offered.add(events.getFirst().committedAt().isPresent());
@@ -303,6 +307,7 @@ class HttpInboxTest {
             " ".repeat(16 * 1024 * 1024),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Origin.UNKNOWN);
     try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var inbox =
@@ -408,6 +413,7 @@ class HttpInboxTest {
         event.digest(),
         event.body(),
         Optional.of(TRACE),
+        Optional.empty(),
         Optional.empty(),
         Origin.UNKNOWN);
   }

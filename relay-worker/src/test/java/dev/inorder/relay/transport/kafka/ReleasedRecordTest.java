@@ -43,7 +43,11 @@ class ReleasedRecordTest {
 
   @Test
   void commitTimeTravelsInAHeader() {
-    var event = Events.step("A", 1).committed(Optional.of(Instant.parse("2026-01-02T03:04:05Z")));
+    var event =
+        Events.step("A", 1)
+            .withTimes(
+                Optional.of(Instant.parse("2026-01-02T03:04:05Z")),
+                Optional.of(Instant.parse("2026-01-01T00:00:00Z")));
     var written = EventRecord.of(event, "inorder");
     var found = new ConsumerRecord<>("inorder", 0, 0, written.key(), written.value());
     written.headers().forEach(found.headers()::add);

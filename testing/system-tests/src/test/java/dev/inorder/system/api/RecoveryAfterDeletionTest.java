@@ -138,8 +138,16 @@ class RecoveryAfterDeletionTest extends CommandStack {
     deleteAllOf("D", 1, "A", 1);
     restore(PRODUCER);
     run(producer, "resume --as-it-is").exit(0);
-
+    // D's event is delivered only after a second restore, and A's in its own epoch.
+    shutDown(running.getLast());
     advance("D", "new", "door.opened", "");
+    stopAll();
+    update(jdbcUrl(PRODUCER), "UPDATE epoch SET incarnation = 'earlier'");
+    producer = keep(Served.producer(folder, 1000, settings));
+    consumer = keep(Served.consumer(folder, 1000, settings));
+    run(producer, "resume --as-it-is").exit(0);
+    assertThat(json(producer, "/outbox/new").has("conflicts_before")).isTrue();
+    startRelay();
     advance("A", "other", "reserved", ",\"expected_seq\":0,\"payload\":{\"amount\":6}");
 
     awaitJson(producer, "/flows/D", "sequence_conflict", "'applied':0");

@@ -19,6 +19,7 @@ import dev.inorder.system.AdvanceRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -194,6 +195,7 @@ final class Wire implements Outbox, Inbox {
         entry.body(),
         entry.trace(),
         entry.times().committedAt(),
+        Optional.empty(),
         Origin.UNKNOWN);
   }
 

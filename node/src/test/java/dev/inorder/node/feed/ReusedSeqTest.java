@@ -1,0 +1,95 @@
+package dev.inorder.node.feed;
+
+import static dev.inorder.node.feed.CommandRun.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.Engine;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A restored producer lacks an event that its reader has already deleted. */
+class ReusedSeqTest extends Network {
+  private TestNode orders;
+  private TestNode mail;
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void newEventAtItsSeqParksTheFlowEvenAfterAnotherRestore(Engine engine) throws Exception {
+    loseDeletedEvent(engine).call();
+    resume();
+    mail.stop();
+    orders.append("order.noted", "A", "new", 3);
+    orders.inOutbox("UPDATE epoch SET incarnation = 'earlier'");
+    orders.restart();
+    resume();
+    mail.restart();
+
+    awaitConflict();
+    acknowledge();
+  }
+
+  @Test
+  void newEventDuringAnUnnoticedRollbackParksTheFlow() throws Exception {
+    var restore = loseDeletedEvent(Engine.SQLITE);
+    mail.stop();
+    restore.call();
+    orders.append("order.noted", "A", "new");
+    mail.restart();
+    resume();
+
+    awaitConflict();
+    orders.append("order.noted", "A", 3);
+    acknowledge();
+  }
+
+  @Test
+  void conflictOutlastsARecommitOfTheNewEvent() throws Exception {
+    loseDeletedEvent(Engine.SQLITE).call();
+    resume();
+    orders.append("order.noted", "A", "new");
+    awaitConflict();
+
+    // These times make A-new look recommitted.
+    orders.inOutbox("UPDATE outbox SET committed_at = 2000 WHERE event_id = 'A-new'");
+    orders.inOutbox("UPDATE epoch SET restored_at = -9000 WHERE number = 1");
+    // The first retry may have begun before that.
+    for (int retry = 0; retry < 2; retry++) {
+      var due = mail.consumer("/parked/A").path("retry_at").asText();
+      eventually(() ->
+          assertThat(mail.consumer("/parked/A").path("retry_at").asText()).isGreaterThan(due));
+    }
+  }
+
+  /** Returns the restore that loses A-lost at seq 2. */
+  private Callable<TestNode> loseDeletedEvent(Engine engine) throws Exception {
+    orders = orders(engine);
+    mail = node(engine, "mail").start("retention: 1s\n" + upstreams(orders.asUpstream(BEGINNING)));
+    orders.append("order.noted", "A", 1);
+    var restore = backUp(orders);
+    orders.append("order.noted", "A", "lost");
+    orders.append("order.noted", "Z", 1);
+    eventually(
+        () -> assertThat(mail.consumer("/projection/A").at("/base/seq").asInt()).isEqualTo(2));
+    return restore;
+  }
+
+  private void resume() {
+    eventually(() -> assertThat(orders.producer("/epoch").has("restored")).isTrue());
+    at(orders, "resume --as-it-is").exit(0);
+  }
+
+  private void awaitConflict() {
+    eventually(() ->
+        assertThat(orders.producer("/readers/mail").path("stalled").toString())
+            .contains("sequence_conflict", "A-new"));
+    assertThat(orders.producer("/flows/A").at("/readers/0/applied").asInt()).isLessThan(2);
+  }
+
+  private void acknowledge() {
+    at(mail, "explain A").paste("acknowledge").ok();
+    eventually(
+        () -> assertThat(mail.handled("orders", "A")).containsExactly("A-1", "A-lost", "A-3"));
+  }
+}

@@ -1,0 +1,34 @@
+package dev.inorder.producer.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EpochTest {
+  private static final List<Epoch> EPOCHS =
+      List.of(
+          new Epoch(300, Instant.EPOCH, Optional.empty()),
+          ended(200, 290, "a reader is ahead"),
+          ended(100, 190, Epoch.Restored.COPIED),
+          ended(1, 90, Epoch.Restored.COPIED));
+
+  @ParameterizedTest
+  @CsvSource({
+    "50,", "95,", "100,100", "150,100", "199,", "200,200", "250,249", "295,294", "297,", "350,300"
+  })
+  void onlyANewEventAfterARestoreConflictsWithOlderOnes(long committed, Long expected) {
+    assertThat(Epoch.conflictsBefore(EPOCHS, Instant.ofEpochSecond(committed)))
+        .isEqualTo(Optional.ofNullable(expected).map(Instant::ofEpochSecond));
+  }
+
+  private static Epoch ended(long number, long noticed, String why) {
+    return new Epoch(
+        number,
+        Instant.EPOCH,
+        Optional.of(new Epoch.Restored(Instant.ofEpochSecond(noticed), why)));
+  }
+}
