@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.Engine;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,21 +46,22 @@ class ReusedSeqTest extends Network {
   }
 
   @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void conflictOutlastsARecommitOfTheNewEvent() throws Exception {
-    loseDeletedEvent(Engine.SQLITE).call();
+    loseDeletedEvent(Engine.POSTGRES).call();
     resume();
     orders.append("order.noted", "A", "new");
     awaitConflict();
 
-    // These times make A-new look recommitted.
-    orders.inOutbox("UPDATE outbox SET committed_at = 2000 WHERE event_id = 'A-new'");
-    orders.inOutbox("UPDATE epoch SET restored_at = -9000 WHERE number = 1");
-    // The first retry may have begun before that.
-    for (int retry = 0; retry < 2; retry++) {
-      var due = mail.consumer("/parked/A").path("retry_at").asText();
-      eventually(() ->
-          assertThat(mail.consumer("/parked/A").path("retry_at").asText()).isGreaterThan(due));
-    }
+    // This time makes A-new look recommitted.
+    mail.stop();
+    orders.inOutbox(
+        "UPDATE outbox_log SET committed_at = (SELECT max(restored_at) + 1 FROM epoch) WHERE event_id = 'A-new'");
+    mail.inSource("orders", "UPDATE parked SET tries = 0");
+    mail.restart();
+    eventually(() ->
+        assertThat(mail.rows("SELECT reason FROM inbox_orders.parked WHERE tries > 0"))
+            .containsExactly("sequence_conflict"));
   }
 
   /** Returns the restore that loses A-lost at seq 2. */
