@@ -101,7 +101,7 @@ final class ResumeReaders {
         if (copy.path("ahead").asBoolean(true) && !excludes(name) && !urls.names().contains(name)) {
           problems.add(
               Hint.of(
-                      "reader %s has a second database at %s that may hold committed events: choose the one to recover from with --reader %1$s=URL, or run ./inorder readers delete %s")
+                      "reader %s has a second database at %s that may hold committed events: choose the one to recover from with --reader %1$s=URL, or run ./inorder readers delete %s --reason TEXT")
                   .formatted(
                       name,
                       copy.path("url").asText("an unknown address"),

@@ -65,17 +65,22 @@ final class MissText {
   }
 
   static List<String> remedies(String name, JsonNode incidents, String options) {
-    var acknowledge = Hint.command("subscriptions acknowledge", name, options + " --reason TEXT");
-    if (incidents.findValuesAsText("cause").stream().allMatch("source_lost"::equals)) {
-      return List.of(
-          "Check your data for missing and repeated events, and then acknowledge the loss:",
-          acknowledge);
+    var causes = incidents.findValuesAsText("cause");
+    List<String> lines = new ArrayList<>();
+    if (causes.contains("source_lost")) {
+      lines.add(
+          "An upstream refuses the empty inbox until you delete this reader there. Let the source catch up first:");
+      lines.add("see docs/operate/missed-events.md#a-lost-source.");
     }
-    return List.of(
-        "Preview and replay those that are still stored, and then acknowledge the rest:",
-        Hint.command("subscriptions replay", name, options + " --missed --dry-run"),
-        Hint.command("subscriptions replay", name, options + " --missed --reason TEXT"),
-        acknowledge);
+    if (causes.contains("kind_absent") || causes.contains("stray_response")) {
+      lines.add("Preview and replay those that are still stored, and then acknowledge the rest:");
+      lines.add(Hint.command("subscriptions replay", name, options + " --missed --dry-run"));
+      lines.add(Hint.command("subscriptions replay", name, options + " --missed --reason TEXT"));
+    } else {
+      lines.add("They cannot be replayed. Check your data, and then acknowledge them:");
+    }
+    lines.add(Hint.command("subscriptions acknowledge", name, options + " --reason TEXT"));
+    return lines;
   }
 
   /** What an operator should know about a replay, besides its size. */

@@ -53,7 +53,9 @@ class MissedEventsTest extends Network {
       assertThat(at(late, command).ok()).contains("missed up to 2 events");
     }
     var shown = at(late, "subscriptions show all");
-    assertThat(shown.paste("subscriptions replay").ok()).contains("not replayed: up to 2 events");
+    assertThat(shown.ok()).contains("cannot be replayed").doesNotContain("--missed");
+    assertThat(at(late, "subscriptions replay all --missed --dry-run").ok())
+        .contains("not replayed: up to 2 events");
     assertThat(shown.paste("subscriptions acknowledge").ok()).startsWith("acknowledged: 2 events");
     awaitMissed(late);
     assertThat(at(late, "subscriptions replay all --flow=A --kinds=order.* --reason=r").ok())
@@ -108,6 +110,8 @@ class MissedEventsTest extends Network {
     at(mail, "explain A").paste("void").ok();
     subscribe(mail, "refunds", "'kinds':['refund.*']");
     awaitMissed(mail, "all erased E 1-1", "refunds kind_absent Z 1-1");
+    assertThat(at(mail, "subscriptions show refunds").paste("subscriptions replay").ok())
+        .contains("1 event");
     if (engine == Engine.SQLITE && PostgresServer.isInstalled()) {
       migrate(mail);
       awaitMissed(mail.restart(), "all erased E 1-1", "refunds kind_absent Z 1-1");

@@ -2,7 +2,6 @@ package dev.inorder.producer.epoch;
 
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
-import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.service.Mutex;
 import dev.inorder.producer.model.Epoch;
 import dev.inorder.producer.model.OutboxEntry;
@@ -82,7 +81,7 @@ public final class RestoreDetector {
       Thread.sleep(Math.clamp(millis, 0, Epoch.LAST_WRITES.toMillis() + 1));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StorageUnavailable("the producer is stopping");
+      throw new IllegalStateException("the producer is stopping", e);
     }
   }
 

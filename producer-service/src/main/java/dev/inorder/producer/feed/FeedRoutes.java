@@ -72,7 +72,7 @@ public record FeedRoutes(FetchHandler fetchHandler) {
               "Another consumer",
               ("the reader %s belongs to the database %s, and this request comes from %s. Give each service its own name, or"
                       + " restore the first database. To start over, which handles all events again, run"
-                      + " ./inorder readers delete %1$s at the producer")
+                      + " ./inorder readers delete %1$s --reason TEXT at the producer")
                   .formatted(known.name(), known.consumer(), request.caller().consumer()));
       case FetchOutcome.TooManyReaders ignored ->
           conflict(

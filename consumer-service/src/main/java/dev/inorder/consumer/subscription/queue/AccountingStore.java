@@ -7,6 +7,7 @@ import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -56,11 +57,17 @@ public final class AccountingStore {
 
   /** Clears the misses that were recorded by a time, in short transactions. */
   public void acknowledge(Instant upTo) {
+    boolean mayBeOfAKind =
+        incidents().stream()
+            .map(Miss.Incident::cause)
+            .anyMatch(Set.of(Miss.Cause.KIND_ABSENT, Miss.Cause.DELETED_AT_CONSUMER)::contains);
     for (boolean hasMore = true; hasMore; ) {
       hasMore =
           database.writeReadCommitted(tx -> {
             SubscriptionFeedTable.lockIfPresent(tx, id);
-            SubscriptionFeedTable.setAcknowledgedTo(tx, id, upTo);
+            if (mayBeOfAKind) {
+              SubscriptionFeedTable.setAcknowledgedTo(tx, id, upTo);
+            }
             return MissTable.deleteSome(tx, id, upTo.toEpochMilli());
           });
     }
