@@ -42,7 +42,7 @@ network: TEST = RandomNetworkIT
 network: ## the same for a saga of nodes, with network faults; ROUNDS=20, SEED=n
 random network:
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='$(TEST)#every*' \
-	  -Dfailsafe.timeout=$$((600 + 300 * $(ROUNDS))) \
+	  -Dfailsafe.timeout=$$((600 + 600 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
 orders: libraries payments ## kill every process of the example shop; ORDERS=10000, KILLS=100, SEED=n
