@@ -12,7 +12,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A restored producer lacks an event that its reader has already deleted. */
 class ReusedSeqTest extends Network {
+  @SuppressWarnings("NullAway.Init")
   private TestNode orders;
+
+  @SuppressWarnings("NullAway.Init")
   private TestNode mail;
 
   @ParameterizedTest
