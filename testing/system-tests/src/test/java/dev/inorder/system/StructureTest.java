@@ -123,6 +123,18 @@ class StructureTest {
           .accessTargetWhere(
               target(owner(named("SubscriptionFeedTable"))).and(target(nameMatching("move"))));
 
+  /**
+   * Queueing on arrival bypasses the gate, which is safe only for the pages that the intake picks.
+   */
+  @ArchTest
+  static final ArchRule onlyThePageIntakeQueuesOnArrival =
+      noClasses()
+          .that(not(named("SqlPageIntake|QueueStore")))
+          .should()
+          .accessTargetWhere(
+              target(owner(named("SubscriptionFeedTable|QueueStore")))
+                  .and(target(nameMatching("follow"))));
+
   @ArchTest
   static final ArchRule rulesUseNeitherSqlNorTheNetwork =
       noClasses()

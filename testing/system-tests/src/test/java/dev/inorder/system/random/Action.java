@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.system.random.Database.Rewrite;
 import dev.inorder.system.random.Play.Step;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +21,13 @@ enum Action {
   ADD_SOURCE(Action::addSource),
   KILL_PRODUCER(world -> restart(world.anyOf(world.added).site(), Service.PRODUCER)),
   KILL_RELAY(world -> restart(world.anyOf(world.added).site(), Service.RELAY)),
-  KILL_CONSUMER(Action::killConsumer),
+  KILL_CONSUMER(world -> restartConsumer(world, world.anyOf(world.sites), Map.of())),
   KILL_WORKER(world -> world.anyOf(world.workers).killAtWork()),
   KILL_WORKER_IN_TRANSACTION(world -> world.anyOf(world.workers).killInTransaction()),
   KILL_RECEIVER(world -> world.anyOf(world.receivers).killAtWork()),
   CRASH_POSTGRES(Action::crashPostgres),
   WIDEN_SUBSCRIPTION(Action::widenSubscription),
+  ROLL_OUT(Action::rollOut),
   ROLL_BACK_KINDS(Action::rollBackKinds),
   SUBSCRIBE_LATE(world -> world.operator.subscribeLate(world.anyOf(world.inboxes()))),
   REPLAY(world -> world.operator.replay(world.anyOf(world.subscribers()))),
@@ -69,11 +72,10 @@ enum Action {
     site.client(service);
   }
 
-  private static void killConsumer(World world) {
-    var site = world.anyOf(world.sites);
+  private static void restartConsumer(World world, Site site, Map<String, String> settings) {
     site.kill(Service.CONSUMER);
     world.balance(List.of(world.otherThan(site)));
-    site.start(Service.CONSUMER);
+    site.start(Service.CONSUMER, settings);
     world.balance(world.sites);
   }
 
@@ -109,6 +111,33 @@ enum Action {
     for (var inbox : world.inboxes()) {
       world.kindWasAdded(world.filtered(inbox));
     }
+  }
+
+  /** One replica's file has a new kind, and the other then restarts with the old file. */
+  private static void rollOut(World world) throws Exception {
+    var type = world.unique("rollout_");
+    var definition = "{\"type\":\"%s\"}".formatted(type);
+    var inbox = world.anyOf(world.inboxes());
+    world.put(inbox.producer().get(), "/flow-types/" + type, definition);
+    world.put(world.anyConsumer(), "/flow-types/" + type, definition);
+    var first = world.anyOf(world.sites);
+    restartConsumer(world, first, subscriptionFile(world, type, type + ".old", type + ".new"));
+    restartConsumer(world, world.otherThan(first), subscriptionFile(world, type, type + ".old"));
+    var flow = world.operator.book(inbox, "rolled:", type + ".old");
+    inbox.origin().book(flow, type + ".new");
+    inbox.origin().book(flow, type + ".old");
+    world.awaitReached(inbox, Map.of(flow, 3L));
+    var subscriber = new Subscriber(world, inbox, type, event -> event.flowId().equals(flow));
+    world.operator.takeUntilAccounted(subscriber);
+    world.delete(world.anyConsumer(), "/subscriptions/" + type, "{}");
+  }
+
+  /** Writes a file, and returns the setting that names it. */
+  private static Map<String, String> subscriptionFile(World world, String name, String... kinds)
+      throws IOException {
+    var file = Files.createTempFile(world.folder, name, ".yaml");
+    Files.writeString(file, "%s: {kinds: %s}".formatted(name, List.of(kinds)));
+    return Map.of("CONSUMER_SUBSCRIPTIONS", file.toString());
   }
 
   /** The subscription loses its kinds for a while, and then gets what it has missed. */

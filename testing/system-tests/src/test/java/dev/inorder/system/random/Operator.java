@@ -52,16 +52,21 @@ final class Operator {
         });
     startedLate(late, "deleted_at_consumer", "erased");
     late.decisions().waive(voidedAt(inbox));
-    stage.atRest(() ->
-        stage.awaitNone(
-            "accounting for " + late,
-            () -> {
-              database.read(TAKE, late.name(), late.name());
-              return late.faults();
-            },
-            Judge::isLoss));
+    stage.atRest(() -> takeUntilAccounted(late));
     late.acknowledge();
     stage.delete(inbox.consumer().get(), path, "{}");
+  }
+
+  /** Stands in for the worker of a subscription that has none. */
+  void takeUntilAccounted(Subscriber subscriber) {
+    var database = subscriber.inbox().tables().database().orElseThrow();
+    stage.awaitNone(
+        "accounting for " + subscriber,
+        () -> {
+          database.read(TAKE, subscriber.name(), subscriber.name());
+          return subscriber.faults();
+        },
+        Judge::isLoss);
   }
 
   /** The flows that are erased by now are unwanted, and the other events so far may be missed. */

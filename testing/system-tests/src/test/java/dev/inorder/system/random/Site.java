@@ -5,6 +5,7 @@ import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Stack;
 import dev.inorder.launcher.stack.Surroundings;
 import dev.inorder.system.MixedStack;
+import java.util.HashMap;
 import java.util.Map;
 
 /** A producer with its relay, and one of the consumer's replicas. */
@@ -51,6 +52,13 @@ final class Site implements AutoCloseable {
   /** Does not wait for the service; {@link #client} does. */
   void start(Service service) {
     stack.start(service, settings);
+  }
+
+  /** Starts a service with further settings, which its next start no longer has. */
+  void start(Service service, Map<String, String> more) {
+    var all = new HashMap<>(settings);
+    all.putAll(more);
+    stack.start(service, all);
   }
 
   void kill(Service service) {

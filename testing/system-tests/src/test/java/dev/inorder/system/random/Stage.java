@@ -83,7 +83,7 @@ abstract class Stage {
   /** The names of the inboxes that have been restored. */
   final Set<String> restored = new HashSet<>();
 
-  private final Path folder;
+  final Path folder;
   private final Path receiverLog;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>(List.of(server));
   private volatile boolean wasConsumerRestored;
