@@ -527,7 +527,7 @@ tests:
           - exp_labels: {severity: critical, service: orders}
             exp_annotations:
               summary: "A refused consumer has taken over. If that is a mistake, start the first one's relay within 30 minutes."
-              scope: "Not on a node without a relay. There, InorderReaderCopied takes its place."
+              scope: "Not on a node without a relay. There, InorderReaderDisplaced takes its place."
               runbook: docs/operate/alerts.md#inorderconsumerdisplaced
       - {alertname: InorderConsumerDisplaced, eval_time: 6m, exp_alerts: []}
 

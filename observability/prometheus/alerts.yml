@@ -102,7 +102,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A refused consumer has taken over. If that is a mistake, start the first one's relay within 30 minutes."
-          scope: "Not on a node without a relay. There, InorderReaderCopied takes its place."
+          scope: "Not on a node without a relay. There, InorderReaderDisplaced takes its place."
           runbook: docs/operate/alerts.md#inorderconsumerdisplaced
       - alert: InorderFlowsTruncated
         expr: max by (service) (inorder_flows_truncated) > 0
@@ -155,6 +155,14 @@ groups:
           summary: "Reader {{ $labels.reader }} and its copy {{ $labels.copy }} have both fetched. Stop the wrong one."
           scope: "Not for a node's reader of its own events, which is copied together with its producer."
           runbook: docs/operate/alerts.md#inorderreadercopied
+      - alert: InorderReaderDisplaced
+        expr: max by (service, reader) (inorder_reader_displaced) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Another database has taken over reader {{ $labels.reader }}. If the earlier one still exists, start it before the producer forgets it."
+          scope: "Not for a node's reader of its own events, which is copied together with its producer."
+          runbook: docs/operate/alerts.md#inorderreaderdisplaced
       - alert: InorderReaderNarrowed
         expr: max by (service, reader) (inorder_reader_narrowed) == 1
         for: 1m

@@ -143,6 +143,22 @@ tests:
         exp_samples:
           - {labels: '{alertname="InorderGaugesUnreadable",service="orders"}', value: 1}
 
+  - name: a copy takes the name of a reader that is down
+    interval: 15s
+    input_series:
+      - {series: 'inorder_reader_displaced{service="orders",reader="billing",instance="a:8081"}', values: '0x7 1x15 0'}
+    alert_rule_test:
+      - {alertname: InorderReaderDisplaced, eval_time: 2m45s, exp_alerts: []}
+      - alertname: InorderReaderDisplaced
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: orders, reader: billing}
+            exp_annotations:
+              summary: "Another database has taken over reader billing. If the earlier one still exists, start it before the producer forgets it."
+              scope: "Not for a node's reader of its own events, which is copied together with its producer."
+              runbook: docs/operate/alerts.md#inorderreaderdisplaced
+      - {alertname: InorderReaderDisplaced, eval_time: 6m, exp_alerts: []}
+
   - name: a copy of a reader fetches and is deleted
     interval: 15s
     input_series:

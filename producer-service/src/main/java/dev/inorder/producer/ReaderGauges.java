@@ -78,6 +78,13 @@ final class ReaderGauges {
         "narrowed",
         "1 if the reader's token has taken away a type that it still requests",
         status -> status.reader().isNarrowed() ? 1 : 0);
+    show(
+        name,
+        "displaced",
+        "Copies of the reader that have not fetched since another took its name",
+        status ->
+            (double)
+                status.copies().stream().filter(copy -> !status.reader().overlaps(copy)).count());
     show(name, "lag", "Events after the reader's cursor", ReaderStore.Status::lag);
     show(
         name,

@@ -28,12 +28,14 @@ class ReaderCopyTest extends Network {
     });
     assertThat(orders.producer("GET", "/outbox/A-2", "").status()).isEqualTo(200);
     assertThat(orders.producer("/metrics").asText()).doesNotContain("inorder_reader_copy{");
+    awaitMetric(orders, "inorder_reader_displaced\\{reader=\"mail\"} 1");
 
     mail.restart();
 
     awaitErased(orders, "A");
     assertThat(mail.handled("orders", "A")).containsExactly("A-1", "A-2");
     awaitMetric(orders, "inorder_reader_copy\\{copy=\"mail~\\w+\",reader=\"mail\"} 1");
+    awaitMetric(orders, "inorder_reader_displaced\\{reader=\"mail\"} 0");
     assertThat(orders.producer("/readers/mail").findValuesAsText("url"))
         .containsExactly(
             "http://127.0.0.1:" + mail.consumerPort, "http://127.0.0.1:" + drill.consumerPort);
