@@ -1,6 +1,10 @@
 package dev.inorder.event;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -17,6 +21,10 @@ public record Mark(long epoch, long position, EventId event) implements Comparab
 
   private static final Pattern TEXT =
       Pattern.compile("([1-9]\\d{0,11})\\.([1-9]\\d{0,17})\\.(.+)", Pattern.DOTALL);
+
+  /** A deleted event's time may come from another clock, or precede a wait for its flow's lock. */
+  private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
+
   private static final Comparator<Mark> ORDER =
       Comparator.comparingLong(Mark::epoch).thenComparingLong(Mark::position);
 
@@ -28,6 +36,17 @@ public record Mark(long epoch, long position, EventId event) implements Comparab
             .map(event ->
                 new Mark(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), event))
         : Optional.empty();
+  }
+
+  /**
+   * Returns the time before which a deleted event cannot be the same as a new one of an epoch. It
+   * is empty if the event is older than the epoch, whose number is the second in which it began.
+   * The epoch's own older events conflict too, because it may contain an unnoticed rollback.
+   */
+  public static Optional<Instant> conflictsBefore(long epoch, Instant committedAt) {
+    return Optional.of(Instant.ofEpochSecond(epoch))
+        .filter(start -> !start.isAfter(committedAt))
+        .map(start -> Collections.max(List.of(start, committedAt.minus(CLOCK_MARGIN))));
   }
 
   /** The mark percent-encoded for a query value. */

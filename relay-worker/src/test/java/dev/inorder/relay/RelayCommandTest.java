@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -218,6 +219,33 @@ class RelayCommandTest {
         assertThat(outbox.reports).singleElement().asString().contains("returned");
       }
     }
+  }
+
+  @Test
+  void namedEventComesWithTheConflictTimeThatItsEpochImplies() {
+    var entry =
+        "{\"event\":%s,\"digest\":\"%s\",\"committed_at\":\"2026-03-01T09:30:00.000Z\"}"
+            .formatted(B1.body(), B1.digest());
+    List<String> deliveries = new CopyOnWriteArrayList<>();
+    try (var producer =
+        new ScriptedServer(asked ->
+            switch (asked.path()) {
+              case "/outbox/B1" -> Answer.json(200, entry);
+              case "/epoch" -> Answer.json(200, "{\"epoch\":1}");
+              default -> outbox.answer(asked);
+            })) {
+      run(
+          producer,
+          asked -> {
+            deliveries.add(asked.toString());
+            return answer(RoundResult.SEQUENCE_CONFLICT);
+          },
+          "--once",
+          "--event-id",
+          "B1");
+    }
+    assertThat(deliveries)
+        .anyMatch(request -> request.contains("\"conflicts_before\":[\"2026-03-01T09:29:00.000Z"));
   }
 
   @Test

@@ -22,6 +22,7 @@ public record Provenance(
     Optional<Mark> mark,
     Map<Event, Signature> voided,
     Map<EventId, Instant> conflictTimes) {
+
   /** Of events whose sender says nothing of it. */
   public static final Provenance UNKNOWN =
       new Provenance(Optional.empty(), Optional.empty(), Map.of());
@@ -30,19 +31,13 @@ public record Provenance(
     this(source, mark, voided, Map.of());
   }
 
-  /**
-   * The time before which an event with the same seq must be another one. Unless the event came
-   * with one, it is the start of the mark's epoch, whose number is that second.
-   */
+  /** The time before which an event with the same seq must be another one. */
   public Optional<Instant> conflictsBefore(EventId event, InboxEntry.EventContext context) {
     return Optional.ofNullable(conflictTimes.get(event))
         .or(() ->
             context
                 .committedAt()
-                .flatMap(at ->
-                    mark.map(Mark::epoch)
-                        .filter(second -> second > 1 && second <= at.getEpochSecond()))
-                .map(Instant::ofEpochSecond));
+                .flatMap(at -> mark.flatMap(sent -> Mark.conflictsBefore(sent.epoch(), at))));
   }
 
   /** Events are not from where those of the inbox are from; the message says what is wrong. */

@@ -61,13 +61,20 @@ public final class RestoreDetector {
   }
 
   /**
-   * See {@link Epoch#conflictsBefore}. The epochs are read again only once the current one has
-   * changed.
+   * See {@link Epoch#conflictsAtRelayBefore}. The result is empty if it follows from the epoch's
+   * number that the relay is told, because a consumer of release 5c62a616 refuses the member. The
+   * epochs are read again only once the current one has changed.
    */
-  public Optional<Instant> conflictsBefore(OutboxEntry event) {
+  public Optional<Instant> conflictsBefore(OutboxEntry event, long toldEpoch) {
     var known = history.contains(epoch) ? history : epochs.all();
     history = known;
-    return event.times().committedAt().flatMap(at -> Epoch.conflictsBefore(known, at));
+    return event
+        .times()
+        .committedAt()
+        .flatMap(at -> {
+          var time = Optional.of(Epoch.conflictsAtRelayBefore(known, at));
+          return time.equals(Mark.conflictsBefore(toldEpoch, at)) ? Optional.empty() : time;
+        });
   }
 
   /** Waits until a recommitted event can no longer be taken for a new one. */

@@ -1,5 +1,6 @@
 package dev.inorder.producer.model;
 
+import dev.inorder.event.Mark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -30,14 +31,11 @@ public record Epoch(long number, Instant since, Optional<Restored> restored) {
    * @param epochs all of them, the latest first
    */
   public static Optional<Instant> conflictsBefore(List<Epoch> epochs, Instant committedAt) {
-    return epochs.stream()
-        .filter(epoch -> epoch.number <= committedAt.getEpochSecond())
-        .findFirst()
-        .flatMap(epoch -> epoch.conflictsBefore(committedAt));
+    return containing(epochs, committedAt).flatMap(epoch -> epoch.conflictsBefore(committedAt));
   }
 
   private Optional<Instant> conflictsBefore(Instant committedAt) {
-    if (restored.filter(found -> committedAt.isAfter(found.recommitsAfter())).isPresent()) {
+    if (isRecommit(committedAt)) {
       return Optional.empty();
     }
     var start = Instant.ofEpochSecond(number);
@@ -65,6 +63,29 @@ public record Epoch(long number, Instant since, Optional<Restored> restored) {
     public Instant recommitsAfter() {
       return wasUnnoticed() ? since.plus(LAST_WRITES) : since;
     }
+  }
+
+  /**
+   * Like {@link #conflictsBefore(List, Instant)}, for a relay. Unlike a reader, a relay can deliver
+   * events without ever revealing a rollback, so every epoch is suspect. A recommitted event gets a
+   * time that nothing precedes.
+   */
+  public static Instant conflictsAtRelayBefore(List<Epoch> epochs, Instant committedAt) {
+    return containing(epochs, committedAt)
+        .filter(epoch -> !epoch.isRecommit(committedAt))
+        .flatMap(epoch ->
+            epoch.restored.filter(Restored::wasUnnoticed).isPresent()
+                ? epoch.conflictsBefore(committedAt)
+                : Mark.conflictsBefore(epoch.number, committedAt))
+        .orElse(Instant.EPOCH);
+  }
+
+  private static Optional<Epoch> containing(List<Epoch> epochs, Instant time) {
+    return epochs.stream().filter(epoch -> epoch.number <= time.getEpochSecond()).findFirst();
+  }
+
+  private boolean isRecommit(Instant committedAt) {
+    return restored.filter(found -> committedAt.isAfter(found.recommitsAfter())).isPresent();
   }
 
   /** Whether only the consumer's confirmation is needed to go on. */

@@ -60,7 +60,9 @@ public record OutboxRoutes(
       return cloudEvent(entry);
     }
     var body = ProducerJson.entry(entry);
-    recovery.conflictsBefore(entry).ifPresent(at -> body.put("conflicts_before", Timestamp.of(at)));
+    recovery
+        .conflictsBefore(entry, recovery.epoch().number())
+        .ifPresent(at -> body.put("conflicts_before", Timestamp.of(at)));
     return Response.json(200, body);
   }
 

@@ -27,7 +27,6 @@ import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;
 import dev.inorder.producer.relay.Dispatch.ReportResult;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +95,10 @@ public record RelayRoutes(
     var body = ProducerJson.object().put("claim", claim.id());
     body.put("lease_ms", claim.lease().toMillis()).put("goes_on", claim.goesOn());
     body.put("source", source.value());
+    if (recovery.isRestored() && !claim.entries().isEmpty()) {
+      // Another replica may have resumed, and its new events must not pass for recommitted ones.
+      recovery.lookAgain();
+    }
     long epoch = recovery.epoch().number();
     claim.mark(epoch).ifPresent(mark -> body.put("mark", mark.toString()));
     var events = body.putArray("events");
@@ -112,11 +115,8 @@ public record RelayRoutes(
                       : DAMAGED);
       entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
       entry.times().committedAt().ifPresent(at -> event.put("committed_at", Timestamp.of(at)));
-      // The mark implies the usual time, which a consumer of release 5c62a616 would refuse as a
-      // member.
       recovery
-          .conflictsBefore(entry)
-          .filter(at -> !at.equals(Instant.ofEpochSecond(epoch)))
+          .conflictsBefore(entry, epoch)
           .ifPresent(at -> event.put("conflicts_before", Timestamp.of(at)));
       events.add(event);
     }

@@ -25,6 +25,13 @@ class EpochTest {
         .isEqualTo(Optional.ofNullable(expected).map(Instant::ofEpochSecond));
   }
 
+  @ParameterizedTest
+  @CsvSource({"80,20", "95,0", "150,100", "180,120", "199,0", "250,249", "350,300", "400,340"})
+  void relaySuspectsARollbackInEveryEpoch(long committed, long expected) {
+    assertThat(Epoch.conflictsAtRelayBefore(EPOCHS, Instant.ofEpochSecond(committed)))
+        .isEqualTo(Instant.ofEpochSecond(expected));
+  }
+
   private static Epoch ended(long number, long noticed, String why) {
     return new Epoch(
         number,

@@ -123,6 +123,16 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
         new Origin(epoch.spelled("source", SourceId.RULE, SourceId::parse), Optional.empty());
     var body = DeliveredEvent.write(event.body(), voided);
     var trace = fields.trace(TraceParent.NAME);
+    var committedAt = time(fields, ClaimedEvent.COMMITTED_AT);
+    // The delivery has no mark from which the consumer could derive this time.
+    var implied =
+        committedAt.flatMap(at ->
+            epoch
+                .whole(
+                    "epoch",
+                    "must be a second",
+                    number -> number > 0 && number <= Instant.MAX.getEpochSecond())
+                .flatMap(number -> Mark.conflictsBefore(number, at)));
     return Optional.of(
         new ClaimedEvent(
             id,
@@ -130,8 +140,8 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
             event.digest(),
             body,
             trace,
-            time(fields, ClaimedEvent.COMMITTED_AT),
-            time(fields, ClaimedEvent.CONFLICTS_BEFORE),
+            committedAt,
+            time(fields, ClaimedEvent.CONFLICTS_BEFORE).or(() -> implied),
             origin));
   }
 

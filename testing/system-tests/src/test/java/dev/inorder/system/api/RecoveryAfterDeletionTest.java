@@ -9,11 +9,13 @@ import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +157,48 @@ class RecoveryAfterDeletionTest extends CommandStack {
     await().until(() -> act(producer, "/outbox/new/acknowledge", "").startsWith("200"));
     advance("D", "next", "door.closed", "");
     awaitJson(consumer, "/projection/D", "'last_seq':2");
+  }
+
+  @Test
+  void seqThatIsUsedAgainIsQuarantinedAlthoughTheRollbackIsUnnoticed() throws Exception {
+    loseOldEvent();
+    advance("D", "new", "door.opened", "");
+
+    awaitJson(producer, "/flows/D", "sequence_conflict", "'applied':0");
+    assertThat(json(producer, "/epoch").has("restored")).isFalse();
+  }
+
+  @Test
+  void recommitOfADeletedEventIsADuplicateBeforeTheNextEpoch() throws Exception {
+    loseOldEvent();
+    stopAll();
+    update(jdbcUrl(PRODUCER), "UPDATE epoch SET incarnation = 'earlier'");
+    startAll();
+    postJson(
+        producer,
+        "/flows/advance?recovered=true",
+        "{'advances':[{'flow_id':'D','event_id':'lost','expected_seq':0,'kind':'door.opened'}]}");
+
+    awaitJson(producer, "/flows/D", "'accepted':1");
+  }
+
+  /**
+   * Leaves the consumer with a deleted event from an hour ago, which the producer knows nothing of.
+   */
+  private void loseOldEvent() throws IOException {
+    advance("L", "L1", "log.noted", "");
+    awaitJson(consumer, "/projection/L", "'last_seq':1");
+    var path = "/inbox?committed_at=" + Timestamp.of(Instant.now().minusSeconds(3600));
+    assertThat(
+            postJson(
+                consumer,
+                path,
+                "{'flow_id':'D','event_id':'lost','seq':1,'schema':1,'kind':'door.opened','payload':{}}"))
+        .startsWith("202");
+    awaitJson(consumer, "/projection/D", "'last_seq':1");
+    advance("L", "L2", "log.noted", "");
+    restartWithRetention("1s");
+    awaitJson(consumer, "/projection/D", "'base':{'seq':1");
   }
 
   /** Appends an event to every flow, or to every second one. */
