@@ -69,7 +69,7 @@ final class MissText {
     List<String> lines = new ArrayList<>();
     if (causes.contains("source_lost")) {
       lines.add(
-          "An upstream refuses the empty inbox until you delete this reader there. Let the source catch up first:");
+          "If the source is an upstream, first delete this reader there. Then let the source catch up:");
       lines.add("see docs/operate/missed-events.md#a-lost-source.");
     }
     if (causes.contains("kind_absent") || causes.contains("stray_response")) {
@@ -77,7 +77,7 @@ final class MissText {
       lines.add(Hint.command("subscriptions replay", name, options + " --missed --dry-run"));
       lines.add(Hint.command("subscriptions replay", name, options + " --missed --reason TEXT"));
     } else {
-      lines.add("They cannot be replayed. Check your data, and then acknowledge them:");
+      lines.add("The events cannot be replayed. Check your data, and then acknowledge them:");
     }
     lines.add(Hint.command("subscriptions acknowledge", name, options + " --reason TEXT"));
     return lines;
