@@ -81,7 +81,7 @@ final class ReaderGauges {
     show(
         name,
         "displaced",
-        "Copies of the reader that have not fetched since another took its name",
+        "Copies of the reader that have not fetched since a new one appeared",
         status ->
             (double)
                 status.copies().stream().filter(copy -> !status.reader().overlaps(copy)).count());

@@ -61,7 +61,8 @@ public final class ReceiveRule {
    * deleted.
    *
    * @param applied the event's flow, if that is applied up to its seq
-   * @param isSeqReused whether the producer was restored between the deleted event and this one
+   * @param isSeqReused whether the commit times suggest a restore between the deleted event and
+   *     this one
    */
   static Optional<ReceiveOutcome> ofDeleted(
       Event event,

@@ -22,7 +22,6 @@ public record Provenance(
     Optional<Mark> mark,
     Map<Event, Signature> voided,
     Map<EventId, Instant> conflictTimes) {
-
   /** Of events whose sender says nothing of it. */
   public static final Provenance UNKNOWN =
       new Provenance(Optional.empty(), Optional.empty(), Map.of());

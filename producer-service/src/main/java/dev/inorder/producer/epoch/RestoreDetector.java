@@ -92,6 +92,17 @@ public final class RestoreDetector {
     }
   }
 
+  /**
+   * Returns the epoch's number. A restored epoch is read again, because another replica may have
+   * resumed, and its new events must not pass for recommitted ones.
+   */
+  public long epochForRelay() {
+    if (isRestored()) {
+      lookAgain();
+    }
+    return epoch.number();
+  }
+
   public boolean isRestored() {
     return epoch.restored().isPresent();
   }

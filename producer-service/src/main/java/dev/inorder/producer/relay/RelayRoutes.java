@@ -95,11 +95,7 @@ public record RelayRoutes(
     var body = ProducerJson.object().put("claim", claim.id());
     body.put("lease_ms", claim.lease().toMillis()).put("goes_on", claim.goesOn());
     body.put("source", source.value());
-    if (recovery.isRestored() && !claim.entries().isEmpty()) {
-      // Another replica may have resumed, and its new events must not pass for recommitted ones.
-      recovery.lookAgain();
-    }
-    long epoch = recovery.epoch().number();
+    long epoch = recovery.epochForRelay();
     claim.mark(epoch).ifPresent(mark -> body.put("mark", mark.toString()));
     var events = body.putArray("events");
     var voided = voidedBy.apply(claim.entries());

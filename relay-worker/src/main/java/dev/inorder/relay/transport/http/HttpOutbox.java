@@ -106,6 +106,8 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
    * @throws PeerFailed if the producer does not say, or what it says does not fit together
    */
   public Optional<ClaimedEvent> find(EventId id) {
+    // The epoch is read first, because a later one would imply no conflict time for the event.
+    var epochReply = producer.get("epoch", LONGEST_REQUEST);
     var reply = producer.get("outbox/" + id.encoded(), LONGEST_REQUEST);
     if (reply.status() == 404 && reply.text("code").equals(Optional.of("not_found"))) {
       return Optional.empty();
@@ -118,7 +120,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
         || !fields.digest("digest").equals(Optional.of(event.digest()))) {
       throw reply.failed("the event does not match its digest");
     }
-    var epoch = producer.get("epoch", LONGEST_REQUEST).requireOk(PRODUCER).fields();
+    var epoch = epochReply.requireOk(PRODUCER).fields();
     var origin =
         new Origin(epoch.spelled("source", SourceId.RULE, SourceId::parse), Optional.empty());
     var body = DeliveredEvent.write(event.body(), voided);
