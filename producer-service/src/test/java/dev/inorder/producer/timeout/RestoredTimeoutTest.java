@@ -20,6 +20,7 @@ import dev.inorder.storage.sqlite.Restore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -94,8 +95,12 @@ class RestoredTimeoutTest {
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void dueTimesMoveToPostgres() {
+    // PostgreSQL has the real time, and a step back to it would restart the timeout.
+    var now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    producer.pass(Duration.between(producer.running.clock.instant(), now));
     producer.append("A", "placed");
     var due = producer.dueAt("A").orElseThrow();
+    assertThat(due).isEqualTo(now.plus(Duration.ofMinutes(15)));
     var url = PostgresServer.newPlace();
 
     producer.running.restart(() -> {
