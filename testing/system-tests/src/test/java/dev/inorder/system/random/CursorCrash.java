@@ -11,27 +11,20 @@ enum CursorCrash {
   BEFORE_COMMIT(halt("SqlPageIntake", "store")),
   AFTER_COMMIT(halt("UpstreamStore", "keep")),
 
-  /** The control: the same crash, in a reader that first commits the cursor by itself. */
+  /**
+   * The control: a reader commits the cursor by itself, and crashes before it stores the events.
+   */
   BEFORE_COMMIT_WITH_CURSOR_FIRST(
       """
       RULE commit the cursor without the events
-      CLASS dev.inorder.consumer.upstream.UpstreamStore
-      METHOD keep
+      CLASS dev.inorder.consumer.upstream.SqlPageIntake
+      METHOD store
       AT ENTRY
-      IF !$2.entries().isEmpty()
-      DO $0.keep($1, new dev.inorder.consumer.upstream.Feed$Page($2.source(), $2.cursor(), $2.lag(), $2.isRewound(),
-        $2.hasForgotten(), $2.definitions(), java.util.Collections.emptyList(), $2.ends(), $2.receipt(),
-        $2.epoch(), $2.isRolledBack()), $3)
-      ENDRULE
-      RULE store the events without the cursor
-      CLASS dev.inorder.consumer.upstream.UpstreamStore
-      METHOD moveCursor
-      AT ENTRY
-      IF !$3.entries().isEmpty()
-      DO return true
+      IF true
+      DO return
       ENDRULE
       """
-          + halt("SqlPageIntake", "store"));
+          + halt("UpstreamStore", "keep"));
 
   private final String rules;
 
