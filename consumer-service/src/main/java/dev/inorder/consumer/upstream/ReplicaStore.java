@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,7 @@ public final class ReplicaStore {
   private final boolean isShared;
   private final Supplier<String> id;
   private final String place;
+  private final String opening;
   private final Set<String> types;
   private volatile boolean hasReconnected = true;
   private String instance = "";
@@ -56,6 +58,7 @@ public final class ReplicaStore {
     this.types = types;
 
     this.place = hash(isShared ? location : hostName() + location) + "." + hash(hostName());
+    this.opening = isShared ? "" : UUID.randomUUID().toString();
     database.onReconnect(ignored -> hasReconnected = true);
   }
 
@@ -81,7 +84,8 @@ public final class ReplicaStore {
       instance = "";
     }
     if (instance.isEmpty()) {
-      instance = String.join(".", hash(id.get()), hash(database.incarnation()), place);
+      instance =
+          String.join(".", hash(id.get()), hash(database.incarnation()), place, hash(opening));
     }
     if (isShared && !types.isEmpty() && System.nanoTime() - readAt >= 0) {
       otherTypes =
@@ -101,7 +105,7 @@ public final class ReplicaStore {
     var key = id.get();
     // A fetch from before a restart of the server is merely late.
     if (instance.startsWith(hash(key))) {
-      RestoredTypeTable.add(database, key);
+      RestoredTypeTable.add(database, key + opening);
       recordedRollback = instance;
     }
   }

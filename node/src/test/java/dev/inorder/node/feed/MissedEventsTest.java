@@ -166,6 +166,27 @@ class MissedEventsTest extends Network {
     awaitMissed(mail, "all erased E 1-1", "early erased E 1-1");
   }
 
+  @Test
+  void overwrittenFileCountsAsRestoredAndARestartedOneDoesNot() throws Exception {
+    var orders = deleting(Engine.SQLITE);
+    var mail = reader(Engine.SQLITE, "mail", orders, BEGINNING);
+    var restore = backUpInPlace(mail);
+    orders.append("order.noted", "A", 1, 2);
+    orders.append("refund.made", "Z", 1);
+    awaitBase(orders, "A", 2);
+    mail.restart();
+    orders.append("refund.asked", "Z", 2);
+    eventually(() -> assertThat(mail.handled("orders", "Z")).contains("Z-2"));
+    assertThat(mail.inSource("orders", "SELECT type FROM restored_type")).isEmpty();
+
+    restore.call();
+
+    eventually(() ->
+        assertThat(mail.consumer("/projection/A").at("/blocked/reason").asText())
+            .isEqualTo("history_gone"));
+    assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
+  }
+
   private TestNode deleting(Engine engine) throws Exception {
     return node(engine, "orders").define("order", "").define("refund", "").start(SHORT);
   }

@@ -16,6 +16,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -93,6 +95,26 @@ abstract class Network {
       } else {
         Files.move(data, node.folder.resolve("lost" + DATABASES.incrementAndGet()));
         Files.move(Path.of(copy), data);
+      }
+      return node.restart();
+    };
+  }
+
+  /** Like {@link #backUp}, but a reader's SQLite files keep their inodes, as they do with cp. */
+  Callable<TestNode> backUpInPlace(TestNode node) throws IOException {
+    node.stop();
+    Map<Path, byte[]> contents = new HashMap<>();
+    try (var files =
+        Files.newDirectoryStream(node.folder.resolve("data/" + node.name), "consumer*")) {
+      for (var file : files) {
+        contents.put(file, Files.readAllBytes(file));
+      }
+    }
+    node.restart();
+    return () -> {
+      node.stop();
+      for (var file : contents.entrySet()) {
+        Files.write(file.getKey(), file.getValue());
       }
       return node.restart();
     };

@@ -118,7 +118,7 @@ class ReaderCopyTest extends Network {
     return producer.producer(
         "POST",
         "/readers/mail/fetch",
-        "{'consumer':'c','from':'beginning','complete':true,'instance':'%s','cursor':'%s'}"
+        "{'consumer':'c','from':'beginning','complete':true,'instance':'%s.open','cursor':'%s'}"
             .formatted(instance, cursor));
   }
 }

@@ -188,37 +188,38 @@ final class TestNode implements AutoCloseable {
 
   /** Runs a statement in the producer's database. */
   void inOutbox(String sql) throws SQLException {
-    execute("outbox", "producer.db", sql);
+    execute(
+        url("outbox", "producer.db"),
+        database.isPresent() ? sql.replace("UPDATE outbox ", "UPDATE outbox_log ") : sql);
   }
 
-  /** Runs a statement in the database of a named source. */
-  void inSource(String source, String sql) throws SQLException {
-    execute("inbox_" + source, "consumer.db." + source, sql);
+  /** Runs a statement in the database of a named source, and returns its first column. */
+  List<String> inSource(String source, String sql) throws SQLException {
+    return execute(url("inbox_" + source, "consumer.db." + source), sql);
   }
 
   /** The first column of a query on PostgreSQL. */
   List<String> rows(String sql) throws SQLException {
-    try (var connection = DriverManager.getConnection(database.orElseThrow());
-        var statement = connection.createStatement();
-        var result = statement.executeQuery(sql)) {
-      List<String> rows = new ArrayList<>();
-      while (result.next()) {
-        rows.add(result.getString(1));
-      }
-      return rows;
-    }
+    return execute(database.orElseThrow(), sql);
   }
 
-  private void execute(String schema, String file, String sql) throws SQLException {
-    var url =
-        database
-            .map(each -> each + "&currentSchema=" + schema)
-            .orElse("jdbc:sqlite:" + folder.resolve("data/" + name + "/" + file));
+  private String url(String schema, String file) {
+    return database
+        .map(each -> each + "&currentSchema=" + schema)
+        .orElse("jdbc:sqlite:" + folder.resolve("data/" + name + "/" + file));
+  }
 
+  private static List<String> execute(String url, String sql) throws SQLException {
     try (var connection = DriverManager.getConnection(url);
         var statement = connection.createStatement()) {
-      statement.execute(
-          database.isPresent() ? sql.replace("UPDATE outbox ", "UPDATE outbox_log ") : sql);
+      List<String> rows = new ArrayList<>();
+      if (statement.execute(sql)) {
+        var result = statement.getResultSet();
+        while (result.next()) {
+          rows.add(result.getString(1));
+        }
+      }
+      return rows;
     }
   }
 

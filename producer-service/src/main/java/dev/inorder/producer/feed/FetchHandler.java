@@ -63,7 +63,7 @@ public record FetchHandler(
     if (!reader.get().consumer().equals(caller.consumer())) {
       return new FetchOutcome.AnotherConsumer(reader.get());
     }
-    if (!caller.instance().map(reader.get()::isAt).orElse(true)) {
+    if (!caller.instance().map(reader.get()::hasAdmitted).orElse(true)) {
       var fetched =
           Optional.of(place.shared()).filter(ignored -> place.status() == FeedStore.Status.HELD);
       reader = readers.admit(caller, fetched, clock.instant());

@@ -128,7 +128,7 @@ final class FetchRequests {
             : Optional.empty(),
         fields.has("instance")
             ? fields
-                .spelled("instance", "must be four hashes separated by dots", ReaderInstance::parse)
+                .spelled("instance", "must be five hashes separated by dots", ReaderInstance::parse)
                 .map(instance -> instance.from(host))
             : Optional.empty(),
         fields.has("knows_restored") && !fields.flag("knows_restored").orElse(true));

@@ -72,13 +72,20 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
       throw new StorageUnavailable("the reader was deleted during the request");
     }
     var named = all.getFirst();
-    var own = all.stream().filter(each -> each.isAt(instance)).findFirst();
-    if (own.isPresent()) {
-      boolean isPreferred = own.get().since().isBefore(named.since()) || isSilent(named);
-      return isPreferred && !own.get().equals(named) ? promote(own.get().name()) : own;
-    }
     Predicate<Reader> isAhead =
         each -> fetched.filter(number -> number < each.progress().fetched()).isPresent();
+    var own = all.stream().filter(each -> each.isAt(instance)).findFirst();
+    if (own.isPresent()) {
+      if (!own.get().hasAdmitted(instance)) {
+        var reopened = new Reader.Copy(instance, own.get().since(), isAhead.test(own.get()));
+        ReaderTable.assign(tx, own.get().name(), reopened, url);
+      }
+      boolean isPreferred = own.get().since().isBefore(named.since()) || isSilent(named);
+      return isPreferred && !own.get().equals(named)
+          ? promote(own.get().name())
+          : ReaderTable.find(tx, own.get().name());
+    }
+
     // A row without an instance is adopted even if it is ahead, as a released replica can be.
     var replaced =
         all.stream()

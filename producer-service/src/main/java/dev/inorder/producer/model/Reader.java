@@ -49,6 +49,11 @@ public record Reader(
     return copy.filter(own -> own.instance.id().equals(instance.id())).isPresent();
   }
 
+  /** Whether this row is of a database that has stayed open since it was admitted. */
+  public boolean hasAdmitted(ReaderInstance instance) {
+    return isAt(instance) && copy.orElseThrow().instance.opening().equals(instance.opening());
+  }
+
   /** When this copy first fetched. */
   public Instant since() {
     return copy.map(Copy::since).orElse(start.at);
