@@ -9,6 +9,7 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.fixtures.kafka.KafkaBroker;
+import dev.inorder.kit.http.Timestamp;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -173,6 +175,34 @@ class KafkaIT extends StackTest {
     }
   }
 
+  /** The consumer has an old event that the producer lacks, as after an unnoticed rollback. */
+  @Test
+  void seqThatIsUsedAgainAfterItsEventWasDeletedIsQuarantined() {
+    stack.start(Service.PRODUCER);
+    stack.start(Service.CONSUMER, Map.of("CONSUMER_RETENTION", "1s"));
+    List.of(producer(), consumer())
+        .forEach(each -> each.put("/flow-types/log", "{\"type\":\"log\"}"));
+    stack.start(Service.RELAY);
+    note("first");
+    await().until(() -> consumer().get("/projection/first").body().path("last_seq").asInt() == 1);
+    consumer()
+        .post(
+            "/inbox?committed_at=" + Timestamp.of(Instant.now().minusSeconds(3600)),
+            """
+            {"flow_id":"reused","event_id":"lost","seq":1,"schema":1,"kind":"log.noted","payload":{}}
+            """);
+    await().until(() -> consumer().get("/projection/reused").body().path("last_seq").asInt() == 1);
+    note("newest");
+    await().until(() -> consumer().get("/projection/reused").body().has("base"));
+
+    note("reused");
+
+    await()
+        .untilAsserted(() ->
+            assertThat(producer().get("/flows/reused").body().toString())
+                .contains("sequence_conflict", "\"applied\":0"));
+  }
+
   @Test
   @Tag("extended")
   void aRelayThatDoesNotReachTheConsumerLeavesTheTopicToOneThatDoes() {
@@ -204,6 +234,11 @@ class KafkaIT extends StackTest {
   @ValueSource(strings = {"max.request.size=100", "delivery.timeout.ms=1"})
   void settingThatPreventsWritesIsNamedByReadiness(String setting) throws Exception {
     advanceUntilHealth(startWith(setting), setting.substring(0, setting.indexOf('=')));
+  }
+
+  private void note(String flow) {
+    var body = "{\"event_id\":\"%s\",\"kind\":\"log.noted\"}".formatted(flow);
+    assertThat(producer().post("/flows/" + flow + "/advance", body).status()).isEqualTo(201);
   }
 
   private Client startWith(String properties) throws IOException {
