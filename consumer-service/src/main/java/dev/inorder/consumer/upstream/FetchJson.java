@@ -42,8 +42,12 @@ final class FetchJson {
     body.put("wait_ms", request.longestWait().toMillis());
     upstream.types().forEach(body.putArray("types")::add);
     from.otherTypes().forEach(type -> body.withArrayProperty("replica_types").add(type));
-    // A node's own producer is copied together with its inbox.
-    upstream.remote().ifPresent(ignored -> body.put("instance", from.instance()));
+    // A node's own producer is copied together with its inbox, so all copies give it the same ID.
+    body.put(
+        "instance",
+        upstream.remote().isPresent()
+            ? from.instance()
+            : from.instance().replaceFirst("^\\w+", "own"));
     request.definitions().forEach(body.putArray("definitions")::add);
     body.putArray("flows").addAll(request.flows().stream().map(FetchJson::bySeq).toList());
     var report = request.report();

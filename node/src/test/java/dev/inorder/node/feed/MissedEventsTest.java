@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Deleted events that a reader lacks. A flow Z is appended last, because the newest event always
@@ -166,10 +167,15 @@ class MissedEventsTest extends Network {
     awaitMissed(mail, "all erased E 1-1", "early erased E 1-1");
   }
 
-  @Test
-  void overwrittenFileCountsAsRestoredAndARestartedOneDoesNot() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void overwrittenFileCountsAsRestoredAndARestartedOneDoesNot(boolean isOwn) throws Exception {
     var orders = deleting(Engine.SQLITE);
-    var mail = reader(Engine.SQLITE, "mail", orders, BEGINNING);
+    var mail =
+        isOwn
+            ? orders.start(SHORT + upstreams("orders: { from: beginning }"))
+            : reader(Engine.SQLITE, "mail", orders, BEGINNING);
+    eventually(() -> assertThat(mail.upstream().path("state").asText()).isEqualTo("reading"));
     var restore = backUpInPlace(mail);
     orders.append("order.noted", "A", 1, 2);
     orders.append("refund.made", "Z", 1);
@@ -184,7 +190,7 @@ class MissedEventsTest extends Network {
     eventually(() ->
         assertThat(mail.consumer("/projection/A").at("/blocked/reason").asText())
             .isEqualTo("history_gone"));
-    assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
+    assertThat(orders.producer("/readers/" + mail.name).path("copies")).isEmpty();
   }
 
   private TestNode deleting(Engine engine) throws Exception {

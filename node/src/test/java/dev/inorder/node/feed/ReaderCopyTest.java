@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.Engine;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -66,9 +67,9 @@ class ReaderCopyTest extends Network {
                 && orders.producer("/readers/mail").path("lag").asInt() == 0);
 
     assertThat(fetch(orders, "restarted.one.here.pod", late).json().has("rolled_back")).isFalse();
-    for (int retry = 0; retry < 2; retry++) {
-      assertThat(
-              fetch(orders, "recovered.one.here.pod", early).json().path("rolled_back").asBoolean())
+    // The response may be lost, even across a restart.
+    for (var id : List.of("recovered", "recovered", "restartedAgain")) {
+      assertThat(fetch(orders, id + ".one.here.pod", early).json().path("rolled_back").asBoolean())
           .isTrue();
     }
     assertThat(fetch(orders, "restored.two.here.pod", early).json().has("rolled_back")).isFalse();
@@ -92,6 +93,38 @@ class ReaderCopyTest extends Network {
       fetch(orders, "copy9.two.there9.pod", late);
       assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
     });
+  }
+
+  @Test
+  void rereadingIsNoRollbackButALostCursorIs() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    orders.append("order.noted", "A", 1, 2);
+    var path = "/readers/mail/fetch";
+    var request =
+        "{'consumer':'c','from':'beginning','complete':true,'instance':'a.b.c.d.%s','cursor':'%s',%s}";
+    var narrow = "'types':['order']";
+    var late =
+        orders
+            .producer("POST", path, request.formatted("old", "", narrow))
+            .json()
+            .path("cursor")
+            .asText();
+    var sentBack =
+        orders
+            .producer("POST", path, request.formatted("new", late, "'max':1"))
+            .json()
+            .path("cursor")
+            .asText();
+
+    for (var cursor : List.of(sentBack, "")) {
+      eventually(() -> {
+        orders.producer("POST", path, request.formatted("old", late, narrow));
+        assertThat(orders.producer("/readers/mail").path("lag").asInt()).isZero();
+      });
+      var page = orders.producer("POST", path, request.formatted("new", cursor, "'max':1")).json();
+      assertThat(page.path("events")).hasSize(1);
+      assertThat(page.has("rolled_back")).isEqualTo(cursor.isEmpty());
+    }
   }
 
   @Test

@@ -20,7 +20,7 @@ public record EpochRoutes(
     RestoreDetector recovery, SourceId source, InstantSource clock, Runnable resumed) {
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.READ, "/epoch", ignored -> answer(recovery.epoch())),
+        Route.get(Role.READ, "/epoch", ignored -> answer(recovery.epochForRelay())),
         Route.post(Role.OPERATE, "/epoch", this::goOn));
   }
 

@@ -93,14 +93,14 @@ public final class RestoreDetector {
   }
 
   /**
-   * Returns the epoch's number. A restored epoch is read again, because another replica may have
-   * resumed, and its new events must not pass for recommitted ones.
+   * Returns the epoch. A restored epoch is read again, because another replica may have resumed,
+   * and its new events must not pass for recommitted ones.
    */
-  public long epochForRelay() {
+  public Epoch epochForRelay() {
     if (isRestored()) {
       lookAgain();
     }
-    return epoch.number();
+    return epoch;
   }
 
   public boolean isRestored() {

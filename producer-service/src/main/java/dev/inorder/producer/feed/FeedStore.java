@@ -238,6 +238,15 @@ public record FeedStore(Database database) {
           .orElse(stored.pastTypes());
     }
 
+    /** How far the reader has ever read, also if it was sent back; empty if not in this feed. */
+    Optional<Long> furthest(Reader stored) {
+      return switch (status) {
+        case NEW -> Optional.of(stored.start().number());
+        case HELD -> Optional.of(anchor.number());
+        case LOST, FOREIGN -> Optional.empty();
+      };
+    }
+
     /** Whether the reader has read events that the feed does not have. */
     boolean isAhead() {
       return status == Status.LOST || status == Status.FOREIGN;

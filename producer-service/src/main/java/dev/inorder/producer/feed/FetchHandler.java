@@ -64,9 +64,8 @@ public record FetchHandler(
       return new FetchOutcome.AnotherConsumer(reader.get());
     }
     if (!caller.instance().map(reader.get()::hasAdmitted).orElse(true)) {
-      var fetched =
-          Optional.of(place.shared()).filter(ignored -> place.status() == FeedStore.Status.HELD);
-      reader = readers.admit(caller, fetched, clock.instant());
+
+      reader = readers.admit(caller, place.furthest(reader.get()), clock.instant());
       if (reader.isEmpty()) {
         return new FetchOutcome.TooManyCopies();
       }
@@ -141,7 +140,7 @@ public record FetchHandler(
       rewinds.accept(reader.name());
     }
     var pastTypes = place.pastTypes(reader).union(request.filter());
-    boolean isRolledBack = reader.copy().filter(Reader.Copy::isRolledBack).isPresent();
+    boolean isRolledBack = reader.copy().flatMap(Reader.Copy::rolledBackTo).isPresent();
     var contact =
         new Reader.Contact(
             request.caller().name(),

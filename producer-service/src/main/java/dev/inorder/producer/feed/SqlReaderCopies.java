@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /**
  * Gives each copy of a reader's database a row of its own, so that no copy's progress releases
@@ -64,7 +63,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
   /**
    * Returns the row of a database that fetches; empty if the reader has too many.
    *
-   * @param fetched the number of its cursor, if that is of this feed
+   * @param fetched how far it has read, if its cursor is of this feed
    */
   Optional<Reader> admit(ReaderInstance instance, Optional<String> url, Optional<Long> fetched) {
     var all = current(Optional.of(instance));
@@ -72,12 +71,12 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
       throw new StorageUnavailable("the reader was deleted during the request");
     }
     var named = all.getFirst();
-    Predicate<Reader> isAhead =
-        each -> fetched.filter(number -> number < each.progress().fetched()).isPresent();
+
     var own = all.stream().filter(each -> each.isAt(instance)).findFirst();
     if (own.isPresent()) {
       if (!own.get().hasAdmitted(instance)) {
-        var reopened = new Reader.Copy(instance, own.get().since(), isAhead.test(own.get()));
+        var reopened =
+            new Reader.Copy(instance, own.get().since(), rollback(own.get(), instance, fetched));
         ReaderTable.assign(tx, own.get().name(), reopened, url);
       }
       boolean isPreferred = own.get().since().isBefore(named.since()) || isSilent(named);
@@ -91,19 +90,14 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
         all.stream()
             .filter(each ->
                 each.copy()
-                    .map(copy -> instance.replaces(copy.instance(), isAhead.test(each)))
+                    .map(copy -> instance.replaces(copy.instance(), isAhead(each, fetched)))
                     .orElse(true))
             .findFirst();
     var earlier = replaced.orElse(named);
-    boolean isRolledBack =
-        isAhead.test(earlier)
-            && earlier
-                .copy()
-                .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
-                .isPresent();
+    var rolledBackTo = rollback(earlier, instance, fetched);
     if (replaced.isPresent()) {
       ReaderTable.assign(
-          tx, earlier.name(), new Reader.Copy(instance, earlier.since(), isRolledBack), url);
+          tx, earlier.name(), new Reader.Copy(instance, earlier.since(), rolledBackTo), url);
       return ReaderTable.find(tx, earlier.name());
     }
     if (all.size() >= LIMIT) {
@@ -111,8 +105,25 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     }
     var added = unusedName();
     ReaderTable.duplicate(tx, name, added);
-    ReaderTable.assign(tx, added, new Reader.Copy(instance, now, isRolledBack), url);
+    ReaderTable.assign(tx, added, new Reader.Copy(instance, now, rolledBackTo), url);
     return promote(added);
+  }
+
+  private static boolean isAhead(Reader row, Optional<Long> fetched) {
+    return fetched.filter(number -> number < row.progress().fetched()).isPresent();
+  }
+
+  /**
+   * The number that a database has gone back to without noticing. If it restarts at that same
+   * number, it may not have heard so yet.
+   */
+  private static Optional<Long> rollback(
+      Reader earlier, ReaderInstance instance, Optional<Long> fetched) {
+    return earlier
+        .copy()
+        .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
+        .filter(copy -> isAhead(earlier, fetched) || copy.rolledBackTo().equals(fetched))
+        .flatMap(ignored -> fetched);
   }
 
   private Optional<Reader> promote(String copy) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param url where its consumer listens, as seen from here
  * @param pastTypes every type that it has ever read, and so gets the erasures of
  * @param isNarrowed whether its token has taken away a type that it still requests
- * @param copy empty for a node's own reader, and for one of release 5c62a616
+ * @param copy empty for a reader of release 5c62a616
  */
 public record Reader(
     String name,
@@ -41,9 +41,9 @@ public record Reader(
   /**
    * The copy of the reader's database whose progress this is.
    *
-   * @param isRolledBack whether it has lost events without noticing
+   * @param rolledBackTo the feed number that it went back to without noticing
    */
-  public record Copy(ReaderInstance instance, Instant since, boolean isRolledBack) {}
+  public record Copy(ReaderInstance instance, Instant since, Optional<Long> rolledBackTo) {}
 
   public boolean isAt(ReaderInstance instance) {
     return copy.filter(own -> own.instance.id().equals(instance.id())).isPresent();

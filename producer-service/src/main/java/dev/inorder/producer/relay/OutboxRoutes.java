@@ -61,7 +61,7 @@ public record OutboxRoutes(
     }
     var body = ProducerJson.entry(entry);
     recovery
-        .conflictsBefore(entry, recovery.epochForRelay())
+        .conflictsBefore(entry, recovery.epochForRelay().number())
         .ifPresent(at -> body.put("conflicts_before", Timestamp.of(at)));
     return Response.json(200, body);
   }

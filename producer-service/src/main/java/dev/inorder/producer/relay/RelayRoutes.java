@@ -95,7 +95,7 @@ public record RelayRoutes(
     var body = ProducerJson.object().put("claim", claim.id());
     body.put("lease_ms", claim.lease().toMillis()).put("goes_on", claim.goesOn());
     body.put("source", source.value());
-    long epoch = recovery.epochForRelay();
+    long epoch = recovery.epochForRelay().number();
     claim.mark(epoch).ifPresent(mark -> body.put("mark", mark.toString()));
     var events = body.putArray("events");
     var voided = voidedBy.apply(claim.entries());

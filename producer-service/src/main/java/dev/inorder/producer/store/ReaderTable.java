@@ -18,7 +18,7 @@ public final class ReaderTable {
   private static final String SELECT =
       """
       SELECT name, consumer, types, url, start, fetched, proven, stalled_flows, seen_at, restored_at, ahead, created_at,
-        coalesce(past_types, types), is_narrowed, instance, instance_since, is_rolled_back
+        coalesce(past_types, types), is_narrowed, instance, instance_since, rolled_back_to
       FROM reader\
       """;
 
@@ -55,7 +55,7 @@ public final class ReaderTable {
       "SELECT name FROM reader WHERE seen_at < ?1 AND held_since < ?1 AND name BETWEEN ?2 AND ?3";
 
   private static final String ASSIGN =
-      "UPDATE reader SET instance = ?, instance_since = ?, is_rolled_back = ?, url = ? WHERE name = ?";
+      "UPDATE reader SET instance = ?, instance_since = ?, rolled_back_to = CAST(? AS bigint), url = ? WHERE name = ?";
 
   private static final String ADD =
       """
@@ -122,7 +122,7 @@ public final class ReaderTable {
         ASSIGN,
         copy.instance().text(),
         copy.since().toEpochMilli(),
-        copy.isRolledBack(),
+        copy.rolledBackTo(),
         url,
         name);
   }
@@ -203,6 +203,10 @@ public final class ReaderTable {
         row.flag(14),
         row.optionalText(15)
             .flatMap(ReaderInstance::parse)
-            .map(instance -> new Reader.Copy(instance, row.time(16).orElseThrow(), row.flag(17))));
+            .map(instance ->
+                new Reader.Copy(
+                    instance,
+                    row.time(16).orElseThrow(),
+                    row.optionalText(17).map(Long::valueOf))));
   }
 }

@@ -7,6 +7,7 @@ ALTER TABLE reader ADD COLUMN is_narrowed INTEGER NOT NULL DEFAULT 0;
 -- of its own, whose name is the reader's with a tilde and a suffix.
 ALTER TABLE reader ADD COLUMN instance TEXT;
 ALTER TABLE reader ADD COLUMN instance_since INTEGER;
-ALTER TABLE reader ADD COLUMN is_rolled_back INTEGER NOT NULL DEFAULT 0;
+-- The feed number that this copy went back to without noticing.
+ALTER TABLE reader ADD COLUMN rolled_back_to INTEGER;
 -- The time from which a copy's silence counts at the earliest.
 ALTER TABLE reader ADD COLUMN held_since INTEGER NOT NULL DEFAULT 0;
