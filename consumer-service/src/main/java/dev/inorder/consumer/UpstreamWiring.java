@@ -178,6 +178,10 @@ final class UpstreamWiring implements AutoCloseable {
           log.warn(
               "reading upstream {} again from an earlier point, because its types were widened or it was restored",
               name);
+      case UpstreamEvent.RolledBack ignored ->
+          log.warn(
+              "the inbox of upstream {} has gone back to an earlier state and counts as restored; handlers may get events again",
+              name);
       case UpstreamEvent.TypeUnknown(var type) ->
           log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);
       case UpstreamEvent.FlowParked(var flow) ->

@@ -187,8 +187,8 @@ public final class FeedPuller implements AutoCloseable {
     }
     var page = fetched.get();
     reporter.served(request, page);
-    if (page.isRolledBack()) {
-      into.replica().recordRollback();
+    if (page.isRolledBack() && into.replica().recordRollback()) {
+      events.accept(new UpstreamEvent.RolledBack());
     }
     var state = request.state();
     if (state.source().isEmpty()) {
@@ -331,6 +331,9 @@ public final class FeedPuller implements AutoCloseable {
 
     /** The filter was widened or the producer restored, so events are read again. */
     record Rewound() implements UpstreamEvent {}
+
+    /** The inbox has lost events that it had reported. */
+    record RolledBack() implements UpstreamEvent {}
 
     /** The filter names a type that the producer does not have. */
     record TypeUnknown(String type) implements UpstreamEvent {}

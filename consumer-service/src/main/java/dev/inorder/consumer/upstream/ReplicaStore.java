@@ -97,17 +97,19 @@ public final class ReplicaStore {
     return new Feed.Replica(instance, otherTypes);
   }
 
-  /** Records a restore that only the producer has noticed. */
-  void recordRollback() {
+  /** Records a restore that only the producer has noticed, and returns whether it is news. */
+  boolean recordRollback() {
     if (recordedRollback.equals(instance)) {
-      return;
+      return false;
     }
     var key = id.get();
     // A fetch from before a restart of the server is merely late.
-    if (instance.startsWith(hash(key))) {
-      RestoredTypeTable.add(database, key + opening);
-      recordedRollback = instance;
+    if (!instance.startsWith(hash(key))) {
+      return false;
     }
+    RestoredTypeTable.add(database, key + opening);
+    recordedRollback = instance;
+    return true;
   }
 
   void leave() {
