@@ -50,9 +50,12 @@ public final class RestoredTypeTable {
     }
   }
 
-  /** Records that the database has gone back to its present state, once for each key. */
-  public static void add(Database database, String key) {
-    database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key));
+  /**
+   * Records that the database has gone back to its present state, or returns false if the key is
+   * known.
+   */
+  public static boolean add(Database database, String key) {
+    return database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key) > 0);
   }
 
   /** Whether the database was restored from a backup that had a flow type. */

@@ -73,7 +73,7 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
         json.put("stored_events", history)
             .put(
                 "detail",
-                "the stored events of the added kinds are not queued; POST /subscriptions/%s/replay with those kinds queues them all, and with missed only any that GET /missed lists"
+                "the stored events of the added kinds are not queued; POST /subscriptions/%s/replay with those kinds queues them all. If GET /missed lists some, you can replay just those"
                     .formatted(name));
       }
       return Response.json(result == SubscriptionStore.Result.CREATED ? 201 : 200, json);

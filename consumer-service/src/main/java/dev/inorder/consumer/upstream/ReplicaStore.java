@@ -107,9 +107,9 @@ public final class ReplicaStore {
     if (!instance.startsWith(hash(key))) {
       return false;
     }
-    RestoredTypeTable.add(database, key + opening);
+    boolean isNew = RestoredTypeTable.add(database, key + opening);
     recordedRollback = instance;
-    return true;
+    return isNew;
   }
 
   void leave() {
