@@ -4,7 +4,9 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.event.Event;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a test's operator has decided that concerns one subscription in one source. Without a
@@ -12,8 +14,8 @@ import java.util.List;
  */
 public final class Decisions {
   private final List<Range> waived = new ArrayList<>();
-  private final List<Miss> risked = new ArrayList<>();
-  private final List<Miss> overestimated = new ArrayList<>();
+  private final Map<FlowCause, Long> risked = new HashMap<>();
+  private final Map<FlowCause, Long> overestimated = new HashMap<>();
   private final List<Miss> acknowledged = new ArrayList<>();
   private final List<Range> replayed = new ArrayList<>();
   private final List<Range> replayedMisses = new ArrayList<>();
@@ -48,10 +50,12 @@ public final class Decisions {
 
   /** Events that the consumer shows as missed. */
   public record Miss(String cause, Range range) {
-    private boolean isWithin(Miss other) {
-      return cause.equals(other.cause) && other.range.has(range.flow, range.last);
+    private boolean isWithin(Map<FlowCause, Long> lastSeqs) {
+      return range.last <= lastSeqs.getOrDefault(new FlowCause(range.flow, cause), -1L);
     }
   }
+
+  private record FlowCause(String flow, String cause) {}
 
   /** These are unwanted or skipped, though a handler may have got them. */
   public void waive(List<Range> ranges) {
@@ -61,7 +65,8 @@ public final class Decisions {
   /** These may be missed, if that is recorded with one of the causes. */
   public void risk(List<Event> events, String... causes) {
     for (var cause : causes) {
-      Range.upTo(events).forEach(range -> risked.add(new Miss(cause, range)));
+      Range.upTo(events)
+          .forEach(range -> risked.merge(new FlowCause(range.flow, cause), range.last, Math::max));
     }
   }
 
@@ -70,7 +75,10 @@ public final class Decisions {
    * missed. They must have been handled all the same.
    */
   public void addKindAfterRestore(List<Event> events) {
-    Range.upTo(events).forEach(range -> overestimated.add(new Miss("deleted_at_consumer", range)));
+    Range.upTo(events)
+        .forEach(range ->
+            overestimated.merge(
+                new FlowCause(range.flow, "deleted_at_consumer"), range.last, Math::max));
   }
 
   public void acknowledge(List<Miss> misses) {
@@ -98,11 +106,11 @@ public final class Decisions {
   }
 
   boolean isRisked(Miss miss) {
-    return risked.stream().anyMatch(miss::isWithin);
+    return miss.isWithin(risked);
   }
 
   boolean isOverestimated(Miss miss) {
-    return overestimated.stream().anyMatch(miss::isWithin);
+    return miss.isWithin(overestimated);
   }
 
   List<Miss> acknowledged() {

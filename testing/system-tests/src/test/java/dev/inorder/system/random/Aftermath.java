@@ -1,11 +1,9 @@
 package dev.inorder.system.random;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.Client;
-import java.net.URLEncoder;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +16,10 @@ final class Aftermath {
 
   /** The erasures of an application that its producer does not report as finished. */
   static List<String> unfinishedErasures(Database database, Client producer) throws SQLException {
+    var flows = Pages.flowsAt(producer);
     return database.events().stream()
         .filter(event -> event.kind().isErasure())
-        .map(event -> producer.get("/flows/" + event.flowId().encoded()).body())
+        .map(event -> flows.apply(event.flowId()))
         .filter(flow -> !flow.path("erasure").asText().equals("erased"))
         .map(flow -> "not erased: " + flow)
         .toList();
@@ -47,19 +46,12 @@ final class Aftermath {
 
   /** Only erasures may stay, and the events that were stored and applied last. */
   private static List<String> surplus(Function<String, JsonNode> list) {
-    List<String> events = new ArrayList<>();
-    var query = "limit=500";
-    while (true) {
-      var page = list.apply(query);
-      page.required("items")
-          .valueStream()
-          .filter(item -> !item.at("/event/kind").asText().endsWith(".@erased"))
-          .forEach(item -> events.add(item.toString()));
-      if (!page.hasNonNull("next_cursor")) {
-        return events.size() > 2 ? events : List.of();
-      }
-      query = "limit=500&cursor=" + URLEncoder.encode(page.path("next_cursor").asText(), UTF_8);
-    }
+    var events =
+        Pages.items(list).stream()
+            .filter(item -> !item.at("/event/kind").asText().endsWith(".@erased"))
+            .map(JsonNode::toString)
+            .toList();
+    return events.size() > 2 ? events : List.of();
   }
 
   private static void requireNoMarker(Stage stage) throws Exception {

@@ -10,8 +10,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -27,6 +29,9 @@ record Database(PostgresServer server, String name, String schema, Queue<Connect
       "CREATE ROLE service LOGIN; CREATE ROLE app LOGIN; CREATE ROLE other LOGIN";
 
   private static final String ADMINISTRATOR = "inorder";
+
+  /** The events by their text, because each is read thousands of times. */
+  private static final Map<String, Event> PARSED = new ConcurrentHashMap<>();
 
   /** Each table, with its primary key's index and a column that can be updated. */
   private static final String TABLES =
@@ -100,7 +105,9 @@ record Database(PostgresServer server, String name, String schema, Queue<Connect
 
   /** The events that the application's committed entries stand for, those of each flow in order. */
   List<Event> events() throws SQLException {
-    return read(EntryTable.EVENTS).stream().map(EventReader::readStored).toList();
+    return read(EntryTable.EVENTS).stream()
+        .map(text -> PARSED.computeIfAbsent(text, EventReader::readStored))
+        .toList();
   }
 
   /** Commits an entry with a marker, as the application. */

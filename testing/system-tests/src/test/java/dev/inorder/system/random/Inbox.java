@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -33,6 +34,7 @@ record Inbox(
     Callable<List<Event>> committed,
     Callable<Map<FlowId, Long>> toApply) {
   private static final int BATCH = 500;
+  private static final int FEW_FLOWS = 20;
 
   JsonNode projection(FlowId flow) {
     return get("/projection/" + flow.encoded() + "?");
@@ -69,9 +71,24 @@ record Inbox(
         .collect(toSet());
   }
 
-  /** The seq that a flow is applied up to. An erasure counts while it waits for the handlers. */
-  long reached(FlowId flow) {
-    var projection = projection(flow);
+  /** The flows that are not applied up to these seqs, with their projections. */
+  Map<FlowId, JsonNode> behind(Map<FlowId, Long> seqs) {
+    Function<FlowId, JsonNode> projections =
+        seqs.size() > FEW_FLOWS
+            ? Pages.byFlow(query -> get("/projection?" + query + "&"))
+            : this::projection;
+    Map<FlowId, JsonNode> behind = new HashMap<>();
+    seqs.forEach((flow, seq) -> {
+      var projection = projections.apply(flow);
+      if (reached(projection) < seq) {
+        behind.put(flow, projection);
+      }
+    });
+    return behind;
+  }
+
+  /** An erasure counts while it waits for the handlers. */
+  private static long reached(JsonNode projection) {
     return projection.path("last_seq").asLong()
         + (projection.path("erasure").asText().equals("erasing") ? 1 : 0);
   }

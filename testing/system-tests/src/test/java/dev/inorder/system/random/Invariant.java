@@ -19,7 +19,7 @@ enum Invariant {
   APPENDS_ARE_NOT_REFUSED(Stage::refusals, ignored -> false),
   SERVICES_ARE_READY(Invariant::unready, ignored -> true),
   NO_FLOW_IS_BEHIND_OR_DIVERGED(
-      world -> ofEach(world.added, Invariant::unapplied), fault -> fault.startsWith("unapplied")),
+      world -> ofEach(world.added, Invariant::unapplied), fault -> !fault.startsWith("diverged")),
   EVERY_EVENT_IS_ACCOUNTED_FOR(Stage::unaccounted, Judge::isLoss),
   SUBSCRIPTIONS_HAVE_NO_LAG(Invariant::lagging, ignored -> true),
   ERASURES_FINISH(
@@ -87,16 +87,15 @@ enum Invariant {
 
   /** The producer compares histories when it learns that a flow is applied. */
   private static List<String> unapplied(Source source) throws SQLException {
-    List<String> faults = new ArrayList<>();
+    var flows = Pages.flowsAt(source.producer());
+    var faults =
+        new ArrayList<>(
+            source.database().read("SELECT 'diverged: ' || flow_id FROM outbox.diverged"));
     entriesPerFlow(source)
         .forEach((id, entries) -> {
-          var path = "/flows/" + id.encoded();
-          var flow = source.producer().get(path).body();
-          var explanation = source.producer().get(path + "/explain").body().toString();
-          if (explanation.contains("Diverged")) {
-            faults.add("diverged: " + explanation);
-          } else if (flow.at("/ledgers/applied").asLong() != entries) {
-            faults.add("unapplied: %d entries, but %s".formatted(entries, flow));
+          var flow = flows.apply(id);
+          if (flow.at("/ledgers/applied").asLong() != entries) {
+            faults.add("unapplied: %d entries of %s, but %s".formatted(entries, id, flow));
           }
         });
     return faults;

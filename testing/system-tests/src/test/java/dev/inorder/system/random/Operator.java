@@ -197,13 +197,11 @@ final class Operator {
   /** Returns the flows that were behind. */
   private List<String> voidBases(Inbox inbox) throws Exception {
     List<String> behind = new ArrayList<>();
-    for (var flow : inbox.toApply().call().entrySet()) {
-      if (inbox.reached(flow.getKey()) < flow.getValue()) {
-        var projection = inbox.projection(flow.getKey());
-        behind.add(flow + " is not reached: " + projection);
-        if (projection.at("/blocked/reason").asText().equals("history_gone")) {
-          voidBase(inbox, flow.getKey(), projection.path("blocked"));
-        }
+    for (var flow : inbox.behind(inbox.toApply().call()).keySet()) {
+      var projection = inbox.projection(flow);
+      behind.add(flow + " is not reached: " + projection);
+      if (projection.at("/blocked/reason").asText().equals("history_gone")) {
+        voidBase(inbox, flow, projection.path("blocked"));
       }
     }
     return behind;

@@ -42,17 +42,20 @@ final class Replays implements AutoCloseable {
 
   private void run() {
     while (!isClosed) {
+      int scale = 1;
       try {
         var all = inboxes.get();
         var inbox = all.get(random.nextInt(all.size()));
         var events = new ArrayList<>(inbox.committed().call());
+        // A long history is read less often, and gives more events each time.
+        scale += events.size() / 2_000;
         Collections.shuffle(events, random);
-        var results = inbox.replay(events.stream().limit(EVENTS).toList());
+        var results = inbox.replay(events.stream().limit((long) EVENTS * scale).toList());
         duplicates.addAndGet(Collections.frequency(results, "duplicate"));
       } catch (Exception e) {
         // A service or its database is down.
       }
-      LockSupport.parkNanos(PACE.toNanos());
+      LockSupport.parkNanos(PACE.toNanos() * scale);
     }
   }
 }

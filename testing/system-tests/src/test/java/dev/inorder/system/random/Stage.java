@@ -170,15 +170,15 @@ abstract class Stage {
     return folder.resolve(name);
   }
 
-  /** Returns when an inbox has {@linkplain Inbox#reached reached} these seqs. */
+  /** Returns when an inbox is no longer {@linkplain Inbox#behind behind} these seqs. */
   void awaitReached(Inbox inbox, Map<FlowId, Long> seqs) {
     var left = new HashMap<>(seqs);
     Callable<List<String>> behind =
         () -> {
-          left.entrySet().removeIf(flow -> inbox.reached(flow.getKey()) >= flow.getValue());
+          var projections = inbox.behind(left);
+          left.keySet().retainAll(projections.keySet());
           return left.entrySet().stream()
-              .limit(FAULTS_SHOWN)
-              .map(flow -> "%s is not reached: %s".formatted(flow, inbox.projection(flow.getKey())))
+              .map(flow -> "%s is not reached: %s".formatted(flow, projections.get(flow.getKey())))
               .toList();
         };
     awaitNone(inbox + " applies the entries", behind, ignored -> true);
