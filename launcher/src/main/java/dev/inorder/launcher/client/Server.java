@@ -23,6 +23,7 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -40,16 +41,26 @@ public final class Server {
 
   private final Service service;
   private final Optional<ForwardProxy> proxy;
+  private final List<Settings> credentials;
   private final List<Client> clients;
 
   /** The next credentials are tried where those before lack a route's role. */
   Server(Service service, URI url, List<Settings> credentials) {
+    this(service, url, credentials, READ_TIMEOUT_MS);
+  }
+
+  private Server(Service service, URI url, List<Settings> credentials, int readTimeoutMs) {
     this.service = service;
+    this.credentials = credentials;
     this.proxy = Proxies.select(credentials.getFirst(), url);
     this.clients =
         credentials.stream()
             .map(each ->
-                new Client(url, proxy, ExactJson.MAPPER, connection -> configure(connection, each)))
+                new Client(
+                    url,
+                    proxy,
+                    ExactJson.MAPPER,
+                    connection -> configure(connection, each, readTimeoutMs)))
             .toList();
   }
 
@@ -57,8 +68,9 @@ public final class Server {
    * Sets what a command shows to the programs, and whom it believes that they are the right ones.
    * Both are variables, since everybody on a machine can read the options of a command.
    */
-  private static void configure(HttpURLConnection connection, Settings settings) {
-    connection.setReadTimeout(READ_TIMEOUT_MS);
+  private static void configure(
+      HttpURLConnection connection, Settings settings, int readTimeoutMs) {
+    connection.setReadTimeout(readTimeoutMs);
     settings
         .secret(TOKEN, Tokens.ONE, Tokens::token)
         .ifPresent(
@@ -68,6 +80,10 @@ public final class Server {
           .authorities("INORDER_TLS_AUTHORITIES")
           .ifPresent(known -> withTls.setSSLSocketFactory(known.sockets()));
     }
+  }
+
+  public Server withReadTimeout(Duration timeout) {
+    return new Server(service, url(), credentials, Math.toIntExact(timeout.toMillis()));
   }
 
   public JsonNode get(Query query) {
