@@ -47,7 +47,7 @@ final class FetchJson {
         "instance",
         upstream.remote().isPresent()
             ? from.instance()
-            : from.instance().replaceFirst("^\\w+", "own"));
+            : "own" + from.instance().substring(from.instance().indexOf('.')));
     request.definitions().forEach(body.putArray("definitions")::add);
     body.putArray("flows").addAll(request.flows().stream().map(FetchJson::bySeq).toList());
     var report = request.report();
