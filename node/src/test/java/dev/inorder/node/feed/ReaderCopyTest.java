@@ -4,6 +4,7 @@ import static dev.inorder.node.feed.CommandRun.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.fixtures.Engine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -99,32 +100,66 @@ class ReaderCopyTest extends Network {
   void rereadingIsNoRollbackButALostCursorIs() throws Exception {
     var orders = orders(Engine.SQLITE);
     orders.append("order.noted", "A", 1, 2);
-    var path = "/readers/mail/fetch";
-    var request =
-        "{'consumer':'c','from':'beginning','complete':true,'instance':'a.b.c.d.%s','cursor':'%s',%s}";
     var narrow = "'types':['order']";
-    var late =
-        orders
-            .producer("POST", path, request.formatted("old", "", narrow))
-            .json()
-            .path("cursor")
-            .asText();
-    var sentBack =
-        orders
-            .producer("POST", path, request.formatted("new", late, "'max':1"))
-            .json()
-            .path("cursor")
-            .asText();
+    var late = fetch(orders, "mail", "old", "", narrow).path("cursor").asText();
+    var sentBack = fetch(orders, "mail", "new", late, "'max':1").path("cursor").asText();
 
     for (var cursor : List.of(sentBack, "")) {
       eventually(() -> {
-        orders.producer("POST", path, request.formatted("old", late, narrow));
+        fetch(orders, "mail", "old", late, narrow);
         assertThat(orders.producer("/readers/mail").path("lag").asInt()).isZero();
       });
-      var page = orders.producer("POST", path, request.formatted("new", cursor, "'max':1")).json();
+      var page = fetch(orders, "mail", "new", cursor, "'max':1");
       assertThat(page.path("events")).hasSize(1);
       assertThat(page.has("rolled_back")).isEqualTo(cursor.isEmpty());
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void rollbackIsNoticedWithinARereadingAndToBeforeIt(Engine engine) throws Exception {
+    var orders = orders(engine);
+    orders.append("order.noted", "A", 1, 2);
+
+    for (var name : List.of("before", "within", "after")) {
+      var before = fetch(orders, name, "old", "", "'types':['order']").path("cursor").asText();
+      var within = fetch(orders, name, "old", before, "'max':1").path("cursor").asText();
+      var after = fetch(orders, name, "old", within, "'max':1").path("cursor").asText();
+      eventually(() -> {
+        fetch(orders, name, "old", after, "'max':1");
+        assertThat(orders.producer("/readers/" + name).path("lag").asInt()).isZero();
+      });
+
+      var cursor = name.equals("before") ? before : name.equals("within") ? within : after;
+      assertThat(fetch(orders, name, "new", cursor, "'max':1").has("rolled_back"))
+          .as(name)
+          .isEqualTo(!cursor.equals(after));
+    }
+  }
+
+  @Test
+  void wideningHidesNoRollbackAndProgressEndsItsNotice() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    orders.append("order.noted", "A", 1, 2);
+    var narrow = "'types':['order'],'max':1";
+    var early = fetch(orders, "mail", "first", "", narrow).path("cursor").asText();
+    var late = fetch(orders, "mail", "first", early, narrow).path("cursor").asText();
+    fetch(orders, "mail", "widened", late, "'max':1");
+
+    var page = fetch(orders, "mail", "overwritten", early, narrow);
+    assertThat(page.has("rolled_back")).isTrue();
+    assertThat(fetch(orders, "mail", "killed", early, narrow).has("rolled_back")).isTrue();
+    assertThat(fetch(orders, "mail", "restarted", late, narrow).has("rolled_back")).isFalse();
+  }
+
+  private static JsonNode fetch(
+      TestNode producer, String reader, String opening, String cursor, String members) {
+    var request =
+        "{'consumer':'c','from':'beginning','complete':true,'instance':'a.b.c.d.%s','cursor':'%s',%s}";
+    return producer
+        .producer(
+            "POST", "/readers/" + reader + "/fetch", request.formatted(opening, cursor, members))
+        .json();
   }
 
   @Test

@@ -247,6 +247,24 @@ public record FeedStore(Database database) {
       };
     }
 
+    /** Whether the reader lacks events that a row counts as read. */
+    boolean isBehind(Reader stored) {
+      return furthest(stored)
+          .filter(own ->
+              own < stored.furthest()
+                  || (own == stored.furthest() && readOf(stored) < stored.progress().fetched()))
+          .isPresent();
+    }
+
+    /** How far it has read a row's types. A cursor with more types was sent back for the others. */
+    private long readOf(Reader stored) {
+      return cursor
+          .map(FeedCursor::filter)
+          .filter(types -> types.covers(stored.filter()))
+          .map(types -> types.equals(stored.filter()) ? shared : anchor.number())
+          .orElse(stored.start().number());
+    }
+
     /** Whether the reader has read events that the feed does not have. */
     boolean isAhead() {
       return status == Status.LOST || status == Status.FOREIGN;

@@ -64,7 +64,7 @@ public record FetchHandler(
       return new FetchOutcome.AnotherConsumer(reader.get());
     }
     if (!caller.instance().map(reader.get()::hasAdmitted).orElse(true)) {
-      reader = readers.admit(caller, place.furthest(reader.get()), clock.instant());
+      reader = readers.admit(caller, place, clock.instant());
       if (reader.isEmpty()) {
         return new FetchOutcome.TooManyCopies();
       }

@@ -65,10 +65,10 @@ public record ReaderStore(Database database, FeedHead head) {
   }
 
   /** Returns the row for one copy of a reader's database; empty if there are too many. */
-  Optional<Reader> admit(Fetch.Caller caller, Optional<Long> fetched, Instant now) {
+  Optional<Reader> admit(Fetch.Caller caller, FeedStore.ReaderPosition place, Instant now) {
     return database.write(tx ->
         new SqlReaderCopies(tx, caller.name(), now)
-            .admit(caller.instance().orElseThrow(), caller.url(), fetched));
+            .admit(caller.instance().orElseThrow(), caller.url(), place));
   }
 
   public Recorded record(Contact contact) {

@@ -2,6 +2,7 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.producer.feed.FeedStore.ReaderPosition;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.ReaderInstance;
 import dev.inorder.producer.store.ReaderTable;
@@ -60,12 +61,8 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     return all.stream().filter(each -> !expired.contains(each)).toList();
   }
 
-  /**
-   * Returns the row of a database that fetches; empty if the reader has too many.
-   *
-   * @param fetched how far it has read, if its cursor is of this feed
-   */
-  Optional<Reader> admit(ReaderInstance instance, Optional<String> url, Optional<Long> fetched) {
+  /** Returns the row of a database that fetches; empty if the reader has too many. */
+  Optional<Reader> admit(ReaderInstance instance, Optional<String> url, ReaderPosition place) {
     var all = current(Optional.of(instance));
     if (all.isEmpty() || !all.getFirst().name().equals(name)) {
       throw new StorageUnavailable("the reader was deleted during the request");
@@ -75,8 +72,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     var own = all.stream().filter(each -> each.isAt(instance)).findFirst();
     if (own.isPresent()) {
       if (!own.get().hasAdmitted(instance)) {
-        var reopened =
-            new Reader.Copy(instance, own.get().since(), rollback(own.get(), instance, fetched));
+        var reopened = successor(own.get(), instance, own.get().since(), place);
         ReaderTable.assign(tx, own.get().name(), reopened, url);
       }
       boolean isPreferred = own.get().since().isBefore(named.since()) || isSilent(named);
@@ -90,14 +86,14 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
         all.stream()
             .filter(each ->
                 each.copy()
-                    .map(copy -> instance.replaces(copy.instance(), isAhead(each, fetched)))
+                    .map(copy -> instance.replaces(copy.instance(), place.isBehind(each)))
                     .orElse(true))
             .findFirst();
     var earlier = replaced.orElse(named);
-    var rolledBackTo = rollback(earlier, instance, fetched);
+
     if (replaced.isPresent()) {
       ReaderTable.assign(
-          tx, earlier.name(), new Reader.Copy(instance, earlier.since(), rolledBackTo), url);
+          tx, earlier.name(), successor(earlier, instance, earlier.since(), place), url);
       return ReaderTable.find(tx, earlier.name());
     }
     if (all.size() >= LIMIT) {
@@ -105,25 +101,25 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     }
     var added = unusedName();
     ReaderTable.duplicate(tx, name, added);
-    ReaderTable.assign(tx, added, new Reader.Copy(instance, now, rolledBackTo), url);
+    ReaderTable.assign(tx, added, successor(earlier, instance, now, place), url);
     return promote(added);
   }
 
-  private static boolean isAhead(Reader row, Optional<Long> fetched) {
-    return fetched.filter(number -> number < row.progress().fetched()).isPresent();
-  }
-
   /**
-   * The number that a database has gone back to without noticing. If it restarts at that same
-   * number, it may not have heard so yet.
+   * Compares a database with an earlier row. One that restarts at the number that it was rolled
+   * back to may not have heard of the rollback yet.
    */
-  private static Optional<Long> rollback(
-      Reader earlier, ReaderInstance instance, Optional<Long> fetched) {
-    return earlier
-        .copy()
-        .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
-        .filter(copy -> isAhead(earlier, fetched) || copy.rolledBackTo().equals(fetched))
-        .flatMap(ignored -> fetched);
+  private static Reader.Copy successor(
+      Reader earlier, ReaderInstance instance, Instant since, ReaderPosition place) {
+    var furthest = place.furthest(earlier);
+    var number = furthest.map(ignored -> place.shared());
+    var rolledBackTo =
+        earlier
+            .copy()
+            .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
+            .filter(copy -> place.isBehind(earlier) || copy.rolledBackTo().equals(number))
+            .flatMap(ignored -> number);
+    return new Reader.Copy(instance, since, furthest.orElse(0L), rolledBackTo);
   }
 
   private Optional<Reader> promote(String copy) {

@@ -41,9 +41,11 @@ public record Reader(
   /**
    * The copy of the reader's database whose progress this is.
    *
+   * @param furthest the highest feed number that it has read, also if it was sent back since
    * @param rolledBackTo the feed number that it went back to without noticing
    */
-  public record Copy(ReaderInstance instance, Instant since, Optional<Long> rolledBackTo) {}
+  public record Copy(
+      ReaderInstance instance, Instant since, long furthest, Optional<Long> rolledBackTo) {}
 
   public boolean isAt(ReaderInstance instance) {
     return copy.filter(own -> own.instance.id().equals(instance.id())).isPresent();
@@ -52,6 +54,11 @@ public record Reader(
   /** Whether this row is of a database that has stayed open since it was admitted. */
   public boolean hasAdmitted(ReaderInstance instance) {
     return isAt(instance) && copy.orElseThrow().instance.opening().equals(instance.opening());
+  }
+
+  /** The highest number read. A producer replica of release 5c62a616 records only the progress. */
+  public long furthest() {
+    return Math.max(progress.fetched, copy.map(Copy::furthest).orElse(0L));
   }
 
   /** When this copy first fetched. */

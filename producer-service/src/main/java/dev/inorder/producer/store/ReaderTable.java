@@ -18,7 +18,7 @@ public final class ReaderTable {
   private static final String SELECT =
       """
       SELECT name, consumer, types, url, start, fetched, proven, stalled_flows, seen_at, restored_at, ahead, created_at,
-        coalesce(past_types, types), is_narrowed, instance, instance_since, rolled_back_to
+        coalesce(past_types, types), is_narrowed, instance, instance_since, rolled_back_to, furthest
       FROM reader\
       """;
 
@@ -55,7 +55,7 @@ public final class ReaderTable {
       "SELECT name FROM reader WHERE seen_at < ?1 AND held_since < ?1 AND name BETWEEN ?2 AND ?3";
 
   private static final String ASSIGN =
-      "UPDATE reader SET instance = ?, instance_since = ?, rolled_back_to = CAST(? AS bigint), url = ? WHERE name = ?";
+      "UPDATE reader SET instance = ?, instance_since = ?, furthest = ?, rolled_back_to = CAST(? AS bigint), url = ? WHERE name = ?";
 
   private static final String ADD =
       """
@@ -64,7 +64,7 @@ public final class ReaderTable {
       """;
 
   private static final String MOVE =
-      "UPDATE reader SET types = ?, past_types = ?, is_narrowed = ?, url = ?, fetched = ?, proven = ?, stalled_flows = ?, seen_at = ? WHERE name = ?";
+      "UPDATE reader SET types = ?, past_types = ?, is_narrowed = ?, url = ?, fetched = ?, proven = ?, stalled_flows = ?, seen_at = ?, furthest = ? WHERE name = ?";
 
   /**
    * A reader stays ahead for the whole restore, because a delayed fetch may have an older cursor.
@@ -122,6 +122,7 @@ public final class ReaderTable {
         ASSIGN,
         copy.instance().text(),
         copy.since().toEpochMilli(),
+        copy.furthest(),
         copy.rolledBackTo(),
         url,
         name);
@@ -164,6 +165,7 @@ public final class ReaderTable {
         progress.proven(),
         progress.stalledFlows(),
         progress.seenAt().toEpochMilli(),
+        Math.max(reader.furthest(), contact.isContinued() ? contact.anchor().number() : 0),
         reader.name());
   }
 
@@ -207,6 +209,7 @@ public final class ReaderTable {
                 new Reader.Copy(
                     instance,
                     row.time(16).orElseThrow(),
+                    row.integer(18),
                     row.optionalText(17).map(Long::valueOf))));
   }
 }

@@ -7,6 +7,8 @@ ALTER TABLE reader ADD COLUMN is_narrowed INTEGER NOT NULL DEFAULT 0;
 -- of its own, whose name is the reader's with a tilde and a suffix.
 ALTER TABLE reader ADD COLUMN instance TEXT;
 ALTER TABLE reader ADD COLUMN instance_since INTEGER;
+-- The highest feed number that this copy has read. Unlike fetched, it stays when the reader is sent back.
+ALTER TABLE reader ADD COLUMN furthest INTEGER NOT NULL DEFAULT 0;
 -- The feed number that this copy went back to without noticing.
 ALTER TABLE reader ADD COLUMN rolled_back_to INTEGER;
 -- The time from which a copy's silence counts at the earliest.
