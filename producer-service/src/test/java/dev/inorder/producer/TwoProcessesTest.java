@@ -167,6 +167,18 @@ class TwoProcessesTest {
     assertThat(second.epoch().number()).isEqualTo(epoch);
   }
 
+  @Test
+  void relayIsToldOfAResumeAtTheOtherReplicaAtOnce() {
+    var first = new RestoreDetector(new EpochStore(one), CLOCK, ignored -> {});
+    first.compare(Optional.of(new Mark(1, 9, new EventId("lost"))));
+    var second = new RestoreDetector(new EpochStore(other), CLOCK, ignored -> {});
+    assertThat(second.epochForRelay().restored()).isPresent();
+
+    long epoch = first.goOn(new Signature("anna", "a test")).orElseThrow().number();
+
+    assertThat(second.epochForRelay().number()).isEqualTo(epoch);
+  }
+
   private static CompletableFuture<Void> reporting(Database database, Receipt receipt) {
     return CompletableFuture.runAsync(
         () -> new SqlOutbox(database).keep(List.of(receipt), Instant.EPOCH));

@@ -57,6 +57,11 @@ record InboxTables(Query first, Query own, Optional<Database> database) {
     return Long.parseLong(own.run(sql).getFirst());
   }
 
+  /** The number of restores that the consumer knows of. */
+  int restores() throws SQLException {
+    return own.run("SELECT DISTINCT incarnation FROM SCHEMA.restored_type").size();
+  }
+
   List<FlowId> flowsWithMarkers() throws SQLException {
     return own.run("SELECT DISTINCT flow_id FROM SCHEMA.inbox WHERE body LIKE '%secret-%'").stream()
         .map(FlowId::new)

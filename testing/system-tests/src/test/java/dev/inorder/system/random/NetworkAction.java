@@ -1,5 +1,7 @@
 package dev.inorder.system.random;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.system.handlers.EntryTable;
@@ -43,7 +45,8 @@ enum NetworkAction {
   RESTORE_PRODUCER(NetworkAction::restoreProducer),
   RESTORE_SAGA_NODE(NetworkAction::restoreSagaNode),
   RESTORE_SQLITE_READER(NetworkAction::restoreSqliteReader),
-  RESTORE_SQLITE_READER_BEYOND_RETENTION(NetworkAction::restoreBeyondRetention);
+  RESTORE_SQLITE_READER_BEYOND_RETENTION(network -> restoreBeyondRetention(network, Peer::backUp)),
+  OVERWRITE_SQLITE_READER(network -> restoreBeyondRetention(network, Peer::copyFiles));
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Step<Network> step;
@@ -56,10 +59,15 @@ enum NetworkAction {
     step.run(network);
   }
 
-  /** All actions, except that the small size has time for only one of three slow ones. */
+  /** All actions, except that the small size has time for only one of the slow ones. */
   static List<NetworkAction> deck(Random random) {
     var slow =
-        new ArrayList<>(List.of(ROLL_OUT, DRILL_RESTORE, RESTORE_SQLITE_READER_BEYOND_RETENTION));
+        new ArrayList<>(
+            List.of(
+                ROLL_OUT,
+                DRILL_RESTORE,
+                RESTORE_SQLITE_READER_BEYOND_RETENTION,
+                OVERWRITE_SQLITE_READER));
     Collections.shuffle(slow, random);
     var omitted = slow.subList(TestSize.of(slow.size(), 1), slow.size());
     return Stream.of(values()).filter(action -> !omitted.contains(action)).toList();
@@ -248,7 +256,7 @@ enum NetworkAction {
     var inbox = network.upstreamsOf(network.audit).getFirst().inbox();
     var marked = network.application().bookMarked(network.random);
     network.awaitReached(inbox, Map.of(marked, 1L));
-    var backup = backUpAudit(network);
+    var backup = backUpAudit(network, Peer::backUp);
     network.application().erase(marked);
     network.awaitErased(inbox, marked);
     network.awaitTraffic();
@@ -259,31 +267,33 @@ enum NetworkAction {
   }
 
   /** Nothing holds the events after the backup, so the producers delete some. A replay follows. */
-  private static void restoreBeyondRetention(Network network) throws Exception {
+  private static void restoreBeyondRetention(Network network, Peer.Backup method) throws Exception {
     network.join();
     var inboxes = network.upstreamsOf(network.audit).stream().map(Edge::inbox).toList();
-    var backup = backUpAudit(network);
+    var tables = inboxes.getFirst().tables();
+    var backup = backUpAudit(network, method);
+    int restores = tables.restores();
     network.links.calm();
     network.operator.outlastRetention(inboxes.getFirst());
+    assertThat(tables.restores()).as("restores after the backup").isEqualTo(restores);
     restoreAudit(network, backup);
     network.operator.recoverFromOldBackup(inboxes);
+    assertThat(tables.restores()).as("restores").isEqualTo(restores + 1);
     network.operator.replay(network.subscribersOf(inboxes.getFirst()).getFirst());
     network.links.storm();
   }
 
-  private static String backUpAudit(Network network) throws SQLException {
-    var backup = network.file(network.unique("backup")).toString();
+  private static Step<Peer> backUpAudit(Network network, Peer.Backup method) throws Exception {
     // A base that the backup has yet to apply would block after the restore.
     awaitCatchUp(network, network.audit);
-    network.audit.run("backup", backup);
-    return backup;
+    return method.take(network.audit, network.file(network.unique("backup")));
   }
 
-  private static void restoreAudit(Network network, String backup) {
+  private static void restoreAudit(Network network, Step<Peer> backup) throws Exception {
     var node = network.audit.node();
     network.watch.excuse(network.audit);
     node.process().kill();
-    network.audit.run("restore", "consumer", backup);
+    backup.run(network.audit);
     network.consumerWasRestored();
     node.start(Map.of());
     node.awaitStart();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.launcher.stack.Surroundings;
+import dev.inorder.system.random.Play.Step;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -120,6 +121,34 @@ final class Peer implements AutoCloseable {
     return Stage.errorsOf(
         Stream.concat(Stream.of(arguments), Stream.of("--node=" + node().file()))
             .toArray(String[]::new));
+  }
+
+  /** A way to back up the consumer's SQLite files. */
+  interface Backup {
+    /** Returns the step that restores them while the node is down. */
+    Step<Peer> take(Peer peer, Path into) throws IOException;
+  }
+
+  Step<Peer> backUp(Path into) {
+    run("backup", into.toString());
+    return peer -> peer.run("restore", "consumer", into.toString());
+  }
+
+  /** The restore overwrites the files as {@code cp} does, so the node cannot notice it. */
+  Step<Peer> copyFiles(Path into) throws IOException {
+    node().process().kill();
+    overwrite(folder(), Files.createDirectory(into));
+    node().start(Map.of());
+    node().awaitStart();
+    return peer -> overwrite(into, peer.folder());
+  }
+
+  private static void overwrite(Path from, Path to) throws IOException {
+    try (var files = Files.newDirectoryStream(from, "consumer*")) {
+      for (var file : files) {
+        Files.write(to.resolve(file.getFileName()), Files.readAllBytes(file));
+      }
+    }
   }
 
   @Override
