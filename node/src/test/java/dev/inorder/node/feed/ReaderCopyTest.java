@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several copies of one reader's database fetch under its name. */
 class ReaderCopyTest extends Network {
@@ -134,32 +135,36 @@ class ReaderCopyTest extends Network {
       assertThat(fetch(orders, name, "new", cursor, "'max':1").has("rolled_back"))
           .as(name)
           .isEqualTo(!cursor.equals(after));
+      assertThat(fetch(orders, name, "restarted", after, "'max':1").has("rolled_back")).isFalse();
     }
   }
 
-  @Test
-  void wideningHidesNoRollbackAndProgressEndsItsNotice() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void wideningHidesNoRollbackAndAnyProgressEndsItsNotice(boolean isWidened) throws Exception {
     var orders = orders(Engine.SQLITE);
-    orders.append("order.noted", "A", 1, 2);
+    orders.append("order.noted", "A", 1, 2, 3);
     var narrow = "'types':['order'],'max':1";
-    var early = fetch(orders, "mail", "first", "", narrow).path("cursor").asText();
-    var late = fetch(orders, "mail", "first", early, narrow).path("cursor").asText();
-    fetch(orders, "mail", "widened", late, "'max':1");
+    var first = fetch(orders, "mail", "new", "", narrow).path("cursor").asText();
+    var second = fetch(orders, "mail", "new", first, narrow).path("cursor").asText();
+    var third = fetch(orders, "mail", "new", second, narrow).path("cursor").asText();
+    eventually(() -> {
+      fetch(orders, "mail", "new", third, narrow);
+      assertThat(orders.producer("/readers/mail").path("lag").asInt()).isZero();
+    });
+    fetch(orders, "mail", "new", third, isWidened ? "'max':1" : narrow);
 
-    var page = fetch(orders, "mail", "overwritten", early, narrow);
-    assertThat(page.has("rolled_back")).isTrue();
-    assertThat(fetch(orders, "mail", "killed", early, narrow).has("rolled_back")).isTrue();
-    assertThat(fetch(orders, "mail", "restarted", late, narrow).has("rolled_back")).isFalse();
+    assertThat(fetch(orders, "mail", "overwritten", first, narrow).has("rolled_back")).isTrue();
+    assertThat(fetch(orders, "mail", "killed", first, narrow).has("rolled_back")).isTrue();
+    assertThat(fetch(orders, "mail", "restarted", second, narrow).has("rolled_back")).isFalse();
   }
 
   private static JsonNode fetch(
       TestNode producer, String reader, String opening, String cursor, String members) {
     var request =
-        "{'consumer':'c','from':'beginning','complete':true,'instance':'a.b.c.d.%s','cursor':'%s',%s}";
-    return producer
-        .producer(
-            "POST", "/readers/" + reader + "/fetch", request.formatted(opening, cursor, members))
-        .json();
+        "{'consumer':'c','from':'beginning','complete':true,'instance':'a.b.c.d.%s','cursor':'%s',%s}"
+            .formatted(opening, cursor, members);
+    return producer.producer("POST", "/readers/" + reader + "/fetch", request).json();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.inorder.producer.feed;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.producer.feed.FeedStore.ReaderPosition;
+import dev.inorder.producer.model.FeedCursor;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.ReaderInstance;
 import dev.inorder.producer.store.ReaderTable;
@@ -106,19 +107,20 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
   }
 
   /**
-   * Compares a database with an earlier row. One that restarts at the number that it was rolled
+   * Compares a database with an earlier row. One that restarts at the position that it was rolled
    * back to may not have heard of the rollback yet.
    */
   private static Reader.Copy successor(
       Reader earlier, ReaderInstance instance, Instant since, ReaderPosition place) {
     var furthest = place.furthest(earlier);
-    var number = furthest.map(ignored -> place.shared());
+    var types = place.cursor().map(cursor -> cursor.filter().toString()).orElse("");
+    var position = furthest.map(ignored -> FeedCursor.hash(place.shared() + "." + types));
     var rolledBackTo =
         earlier
             .copy()
             .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
-            .filter(copy -> place.isBehind(earlier) || copy.rolledBackTo().equals(number))
-            .flatMap(ignored -> number);
+            .filter(copy -> place.isBehind(earlier) || copy.rolledBackTo().equals(position))
+            .flatMap(ignored -> position);
     return new Reader.Copy(instance, since, furthest.orElse(0L), rolledBackTo);
   }
 

@@ -42,10 +42,10 @@ public record Reader(
    * The copy of the reader's database whose progress this is.
    *
    * @param furthest the highest feed number that it has read, also if it was sent back since
-   * @param rolledBackTo the feed number that it went back to without noticing
+   * @param rolledBackTo identifies the position that it went back to without noticing
    */
   public record Copy(
-      ReaderInstance instance, Instant since, long furthest, Optional<Long> rolledBackTo) {}
+      ReaderInstance instance, Instant since, long furthest, Optional<String> rolledBackTo) {}
 
   public boolean isAt(ReaderInstance instance) {
     return copy.filter(own -> own.instance.id().equals(instance.id())).isPresent();

@@ -55,7 +55,7 @@ public final class ReaderTable {
       "SELECT name FROM reader WHERE seen_at < ?1 AND held_since < ?1 AND name BETWEEN ?2 AND ?3";
 
   private static final String ASSIGN =
-      "UPDATE reader SET instance = ?, instance_since = ?, furthest = ?, rolled_back_to = CAST(? AS bigint), url = ? WHERE name = ?";
+      "UPDATE reader SET instance = ?, instance_since = ?, furthest = ?, rolled_back_to = ?, url = ? WHERE name = ?";
 
   private static final String ADD =
       """
@@ -165,7 +165,9 @@ public final class ReaderTable {
         progress.proven(),
         progress.stalledFlows(),
         progress.seenAt().toEpochMilli(),
-        Math.max(reader.furthest(), contact.isContinued() ? contact.anchor().number() : 0),
+        Math.max(
+            reader.copy().map(Reader.Copy::furthest).orElse(0L),
+            contact.isContinued() ? contact.anchor().number() : 0),
         reader.name());
   }
 
@@ -207,9 +209,6 @@ public final class ReaderTable {
             .flatMap(ReaderInstance::parse)
             .map(instance ->
                 new Reader.Copy(
-                    instance,
-                    row.time(16).orElseThrow(),
-                    row.integer(18),
-                    row.optionalText(17).map(Long::valueOf))));
+                    instance, row.time(16).orElseThrow(), row.integer(18), row.optionalText(17))));
   }
 }

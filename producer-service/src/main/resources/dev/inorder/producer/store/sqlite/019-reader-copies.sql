@@ -9,7 +9,7 @@ ALTER TABLE reader ADD COLUMN instance TEXT;
 ALTER TABLE reader ADD COLUMN instance_since INTEGER;
 -- The highest feed number that this copy has read. Unlike fetched, it stays when the reader is sent back.
 ALTER TABLE reader ADD COLUMN furthest INTEGER NOT NULL DEFAULT 0;
--- The feed number that this copy went back to without noticing.
-ALTER TABLE reader ADD COLUMN rolled_back_to INTEGER;
+-- A hash of the feed number and types that this copy went back to without noticing.
+ALTER TABLE reader ADD COLUMN rolled_back_to TEXT;
 -- The time from which a copy's silence counts at the earliest.
 ALTER TABLE reader ADD COLUMN held_since INTEGER NOT NULL DEFAULT 0;
