@@ -70,7 +70,11 @@ public final class PeerComparison {
           new Row("latency", 1, ".*", this::latency),
           new Row("idle", 1, WITHOUT_RELAY, this::idle),
           new Row("flush", 1, WITHOUT_RELAY, this::slowFlush),
-          new Row("costs", 1, INORDER, all -> all.forEach(this::costs)),
+          new Row(
+              "costs",
+              1,
+              INORDER + "|" + PeerBuild.BASELINE + ".*",
+              all -> all.forEach(this::costs)),
           new Row("backlog", 1, WITHOUT_RELAY, this::backlog),
           new Row(
               "fan-out",
