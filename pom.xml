@@ -43,7 +43,8 @@
     <format.mode>check</format.mode>
     <api.check.phase>verify</api.check.phase>
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</argLine>
+    <!-- That level would shrink the code cache to 48 MB, which the tests of a node can fill. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</argLine>
     <!-- Seconds; a test that hangs fails, and does not hold the build for ever. -->
     <surefire.timeout>2400</surefire.timeout>
     <failsafe.timeout>2400</failsafe.timeout>

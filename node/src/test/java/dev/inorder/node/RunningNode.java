@@ -2,6 +2,7 @@ package dev.inorder.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.fixtures.HangTimeout;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.nodefile.NodeFile;
@@ -48,7 +49,8 @@ record RunningNode(Node node) implements AutoCloseable {
 
   static HttpResponse<String> send(HttpRequest.Builder request)
       throws IOException, InterruptedException {
-    return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return CLIENT.send(
+        request.timeout(HangTimeout.VALUE).build(), HttpResponse.BodyHandlers.ofString());
   }
 
   /** Appends the first event of a flow, and returns the status. */

@@ -173,8 +173,10 @@ class FlowCommandsTest extends Network {
       eventually(() -> assertThat(text.toString()).contains("applied", "A-2"));
       assertThat(text.toString()).containsOnlyOnce("A-1");
     } finally {
-      tail.interrupt();
-      tail.join();
+      eventually(() -> {
+        tail.interrupt();
+        assertThat(tail.isAlive()).isFalse();
+      });
     }
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.fixtures.FreePort;
+import dev.inorder.fixtures.HangTimeout;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.node.Node;
@@ -187,8 +188,8 @@ final class TestNode implements AutoCloseable {
   }
 
   /** Runs a statement in the producer's database. */
-  void inOutbox(String sql) throws SQLException {
-    execute(
+  List<String> inOutbox(String sql) throws SQLException {
+    return execute(
         url("outbox", "producer.db"),
         database.isPresent() ? sql.replace("UPDATE outbox ", "UPDATE outbox_log ") : sql);
   }
@@ -227,6 +228,7 @@ final class TestNode implements AutoCloseable {
   private Reply send(String method, String url, String body) {
     var request =
         HttpRequest.newBuilder(URI.create(url))
+            .timeout(HangTimeout.VALUE)
             .header("Content-Type", "application/json")
             .header("Authorization", "Bearer " + variables.getOrDefault("TEST_TOKEN", ""))
             .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));

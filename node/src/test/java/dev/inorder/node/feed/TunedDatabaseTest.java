@@ -127,7 +127,7 @@ class TunedDatabaseTest extends TunedNetwork {
         var admin = connect(orders);
         var statement = admin.createStatement()) {
       var appenders = Stream.generate(() -> threads.submit(appender)).limit(4).toList();
-      while (!appenders.stream().allMatch(Future::isDone)) {
+      for (int i = 0; i < 1_000 && !appenders.stream().allMatch(Future::isDone); i++) {
         statement.execute("ALTER SEQUENCE outbox.outbox_position_seq RESTART");
       }
       for (var each : appenders) {
