@@ -5,17 +5,15 @@ import static dev.inorder.consumer.source.SourceRoutes.SOURCE;
 import dev.inorder.consumer.registry.SourceRegistry.Pipeline;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
-import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.flowtypes.FlowTypeRoutes;
 import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.service.Memo;
 import dev.inorder.storage.SqlFailure;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -23,10 +21,7 @@ import java.util.stream.IntStream;
 public record SourceRouting<P extends Pipeline>(SourceRegistry<P> pipelines) {
   /** What each pipeline has, which of them answers being said by a parameter. */
   public List<Route> routes(Subscriptions subscriptions) {
-    Map<QueueStore, List<Route>> made = new ConcurrentHashMap<>();
-    Function<P, List<Route>> routes =
-        pipeline ->
-            made.computeIfAbsent(pipeline.queue(), ignored -> pipeline.routes(subscriptions));
+    var routes = new Memo<P, List<Route>>(pipeline -> pipeline.routes(subscriptions));
     return IntStream.range(0, routes.apply(pipelines.first()).size())
         .mapToObj(at -> route(routes, at))
         .toList();

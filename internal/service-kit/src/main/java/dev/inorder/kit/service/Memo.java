@@ -1,0 +1,31 @@
+package dev.inorder.kit.service;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Computes a value once for each key, with a function that may block. {@code computeIfAbsent} would
+ * call it while holding a monitor; see {@link Mutex}.
+ */
+public final class Memo<K, V> implements Function<K, V> {
+  private final Map<K, V> values = new ConcurrentHashMap<>();
+  private final Map<K, Mutex> locks = new ConcurrentHashMap<>();
+  private final Function<K, V> compute;
+
+  public Memo(Function<K, V> compute) {
+    this.compute = compute;
+  }
+
+  @Override
+  public V apply(K key) {
+    try (var held = locks.computeIfAbsent(key, ignored -> new Mutex()).hold()) {
+      var value = values.get(key);
+      if (value == null) {
+        value = compute.apply(key);
+        values.put(key, value);
+      }
+      return value;
+    }
+  }
+}
