@@ -17,6 +17,7 @@ import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
+import dev.inorder.consumer.progress.BookmarkStore;
 import dev.inorder.consumer.progress.ChangeFeed;
 import dev.inorder.consumer.progress.ChangeRoutes;
 import dev.inorder.consumer.progress.SqlChanges;
@@ -225,7 +226,9 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
             subscriptions.refillBegins(queue);
           }
         };
-    return new ChangeRoutes(feed, unhandled(subscriptions), origin, unknownPosition).routes();
+    return new ChangeRoutes(
+            feed, unhandled(subscriptions), origin, new BookmarkStore(database), unknownPosition)
+        .routes();
   }
 
   private UnhandledFeed unhandled(Subscriptions subscriptions) {

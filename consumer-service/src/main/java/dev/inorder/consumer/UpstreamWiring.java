@@ -6,6 +6,7 @@ import dev.inorder.consumer.upstream.FeedPuller;
 import dev.inorder.consumer.upstream.FeedPuller.UpstreamEvent;
 import dev.inorder.consumer.upstream.HttpFeed;
 import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
+import dev.inorder.consumer.upstream.LeaseStore;
 import dev.inorder.consumer.upstream.ReplicaStore;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.consumer.upstream.UpstreamRoutes;
@@ -14,6 +15,7 @@ import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
+import dev.inorder.kit.service.Memo;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowTypes;
@@ -21,7 +23,6 @@ import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The wiring of the upstreams: a puller for each, with its log lines and metrics. */
@@ -54,14 +55,13 @@ final class UpstreamWiring implements AutoCloseable {
               upstream,
               port,
               settings.entrance().tls().isPresent());
-      Map<SourcePipeline, FeedPuller.Target> targets = new ConcurrentHashMap<>();
+      var targets =
+          new Memo<SourcePipeline, FeedPuller.Target>(pipeline -> target(pipeline, upstream));
       var puller =
           new FeedPuller(
               upstream,
               new HttpFeed(caller, own),
-              () ->
-                  targets.computeIfAbsent(
-                      pipelines.of(upstream), pipeline -> target(pipeline, upstream)),
+              () -> targets.apply(pipelines.of(upstream)),
               shared.clock(),
               event -> log(upstream.name(), event));
       pullers.add(puller);
@@ -81,7 +81,7 @@ final class UpstreamWiring implements AutoCloseable {
         "failing_upstreams",
         (int) statuses.stream().filter(status -> status.contact().failure().isPresent()).count(),
         "parked_flows",
-        (int) statuses.stream().mapToLong(UpstreamStore.Status::parkedFlows).sum());
+        (int) statuses.stream().mapToLong(LeaseStore.Status::parkedFlows).sum());
   }
 
   /** Why fetching fails, for each upstream where it does. */
@@ -162,7 +162,7 @@ final class UpstreamWiring implements AutoCloseable {
             "inorder.flows.parked",
             "Flows whose next event the inbox cannot take from the upstream",
             tags,
-            UpstreamStore.Status::parkedFlows);
+            LeaseStore.Status::parkedFlows);
   }
 
   private void log(String name, UpstreamEvent event) {
@@ -180,7 +180,7 @@ final class UpstreamWiring implements AutoCloseable {
               name);
       case UpstreamEvent.RolledBack ignored ->
           log.warn(
-              "the inbox of upstream {} has gone back to an earlier state and counts as restored; handlers may get events again",
+              "the inbox of upstream {} has gone back to an earlier state and counts as restored; handlers may get events again, and subscriptions may have lost kinds",
               name);
       case UpstreamEvent.TypeUnknown(var type) ->
           log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);

@@ -24,6 +24,7 @@ public record ChangeRoutes(
     ChangeFeed feed,
     UnhandledFeed unhandled,
     OriginStore origin,
+    BookmarkStore bookmarks,
     Consumer<String> unknownPosition) {
   private static final Set<String> PARAMETERS = Set.of("after", "limit", "wait_ms");
   private static final int LARGEST_LIMIT = 500;
@@ -41,11 +42,24 @@ public record ChangeRoutes(
     BooleanSupplier isOwn = () -> source.stream().allMatch(origin::admits);
     BooleanSupplier mayWait =
         () -> isOwn.getAsBoolean() && unhandled.changedSince(after, limit).isEmpty();
-    var page = feed.read(UnhandledFeed.steps(after), limit, Duration.ofMillis(wait), mayWait);
-    if (page.isFromStart() && request.hasRole(Role.RELAY) && isOwn.getAsBoolean()) {
+    boolean isRelay = request.hasRole(Role.RELAY) && isOwn.getAsBoolean();
+    var steps = UnhandledFeed.steps(after);
+    if (isRelay) {
+      // A lost kind may be added again during the wait, and the rollback must be known by then.
+      bookmarks.check(steps);
+    }
+    var page = feed.read(BookmarkStore.removeFrom(steps), limit, Duration.ofMillis(wait), mayWait);
+    if (page.isFromStart() && isRelay && isOwn.getAsBoolean()) {
       unknownPosition.accept(after);
     }
     var body = ConsumerJson.changes(page);
+    if (isRelay) {
+      long change = bookmarks.check(steps);
+      // A released replica lists the interventions again after a bookmark, so they would never end.
+      if (page.interventions().isEmpty() || !page.hasMore()) {
+        body.put("next", BookmarkStore.addTo(page.next(), change));
+      }
+    }
     // A producer forgets its list when the feed starts over.
     addUnhandled(body, page.isFromStart() ? "" : after, limit);
     origin.source().ifPresent(own -> body.put("source", own.value()));

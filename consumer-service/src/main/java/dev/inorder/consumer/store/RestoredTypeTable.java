@@ -24,7 +24,7 @@ public final class RestoredTypeTable {
       Sql.on(
           """
           INSERT INTO restored_type (type, incarnation, position, at)
-          SELECT type, ?1, (SELECT coalesce(max(position), 0) FROM effect),
+          SELECT type, ?1, coalesce((SELECT position FROM effect WHERE coalesce(at, 0) <= ?2 ORDER BY position DESC LIMIT 1), 0),
             CASE WHEN EXISTS (SELECT 1 FROM subscription_feed WHERE incarnation = ?1) THEN 0 ELSE %1$s END
           FROM (SELECT type FROM flow_type UNION SELECT '@built-in') AS known
           WHERE NOT EXISTS (SELECT 1 FROM restored_type WHERE type = '@built-in' AND incarnation = ?1) ORDER BY type ON CONFLICT DO NOTHING\
@@ -42,7 +42,7 @@ public final class RestoredTypeTable {
     BooleanSupplier isCopy = () -> !database.incarnation().equals(database.identity());
     database.onReconnect(tx -> {
       if (isCopy.getAsBoolean()) {
-        tx.change(ADD.in(tx), database.incarnation());
+        tx.change(ADD.in(tx), database.incarnation(), Long.MAX_VALUE);
       }
     });
     if (isCopy.getAsBoolean()) {
@@ -55,7 +55,19 @@ public final class RestoredTypeTable {
    * known.
    */
   public static boolean add(Database database, String key) {
-    return database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key) > 0);
+    return add(database, key, Long.MAX_VALUE);
+  }
+
+  private static boolean add(Database database, String key, long backupBefore) {
+    return database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key, backupBefore) > 0);
+  }
+
+  /**
+   * Records a rollback that lost a change of kinds. An effect that is newer than that change was
+   * not in the backup.
+   */
+  public static boolean addLostChange(Database database, long change) {
+    return add(database, "before " + change, change);
   }
 
   /** Whether the database was restored from a backup that had a flow type. */

@@ -38,8 +38,9 @@ public interface Feed extends AutoCloseable {
    *
    * @param instance tells its database from a copy
    * @param otherTypes the types that only other replicas list, where {@code *} means all
+   * @param bookmark empty until the one that the producer has stored is checked
    */
-  record Replica(String instance, List<String> otherTypes) {}
+  record Replica(String instance, List<String> otherTypes, Optional<String> bookmark) {}
 
   /** A number of bytes, and how many of them each element of a request takes. */
   record Spare(
@@ -111,7 +112,7 @@ public interface Feed extends AutoCloseable {
    * @param isRewound whether it begins before the cursor that was given
    * @param hasForgotten whether the producer may lack operator actions that it was told of
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
-   * @param isRolledBack whether this inbox has lost events that it had reported
+   * @param bookmark the one that the producer has stored; empty if it is of release 5c62a616
    */
   record Page(
       SourceId source,
@@ -123,7 +124,7 @@ public interface Feed extends AutoCloseable {
       List<Entry> entries,
       Map<FlowId, Long> ends,
       Optional<Receipt> receipt,
-      boolean isRolledBack) {}
+      Optional<String> bookmark) {}
 
   /** A flow type as the producer stores it. */
   record Definition(String type, String digest, String json) {}

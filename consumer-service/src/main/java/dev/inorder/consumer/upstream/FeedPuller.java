@@ -55,7 +55,7 @@ public final class FeedPuller implements AutoCloseable {
   private final Map<String, String> definitions = new HashMap<>();
   private final ProgressReporter reporter = new ProgressReporter();
   private final Loop loop;
-  private volatile UpstreamStore.Contact contact = UpstreamStore.Contact.NONE;
+  private volatile LeaseStore.Contact contact = LeaseStore.Contact.NONE;
   private volatile boolean isClosed;
 
   /** A process that starts takes the lease, which may be that of its own earlier run. */
@@ -110,17 +110,17 @@ public final class FeedPuller implements AutoCloseable {
    * As the fetching replica has published it. This replica adds its own failure, which it cannot
    * publish if the database is what fails.
    */
-  public UpstreamStore.Status status() {
+  public LeaseStore.Status status() {
     try {
-      var published = target.get().inbox().status();
+      var published = target.get().inbox().leases().status();
       return contact.failure().map(published::withFailureIfNone).orElse(published);
     } catch (RuntimeException e) {
       var failure =
-          contact.failure().orElseGet(() -> new UpstreamStore.Failure(message(e), clock.instant()));
-      return new UpstreamStore.Status(
+          contact.failure().orElseGet(() -> new LeaseStore.Failure(message(e), clock.instant()));
+      return new LeaseStore.Status(
           Optional.empty(),
           Optional.empty(),
-          new UpstreamStore.Contact(contact.at(), contact.lag(), Optional.of(failure)),
+          new LeaseStore.Contact(contact.at(), contact.lag(), Optional.of(failure)),
           0,
           0,
           /* isFetched= */ false);
@@ -175,11 +175,11 @@ public final class FeedPuller implements AutoCloseable {
     var inbox = into.inbox();
     into.replica().renewIfDue();
     var longest = isBusy ? BUSY_WAIT : IDLE_WAIT;
-    if (!hold(inbox, longest)) {
+    if (!hold(inbox.leases(), longest)) {
       return STANDBY;
     }
     var stored = inbox.state(reporter.scope());
-    var replica = into.replica().describe();
+    var replica = into.replica().describe(stored);
     var request = request(stored, replica, longest);
     var fetched = feed.fetch(request, replica);
     if (fetched.isEmpty()) {
@@ -187,7 +187,7 @@ public final class FeedPuller implements AutoCloseable {
     }
     var page = fetched.get();
     reporter.served(request, page);
-    if (page.isRolledBack() && into.replica().recordRollback()) {
+    if (page.bookmark().isPresent() && into.replica().recordRollback(page.bookmark().get())) {
       events.accept(new UpstreamEvent.RolledBack());
     }
     var state = request.state();
@@ -207,7 +207,7 @@ public final class FeedPuller implements AutoCloseable {
       keep(into, request, page);
     }
     boolean isNews = contact.at().isEmpty() || contact.failure().isPresent();
-    contact = new UpstreamStore.Contact(Optional.of(clock.instant()), page.lag(), Optional.empty());
+    contact = new LeaseStore.Contact(Optional.of(clock.instant()), page.lag(), Optional.empty());
     backoff = FIRST_BACKOFF;
     if (isNews) {
       events.accept(new UpstreamEvent.Connected());
@@ -267,17 +267,17 @@ public final class FeedPuller implements AutoCloseable {
   }
 
   /** Whether this replica holds the lease for a fetch that waits so long. */
-  private boolean hold(UpstreamStore inbox, Duration wait) {
+  private boolean hold(LeaseStore leases, Duration wait) {
     long now = System.nanoTime();
     if (leasedUntil - now > wait.plusSeconds(1).toNanos()) {
       return true;
     }
-    if (!isStarting && leasedUntil - now <= 0 && inbox.isLeased(owner)) {
-      contact = UpstreamStore.Contact.NONE;
+    if (!isStarting && leasedUntil - now <= 0 && leases.isLeased(owner)) {
+      contact = LeaseStore.Contact.NONE;
       return false;
     }
     var duration = wait.plus(LEASE_MARGIN);
-    boolean isHeld = inbox.lease(new UpstreamStore.Lease(owner, duration, isStarting), contact);
+    boolean isHeld = leases.lease(new LeaseStore.Lease(owner, duration, isStarting), contact);
     isStarting = false;
     leasedUntil = isHeld ? now + duration.toNanos() : now;
     return isHeld;
@@ -292,10 +292,10 @@ public final class FeedPuller implements AutoCloseable {
     if (contact.failure().filter(earlier -> earlier.message().equals(message)).isEmpty()) {
       events.accept(new UpstreamEvent.Failing(message));
     }
-    var since = contact.failure().map(UpstreamStore.Failure::since).orElseGet(clock::instant);
+    var since = contact.failure().map(LeaseStore.Failure::since).orElseGet(clock::instant);
     contact =
-        new UpstreamStore.Contact(
-            contact.at(), contact.lag(), Optional.of(new UpstreamStore.Failure(message, since)));
+        new LeaseStore.Contact(
+            contact.at(), contact.lag(), Optional.of(new LeaseStore.Failure(message, since)));
     release();
   }
 
@@ -306,7 +306,8 @@ public final class FeedPuller implements AutoCloseable {
           target
               .get()
               .inbox()
-              .lease(new UpstreamStore.Lease(owner, Duration.ZERO, /* isForced= */ false), contact);
+              .leases()
+              .lease(new LeaseStore.Lease(owner, Duration.ZERO, /* isForced= */ false), contact);
     } catch (RuntimeException e) {
       // The lease expires by itself, and status() reports a database that fails.
     }
@@ -332,7 +333,7 @@ public final class FeedPuller implements AutoCloseable {
     /** The filter was widened or the producer restored, so events are read again. */
     record Rewound() implements UpstreamEvent {}
 
-    /** The inbox has lost events that it had reported. */
+    /** The inbox has lost events or kinds that it had reported. */
     record RolledBack() implements UpstreamEvent {}
 
     /** The filter names a type that the producer does not have. */

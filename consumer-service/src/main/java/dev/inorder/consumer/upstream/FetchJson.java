@@ -48,6 +48,7 @@ final class FetchJson {
         upstream.remote().isPresent()
             ? from.instance()
             : "own" + from.instance().substring(from.instance().indexOf('.')));
+    from.bookmark().ifPresent(text -> body.put("bookmark", text));
     request.definitions().forEach(body.putArray("definitions")::add);
     body.putArray("flows").addAll(request.flows().stream().map(FetchJson::bySeq).toList());
     var report = request.report();
@@ -119,7 +120,7 @@ final class FetchJson {
     var entries = JsonRequests.objects(fields, "events", FeedLimits.PAGE_EVENTS, FetchJson::entry);
     var erasures =
         JsonRequests.objects(fields, "erasures", FeedLimits.PAGE_EVENTS, FetchJson::entry);
-    boolean isRolledBack = fields.has("rolled_back") && fields.flag("rolled_back").orElse(false);
+    var bookmark = fields.has("bookmark") ? text(fields, "bookmark") : Optional.<String>empty();
     var ends = JsonRequests.objects(fields, "ends", FeedLimits.FLOWS_BY_SEQ, FetchJson::end);
     if (!fields.faults().isEmpty()) {
       var fault = fields.faults().getFirst();
@@ -139,7 +140,7 @@ final class FetchJson {
         fields.has("part")
             ? fields.value("part").map(Fields::ofAnswer).flatMap(FetchJson::receipt)
             : Optional.empty(),
-        isRolledBack);
+        bookmark);
   }
 
   private static Optional<Feed.Receipt> receipt(Fields fields) {

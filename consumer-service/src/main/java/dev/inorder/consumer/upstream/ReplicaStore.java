@@ -1,5 +1,6 @@
 package dev.inorder.consumer.upstream;
 
+import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.definition.ReplicaKindsTable;
 import dev.inorder.event.Digest;
@@ -9,17 +10,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
- * Finds out what a fetch says about its process: which copy of the database it uses, and which
- * types the other replicas read (decision 0049).
+ * Finds out what a fetch says about its process: which copy of the database it uses, how far that
+ * has come, and which types the other replicas read (decision 0049).
  */
 public final class ReplicaStore {
   /** No subscription can have this name. */
   private static final String KEY = "@types";
+
+  /**
+   * A bookmark has a hash of the incarnation, the number of stored pages, and the latest change of
+   * kinds.
+   */
+  private static final Pattern BOOKMARK = Pattern.compile("(\\w+)\\.(\\d{1,18})\\.(\\d{1,18})");
+
+  private static final String LACKS_PAGE = "SELECT 1 FROM upstream WHERE version < ?";
 
   private static final Duration RENEWAL = Duration.ofSeconds(30);
   private static final Duration TRUSTED = Duration.ofMillis(250);
@@ -29,11 +39,12 @@ public final class ReplicaStore {
   private final boolean isShared;
   private final Supplier<String> id;
   private final String place;
-  private final String opening;
+
   private final Set<String> types;
   private volatile boolean hasReconnected = true;
   private String instance = "";
-  private String recordedRollback = "";
+  private String incarnation = "";
+  private String checkedInstance = "";
   private List<String> otherTypes = List.of();
   private boolean hasJoined;
   private long renewAt = System.nanoTime();
@@ -58,7 +69,7 @@ public final class ReplicaStore {
     this.types = types;
 
     this.place = hash(isShared ? location : hostName() + location) + "." + hash(hostName());
-    this.opening = isShared ? "" : UUID.randomUUID().toString();
+
     database.onReconnect(ignored -> hasReconnected = true);
   }
 
@@ -78,14 +89,14 @@ public final class ReplicaStore {
     }
   }
 
-  Feed.Replica describe() {
+  Feed.Replica describe(UpstreamStore.State state) {
     if (hasReconnected) {
       hasReconnected = false;
       instance = "";
     }
     if (instance.isEmpty()) {
-      instance =
-          String.join(".", hash(id.get()), hash(database.incarnation()), place, hash(opening));
+      incarnation = hash(database.incarnation());
+      instance = String.join(".", hash(id.get()), incarnation, place);
     }
     if (isShared && !types.isEmpty() && System.nanoTime() - readAt >= 0) {
       otherTypes =
@@ -94,22 +105,41 @@ public final class ReplicaStore {
               .toList();
       readAt = System.nanoTime() + TRUSTED.toNanos();
     }
-    return new Feed.Replica(instance, otherTypes);
+    // The stored bookmark is the only evidence of a rollback, so it stays until it has been
+    // checked.
+    return new Feed.Replica(
+        instance,
+        otherTypes,
+        checkedInstance.equals(instance)
+            ? Optional.of(incarnation + "." + state.version() + "." + state.kindChange())
+            : Optional.empty());
   }
 
-  /** Records a restore that only the producer has noticed, and returns whether it is news. */
-  boolean recordRollback() {
-    if (recordedRollback.equals(instance)) {
-      return false;
-    }
-    var key = id.get();
-    // A fetch from before a restart of the server is merely late.
-    if (!instance.startsWith(hash(key))) {
-      return false;
-    }
-    boolean isNew = RestoredTypeTable.add(database, key + opening);
-    recordedRollback = instance;
+  /**
+   * Records a rollback if the database lacks what the producer's bookmark names, and returns
+   * whether that is news.
+   */
+  boolean recordRollback(String bookmark) {
+    boolean isNew = !checkedInstance.equals(instance) && recordIfLost(bookmark);
+    checkedInstance = instance;
     return isNew;
+  }
+
+  private boolean recordIfLost(String bookmark) {
+    var parts = BOOKMARK.matcher(bookmark);
+    if (!parts.matches() || hasNoticedRestoreFrom(parts.group(1))) {
+      return false;
+    }
+    long change = Long.parseLong(parts.group(3));
+    if (database.read(view -> KindChangeTable.lacks(view, change))) {
+      return RestoredTypeTable.addLostChange(database, change);
+    }
+    return database.read(view -> view.exists(LACKS_PAGE, Long.parseLong(parts.group(2))))
+        && RestoredTypeTable.add(database, bookmark);
+  }
+
+  private boolean hasNoticedRestoreFrom(String earlier) {
+    return !incarnation.equals(earlier) && !incarnation.equals(hash(database.identity()));
   }
 
   void leave() {

@@ -4,12 +4,12 @@ import dev.inorder.consumer.apply.Applier.ApplyEvent;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.InboxTotals;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.SourceTable;
@@ -25,11 +25,9 @@ import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -43,34 +41,14 @@ import java.util.function.Supplier;
  * queues each event that is simply its flow's next (decision 0046).
  */
 public final class UpstreamStore {
-  private static final String SQLITE_NOW = "CAST(unixepoch('subsec') * 1000 AS INTEGER)";
-  private static final String POSTGRES_NOW =
-      "CAST(date_part('epoch', clock_timestamp()) * 1000 AS bigint)";
-
   /** Skips the queries that would find nothing, since an idle reader runs this again and again. */
   private static final String STATE =
       """
       SELECT (SELECT source FROM source WHERE one = 1), from_now, cursor, version, reported,
-        (SELECT max(position) FROM act WHERE event_id IS NOT NULL), (SELECT min(flow_id) FROM parked)
-      FROM upstream\
-      """;
-
-  /** No lease is this long, so one that ends later is from before a backward step of the clock. */
-  private static final String FARTHEST = "%1$s + 20000";
-
-  /** A lease may lapse for some seconds during a slow fetch or a takeover. */
-  private static final Sql IS_FETCHED =
-      Sql.on("lease_until BETWEEN %1$s - 10000 AND " + FARTHEST, SQLITE_NOW, POSTGRES_NOW);
-
-  private static final String STATUS_WITH =
-      """
-      SELECT (SELECT source FROM source WHERE one = 1), from_now, contact_at, lag, error, error_since, %s,
-        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason > '' LIMIT %d) AS blocked), %%s
+        (SELECT max(position) FROM act WHERE event_id IS NOT NULL), (SELECT min(flow_id) FROM parked), (%s)
       FROM upstream\
       """
-          .formatted(ParkedTable.STALLED, InboxTotals.COUNTED_UP_TO);
-
-  private static final Sql STATUS = Sql.on(STATUS_WITH, IS_FETCHED.sqlite(), IS_FETCHED.postgres());
+          .formatted(KindChangeTable.LATEST);
 
   private static final String MOVE =
       """
@@ -78,24 +56,6 @@ public final class UpstreamStore {
         reported = CASE WHEN ?4 < 0 THEN reported ELSE ?4 END
       WHERE cursor = ?5 AND version = ?6\
       """;
-
-  private static final Sql LEASE =
-      Sql.on(
-          """
-          UPDATE upstream SET lease_owner = ?1, lease_until = %1$s + ?2, error = ?4, error_since = CAST(?5 AS bigint),
-            contact_at = coalesce(CAST(?6 AS bigint), contact_at), lag = coalesce(CAST(?7 AS bigint), lag)
-          WHERE lease_owner = ?1 OR lease_until <= %1$s OR ?3 = 1 OR lease_until > \
-          """
-              + FARTHEST,
-          SQLITE_NOW,
-          POSTGRES_NOW);
-
-  private static final Sql IS_LEASED =
-      Sql.on(
-          "SELECT 1 FROM upstream WHERE lease_owner <> ? AND lease_until BETWEEN %1$s + 1 AND "
-              + FARTHEST,
-          SQLITE_NOW,
-          POSTGRES_NOW);
 
   /** A shortcut that fails may have waited seconds for a lock, which must not recur per page. */
   private static final Duration WITHOUT_SHORTCUT = Duration.ofMinutes(1);
@@ -146,17 +106,23 @@ public final class UpstreamStore {
       long version,
       long reported,
       long lastAction,
-      boolean hasParked) {
+      boolean hasParked,
+      long kindChange) {
     static Stored read(Row row) {
       return new Stored(
           row.optionalText(1).map(SourceId::new),
-          readFrom(row),
+          LeaseStore.readFrom(row),
           row.text(3),
           row.integer(4),
           row.integer(5),
           row.integer(6),
-          row.optionalText(7).isPresent());
+          row.optionalText(7).isPresent(),
+          row.integer(8));
     }
+  }
+
+  LeaseStore leases() {
+    return new LeaseStore(database);
   }
 
   /** What the next fetch starts from. */
@@ -183,6 +149,7 @@ public final class UpstreamStore {
           own.from,
           own.cursor,
           own.version,
+          own.kindChange,
           SqlReport.of(view, scope, parked, notHandled),
           own.lastAction > own.reported
               ? OperatorActionTable.onEvents(view, own.reported + 1, FeedLimits.DECISIONS)
@@ -257,57 +224,12 @@ public final class UpstreamStore {
   }
 
   /**
-   * Takes or renews the lease, and publishes how fetching goes. The lease only saves work.
-   *
-   * @return false if another replica holds it
-   */
-  public boolean lease(Lease lease, Contact contact) {
-    return database.writeReadCommitted(tx ->
-        tx.change(
-                LEASE.in(tx),
-                lease.owner(),
-                lease.duration().toMillis(),
-                lease.isForced(),
-                contact.failure().map(Failure::message),
-                contact.failure().map(failure -> failure.since().toEpochMilli()),
-                contact.at().map(Instant::toEpochMilli),
-                contact.at().map(ignored -> contact.lag()))
-            == 1);
-  }
-
-  /** Whether another replica holds the lease. */
-  public boolean isLeased(String owner) {
-    return database.poll(view -> view.exists(IS_LEASED.in(view), owner), ignored -> false);
-  }
-
-  public Status status() {
-    return database.poll(
-        view -> view.one(STATUS.in(view), UpstreamStore::status), ignored -> false);
-  }
-
-  private static Status status(Row row) {
-    var failure =
-        row.optionalText(5).map(message -> new Failure(message, row.time(6).orElseThrow()));
-    return new Status(
-        row.optionalText(1).map(SourceId::new),
-        readFrom(row),
-        new Contact(row.time(3), row.integer(4), failure),
-        row.integer(7),
-        row.integer(8),
-        row.flag(9));
-  }
-
-  private static Optional<Definition.From> readFrom(Row row) {
-    return row.optionalText(2)
-        .map(flag -> flag.equals("1") ? Definition.From.NOW : Definition.From.BEGINNING);
-  }
-
-  /**
    * One snapshot of the inbox.
    *
    * @param consumer the identity of its database
    * @param place its schema or file
    * @param from empty until the first page is stored
+   * @param kindChange see {@link KindChangeTable#LATEST}
    * @param actions the operator actions that the producer has yet to hear of
    * @param due the parked flows whose backoff is over
    */
@@ -318,11 +240,13 @@ public final class UpstreamStore {
       Optional<Definition.From> from,
       String cursor,
       long version,
+      long kindChange,
       Report report,
       List<OperatorAction> actions,
       List<ParkedFlow> due) {
     State with(List<OperatorAction> fewer) {
-      return new State(consumer, place, source, from, cursor, version, report, fewer, due);
+      return new State(
+          consumer, place, source, from, cursor, version, kindChange, report, fewer, due);
     }
 
     /** The state after a page that was wholly applied; empty if it could differ in more. */
@@ -331,7 +255,17 @@ public final class UpstreamStore {
           from.isPresent() && report.isWhole() && report.behind.isEmpty() && actions.isEmpty();
       return isPlain
           ? Optional.of(
-              new State(consumer, place, source, from, next, version + 1, report, actions, due))
+              new State(
+                  consumer,
+                  place,
+                  source,
+                  from,
+                  next,
+                  version + 1,
+                  kindChange,
+                  report,
+                  actions,
+                  due))
           : Optional.empty();
     }
   }
@@ -367,36 +301,4 @@ public final class UpstreamStore {
 
   /** What was applied and queued together with a page. */
   public record AppliedOnArrival(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {}
-
-  /** A lease of no duration releases it. A forced one is taken from its holder. */
-  public record Lease(String owner, Duration duration, boolean isForced) {}
-
-  /**
-   * When the producer last responded, how many events were left then, and what has failed since.
-   */
-  public record Contact(Optional<Instant> at, long lag, Optional<Failure> failure) {
-    public static final Contact NONE = new Contact(Optional.empty(), 0, Optional.empty());
-  }
-
-  /** Why fetching fails. */
-  public record Failure(String message, Instant since) {}
-
-  /**
-   * What every replica can show.
-   *
-   * @param isFetched whether a replica holds the lease, or did a moment ago
-   */
-  public record Status(
-      Optional<SourceId> source,
-      Optional<Definition.From> from,
-      Contact contact,
-      long parkedFlows,
-      long blockedFlows,
-      boolean isFetched) {
-    Status withFailureIfNone(Failure failure) {
-      var failing =
-          new Contact(contact.at(), contact.lag(), Optional.of(contact.failure().orElse(failure)));
-      return new Status(source, from, failing, parkedFlows, blockedFlows, isFetched);
-    }
-  }
 }

@@ -34,7 +34,7 @@ class ProgressReporterTest {
         new UpstreamStore.Report(Optional.empty(), Optional.empty(), failing, Map.of(), 500);
     var state =
         new UpstreamStore.State(
-            "c", "", Optional.empty(), Optional.empty(), "", 0, report, List.of(), List.of());
+            "c", "", Optional.empty(), Optional.empty(), "", 0, 0, report, List.of(), List.of());
 
     var request =
         new ProgressReporter()
@@ -58,7 +58,7 @@ class ProgressReporterTest {
             Optional.of(new FlowId("Z")), Optional.empty(), List.of(), Map.of(), 500);
     var state =
         new UpstreamStore.State(
-            "c", "", Optional.empty(), Optional.empty(), "", 0, rest, List.of(), List.of());
+            "c", "", Optional.empty(), Optional.empty(), "", 0, 0, rest, List.of(), List.of());
 
     var request =
         new ProgressReporter().request(state, List.of(), List.of(), ignored -> FetchJson.spare(-1));
@@ -69,7 +69,7 @@ class ProgressReporterTest {
 
   private static int bytes(Feed.Fetch request) {
     return FetchJson.bytes(
-        FetchJson.write(CALLER, request, new Feed.Replica("a.b.c.d", List.of())));
+        FetchJson.write(CALLER, request, new Feed.Replica("a.b.c.d", List.of(), Optional.empty())));
   }
 
   private static BehindFlow failing(String flow) {

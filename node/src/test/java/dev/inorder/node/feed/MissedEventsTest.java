@@ -193,6 +193,41 @@ class MissedEventsTest extends Network {
     assertThat(orders.producer("/readers/" + mail.name).path("copies")).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void kindThatAnOverwrittenFileLostIsMissedThoughNoEventFollowedTheBackup(boolean isOwn)
+      throws Exception {
+    var orders = orders(Engine.SQLITE);
+    var mail =
+        isOwn
+            ? orders.start(upstreams("orders: { from: beginning }"))
+            : reader(Engine.SQLITE, "mail", orders, BEGINNING);
+    subscribe(mail, "s", "'kinds':['order.*']");
+    orders.append("refund.made", "A", 1);
+    awaitPassed(mail, 1);
+    var restore = backUpInPlace(mail);
+    subscribe(mail, "s", "'kinds':['order.*','refund.*']");
+    eventually(() -> assertThat(mail.inSource("orders", "SELECT at FROM kind_change")).hasSize(3));
+    var change = mail.inSource("orders", "SELECT max(at) FROM kind_change").getFirst();
+    eventually(() ->
+        assertThat(orders.inOutbox("SELECT bookmark FROM reader").getFirst()).endsWith(change));
+
+    restore.call();
+    orders.append("refund.made", "B", 1);
+    awaitPassed(mail, 2);
+    subscribe(mail, "s", "'kinds':['order.*','refund.*']");
+
+    awaitMissed(mail, "s kind_absent B 1-1");
+  }
+
+  private static void awaitPassed(TestNode node, int position) {
+    eventually(() ->
+        assertThat(
+                node.inSource(
+                    "orders", "SELECT 1 FROM subscription_feed WHERE position = " + position))
+            .hasSize(2));
+  }
+
   private TestNode deleting(Engine engine) throws Exception {
     return node(engine, "orders").define("order", "").define("refund", "").start(SHORT);
   }

@@ -4,13 +4,11 @@ import static dev.inorder.node.feed.CommandRun.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.fixtures.Engine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several copies of one reader's database fetch under its name. */
 class ReaderCopyTest extends Network {
@@ -68,13 +66,9 @@ class ReaderCopyTest extends Network {
             fetch(orders, "first.one.here.host", late).status() == 200
                 && orders.producer("/readers/mail").path("lag").asInt() == 0);
 
-    assertThat(fetch(orders, "restarted.one.here.pod", late).json().has("rolled_back")).isFalse();
-    // The response may be lost, even across a restart.
-    for (var id : List.of("recovered", "recovered", "restartedAgain")) {
-      assertThat(fetch(orders, id + ".one.here.pod", early).json().path("rolled_back").asBoolean())
-          .isTrue();
-    }
-    assertThat(fetch(orders, "restored.two.here.pod", early).json().has("rolled_back")).isFalse();
+    fetch(orders, "restarted.one.here.pod", late);
+    fetch(orders, "recovered.one.here.pod", early);
+    fetch(orders, "restored.two.here.pod", early);
     assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
 
     for (int i = 1; i < 10; i++) {
@@ -97,74 +91,34 @@ class ReaderCopyTest extends Network {
     });
   }
 
-  @Test
-  void rereadingIsNoRollbackButALostCursorIs() throws Exception {
-    var orders = orders(Engine.SQLITE);
-    orders.append("order.noted", "A", 1, 2);
-    var narrow = "'types':['order']";
-    var late = fetch(orders, "mail", "old", "", narrow).path("cursor").asText();
-    var sentBack = fetch(orders, "mail", "new", late, "'max':1").path("cursor").asText();
-
-    for (var cursor : List.of(sentBack, "")) {
-      eventually(() -> {
-        fetch(orders, "mail", "old", late, narrow);
-        assertThat(orders.producer("/readers/mail").path("lag").asInt()).isZero();
-      });
-      var page = fetch(orders, "mail", "new", cursor, "'max':1");
-      assertThat(page.path("events")).hasSize(1);
-      assertThat(page.has("rolled_back")).isEqualTo(cursor.isEmpty());
-    }
-  }
-
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
-  void rollbackIsNoticedWithinARereadingAndToBeforeIt(Engine engine) throws Exception {
+  void bookmarkOutlastsFetchesWithoutOneAndEachCopyHasItsOwn(Engine engine) throws Exception {
     var orders = orders(engine);
-    orders.append("order.noted", "A", 1, 2);
+    assertThat(bookmark(orders, "first.one.here.host", "")).isEmpty();
+    eventually(() ->
+        assertThat(bookmark(orders, "first.one.here.host", ",'bookmark':'a'")).isEqualTo("a"));
 
-    for (var name : List.of("before", "within", "after")) {
-      var before = fetch(orders, name, "old", "", "'types':['order']").path("cursor").asText();
-      var within = fetch(orders, name, "old", before, "'max':1").path("cursor").asText();
-      var after = fetch(orders, name, "old", within, "'max':1").path("cursor").asText();
-      eventually(() -> {
-        fetch(orders, name, "old", after, "'max':1");
-        assertThat(orders.producer("/readers/" + name).path("lag").asInt()).isZero();
-      });
-
-      var cursor = name.equals("before") ? before : name.equals("within") ? within : after;
-      assertThat(fetch(orders, name, "new", cursor, "'max':1").has("rolled_back"))
-          .as(name)
-          .isEqualTo(!cursor.equals(after));
-      assertThat(fetch(orders, name, "restarted", after, "'max':1").has("rolled_back")).isFalse();
+    for (var instance :
+        List.of("recovered.one.here.host", "recovered.one.here.host", "copy.one.there.pod")) {
+      orders.inOutbox("UPDATE reader SET seen_at = seen_at - 2000");
+      assertThat(bookmark(orders, instance, "")).isEqualTo("a");
     }
+
+    eventually(
+        () -> assertThat(bookmark(orders, "copy.one.there.pod", ",'bookmark':'b'")).isEqualTo("b"));
+    assertThat(bookmark(orders, "recovered.one.here.host", "")).isEqualTo("a");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void wideningHidesNoRollbackAndAnyProgressEndsItsNotice(boolean isWidened) throws Exception {
-    var orders = orders(Engine.SQLITE);
-    orders.append("order.noted", "A", 1, 2, 3);
-    var narrow = "'types':['order'],'max':1";
-    var first = fetch(orders, "mail", "new", "", narrow).path("cursor").asText();
-    var second = fetch(orders, "mail", "new", first, narrow).path("cursor").asText();
-    var third = fetch(orders, "mail", "new", second, narrow).path("cursor").asText();
-    eventually(() -> {
-      fetch(orders, "mail", "new", third, narrow);
-      assertThat(orders.producer("/readers/mail").path("lag").asInt()).isZero();
-    });
-    fetch(orders, "mail", "new", third, isWidened ? "'max':1" : narrow);
-
-    assertThat(fetch(orders, "mail", "overwritten", first, narrow).has("rolled_back")).isTrue();
-    assertThat(fetch(orders, "mail", "killed", first, narrow).has("rolled_back")).isTrue();
-    assertThat(fetch(orders, "mail", "restarted", second, narrow).has("rolled_back")).isFalse();
-  }
-
-  private static JsonNode fetch(
-      TestNode producer, String reader, String opening, String cursor, String members) {
+  private static String bookmark(TestNode producer, String instance, String members) {
     var request =
-        "{'consumer':'c','from':'beginning','complete':true,'instance':'a.b.c.d.%s','cursor':'%s',%s}"
-            .formatted(opening, cursor, members);
-    return producer.producer("POST", "/readers/" + reader + "/fetch", request).json();
+        "{'consumer':'c','from':'beginning','complete':true,'cursor':'','instance':'%s'%s}"
+            .formatted(instance, members);
+    return producer
+        .producer("POST", "/readers/mail/fetch", request)
+        .json()
+        .required("bookmark")
+        .asText();
   }
 
   @Test
@@ -191,7 +145,7 @@ class ReaderCopyTest extends Network {
     return producer.producer(
         "POST",
         "/readers/mail/fetch",
-        "{'consumer':'c','from':'beginning','complete':true,'instance':'%s.open','cursor':'%s'}"
+        "{'consumer':'c','from':'beginning','complete':true,'instance':'%s','cursor':'%s'}"
             .formatted(instance, cursor));
   }
 }

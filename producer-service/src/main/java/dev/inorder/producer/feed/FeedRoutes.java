@@ -93,11 +93,9 @@ public record FeedRoutes(FetchHandler fetchHandler) {
                   "The producer was restored",
                   "the producer was restored to an older state and serves no reader until you run ./inorder resume there")
               .answer();
-      case FetchOutcome.Served(var page, boolean isRewound, boolean isRolledBack, var receipt) -> {
+      case FetchOutcome.Served(var page, boolean isRewound, var bookmark, var receipt) -> {
         var body = json(page).put("rewound", isRewound);
-        if (isRolledBack) {
-          body.put("rolled_back", true);
-        }
+        bookmark.ifPresent(text -> body.put("bookmark", text));
         receipt.ifPresent(each ->
             body.putObject("part")
                 .put("receipt", each.text())

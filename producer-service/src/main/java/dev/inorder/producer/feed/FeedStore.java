@@ -238,31 +238,15 @@ public record FeedStore(Database database) {
           .orElse(stored.pastTypes());
     }
 
-    /** How far the reader has ever read, also if it was sent back; empty if not in this feed. */
-    Optional<Long> furthest(Reader stored) {
-      return switch (status) {
-        case NEW -> Optional.of(stored.start().number());
-        case HELD -> Optional.of(anchor.number());
-        case LOST, FOREIGN -> Optional.empty();
-      };
-    }
-
-    /** Whether the reader lacks events that a row counts as read. */
+    /**
+     * Whether the reader has never come as far as a row says, also counting what it now rereads.
+     */
     boolean isBehind(Reader stored) {
-      return furthest(stored)
-          .filter(own ->
-              own < stored.furthest()
-                  || (own == stored.furthest() && readOf(stored) < stored.progress().fetched()))
-          .isPresent();
-    }
-
-    /** How far it has read a row's types. A cursor with more types was sent back for the others. */
-    private long readOf(Reader stored) {
-      return cursor
-          .map(FeedCursor::filter)
-          .filter(types -> types.covers(stored.filter()))
-          .map(types -> types.equals(stored.filter()) ? shared : anchor.number())
-          .orElse(stored.start().number());
+      return switch (status) {
+        case NEW -> stored.start().number() < stored.progress().fetched();
+        case HELD -> anchor.number() < stored.progress().fetched();
+        case LOST, FOREIGN -> false;
+      };
     }
 
     /** Whether the reader has read events that the feed does not have. */

@@ -72,6 +72,7 @@ record Fetch(
    * @param url where its consumer listens
    * @param producer the name that it expects here
    * @param source the ID that it expects here
+   * @param bookmark a text to store for it
    * @param mayPredateRestore whether it has yet to hear of a restore, so that this may be a delayed
    *     fetch from before
    */
@@ -82,6 +83,7 @@ record Fetch(
       Optional<String> producer,
       Optional<SourceId> source,
       Optional<ReaderInstance> instance,
+      Optional<String> bookmark,
       boolean mayPredateRestore) {}
 
   /** The response to a fetch, in the order of the checks. */
@@ -105,11 +107,12 @@ record Fetch(
      * A page.
      *
      * @param isRewound whether it begins before the cursor that was given
-     * @param isRolledBack whether the reader's database has lost events without noticing
+     * @param bookmark the one that was stored before this fetch; empty for a reader of release
+     *     5c62a616
      * @param receipt present if the report was a part
      */
     record Served(
-        Page page, boolean isRewound, boolean isRolledBack, Optional<ReportReceipt> receipt)
+        Page page, boolean isRewound, Optional<String> bookmark, Optional<ReportReceipt> receipt)
         implements FetchOutcome {}
   }
 

@@ -139,7 +139,7 @@ public record FetchHandler(
       rewinds.accept(reader.name());
     }
     var pastTypes = place.pastTypes(reader).union(request.filter());
-    boolean isRolledBack = reader.copy().flatMap(Reader.Copy::rolledBackTo).isPresent();
+    var bookmark = reader.copy().map(Reader.Copy::bookmark);
     var contact =
         new Reader.Contact(
             request.caller().name(),
@@ -151,13 +151,14 @@ public record FetchHandler(
             request.report(),
             clock.instant(),
             request.caller().instance(),
+            request.caller().bookmark(),
             pastTypes,
             request.requestsAllTypes());
     var delay = delay(reader, contact);
     long recordAt = System.nanoTime() + delay.toNanos();
     var receipt = delay.isPositive() ? Optional.<ReportReceipt>empty() : record(contact);
     if (place.idle().isPresent() && !await(seen, request.longestWait(), delay, contact)) {
-      return new FetchOutcome.Served(place.idle().get(), false, isRolledBack, receipt);
+      return new FetchOutcome.Served(place.idle().get(), false, bookmark, receipt);
     }
     long seenBeforeRead = head.seen();
     var read = feed.read(request, place, reader, after);
@@ -165,8 +166,7 @@ public record FetchHandler(
     if (System.nanoTime() - recordAt < 0) {
       positionCache.remember(request, read, seenBeforeRead);
     }
-    return new FetchOutcome.Served(
-        read.page(), place.isAhead() || isWidened, isRolledBack, receipt);
+    return new FetchOutcome.Served(read.page(), place.isAhead() || isWidened, bookmark, receipt);
   }
 
   /**

@@ -128,9 +128,14 @@ final class FetchRequests {
             : Optional.empty(),
         fields.has("instance")
             ? fields
-                .spelled("instance", "must be five hashes separated by dots", ReaderInstance::parse)
+                .spelled("instance", "must be four hashes separated by dots", ReaderInstance::parse)
                 .map(instance -> instance.from(host))
             : Optional.empty(),
+        JsonRequests.optionalText(
+            fields,
+            "bookmark",
+            "must be 1 to 200 letters, digits or dots",
+            text -> text.matches("[A-Za-z0-9.]{1,200}")),
         fields.has("knows_restored") && !fields.flag("knows_restored").orElse(true));
   }
 

@@ -3,7 +3,6 @@ package dev.inorder.producer.feed;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.producer.feed.FeedStore.ReaderPosition;
-import dev.inorder.producer.model.FeedCursor;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.ReaderInstance;
 import dev.inorder.producer.store.ReaderTable;
@@ -73,8 +72,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     var own = all.stream().filter(each -> each.isAt(instance)).findFirst();
     if (own.isPresent()) {
       if (!own.get().hasAdmitted(instance)) {
-        var reopened = successor(own.get(), instance, own.get().since(), place);
-        ReaderTable.assign(tx, own.get().name(), reopened, url);
+        ReaderTable.assign(tx, own.get().name(), instance, own.get().since(), url);
       }
       boolean isPreferred = own.get().since().isBefore(named.since()) || isSilent(named);
       return isPreferred && !own.get().equals(named)
@@ -90,11 +88,9 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
                     .map(copy -> instance.replaces(copy.instance(), place.isBehind(each)))
                     .orElse(true))
             .findFirst();
-    var earlier = replaced.orElse(named);
-
     if (replaced.isPresent()) {
-      ReaderTable.assign(
-          tx, earlier.name(), successor(earlier, instance, earlier.since(), place), url);
+      var earlier = replaced.get();
+      ReaderTable.assign(tx, earlier.name(), instance, earlier.since(), url);
       return ReaderTable.find(tx, earlier.name());
     }
     if (all.size() >= LIMIT) {
@@ -102,26 +98,8 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     }
     var added = unusedName();
     ReaderTable.duplicate(tx, name, added);
-    ReaderTable.assign(tx, added, successor(earlier, instance, now, place), url);
+    ReaderTable.assign(tx, added, instance, now, url);
     return promote(added);
-  }
-
-  /**
-   * Compares a database with an earlier row. One that restarts at the position that it was rolled
-   * back to may not have heard of the rollback yet.
-   */
-  private static Reader.Copy successor(
-      Reader earlier, ReaderInstance instance, Instant since, ReaderPosition place) {
-    var furthest = place.furthest(earlier);
-    var types = place.cursor().map(cursor -> cursor.filter().toString()).orElse("");
-    var position = furthest.map(ignored -> FeedCursor.hash(place.shared() + "." + types));
-    var rolledBackTo =
-        earlier
-            .copy()
-            .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
-            .filter(copy -> place.isBehind(earlier) || copy.rolledBackTo().equals(position))
-            .flatMap(ignored -> position);
-    return new Reader.Copy(instance, since, furthest.orElse(0L), rolledBackTo);
   }
 
   private Optional<Reader> promote(String copy) {

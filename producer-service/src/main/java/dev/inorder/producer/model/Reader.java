@@ -41,24 +41,17 @@ public record Reader(
   /**
    * The copy of the reader's database whose progress this is.
    *
-   * @param furthest the highest feed number that it has read, also if it was sent back since
-   * @param rolledBackTo identifies the position that it went back to without noticing
+   * @param bookmark the text that it last sent, from which it can tell that it was rolled back
    */
-  public record Copy(
-      ReaderInstance instance, Instant since, long furthest, Optional<String> rolledBackTo) {}
+  public record Copy(ReaderInstance instance, Instant since, String bookmark) {}
 
   public boolean isAt(ReaderInstance instance) {
     return copy.filter(own -> own.instance.id().equals(instance.id())).isPresent();
   }
 
-  /** Whether this row is of a database that has stayed open since it was admitted. */
+  /** Whether this row is of a database that has not moved since it was admitted. */
   public boolean hasAdmitted(ReaderInstance instance) {
-    return isAt(instance) && copy.orElseThrow().instance.opening().equals(instance.opening());
-  }
-
-  /** The highest number read. A producer replica of release 5c62a616 records only the progress. */
-  public long furthest() {
-    return Math.max(progress.fetched, copy.map(Copy::furthest).orElse(0L));
+    return isAt(instance) && copy.orElseThrow().instance.location().equals(instance.location());
   }
 
   /** When this copy first fetched. */
@@ -116,6 +109,7 @@ public record Reader(
       ReaderReport report,
       Instant at,
       Optional<ReaderInstance> instance,
+      Optional<String> bookmark,
       TypeFilter pastTypes,
       boolean requestsAllTypes) {}
 

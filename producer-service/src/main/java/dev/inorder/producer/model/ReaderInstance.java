@@ -11,26 +11,22 @@ import java.util.regex.Pattern;
  * @param incarnation changes with a restore that the reader notices
  * @param location the database's path or URL
  * @param machine the reader's host
- * @param opening changes whenever a SQLite file is opened, since it may have been overwritten
  */
-public record ReaderInstance(
-    String id, String incarnation, String location, String machine, String opening) {
+public record ReaderInstance(String id, String incarnation, String location, String machine) {
   private static final Pattern TEXT =
-      Pattern.compile("(H)\\.(H)\\.(H)\\.(H)\\.(H)".replace("H", "\\w{1,64}"));
+      Pattern.compile("(H)\\.(H)\\.(H)\\.(H)".replace("H", "\\w{1,64}"));
 
   public static Optional<ReaderInstance> parse(String text) {
     var parts = TEXT.matcher(text);
     return parts.matches()
         ? Optional.of(
-            new ReaderInstance(
-                parts.group(1), parts.group(2), parts.group(3), parts.group(4), parts.group(5)))
+            new ReaderInstance(parts.group(1), parts.group(2), parts.group(3), parts.group(4)))
         : Optional.empty();
   }
 
   /** Adds the address that a fetch came from, because two hosts can have the same name. */
   public ReaderInstance from(String address) {
-    return new ReaderInstance(
-        id, incarnation, location, FeedCursor.hash(machine + address), opening);
+    return new ReaderInstance(id, incarnation, location, FeedCursor.hash(machine + address));
   }
 
   /**
@@ -46,6 +42,6 @@ public record ReaderInstance(
   }
 
   public String text() {
-    return String.join(".", id, incarnation, location, machine, opening);
+    return String.join(".", id, incarnation, location, machine);
   }
 }

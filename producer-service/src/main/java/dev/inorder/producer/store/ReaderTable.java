@@ -18,7 +18,7 @@ public final class ReaderTable {
   private static final String SELECT =
       """
       SELECT name, consumer, types, url, start, fetched, proven, stalled_flows, seen_at, restored_at, ahead, created_at,
-        coalesce(past_types, types), is_narrowed, instance, instance_since, rolled_back_to, furthest
+        coalesce(past_types, types), is_narrowed, instance, instance_since, bookmark
       FROM reader\
       """;
 
@@ -31,8 +31,8 @@ public final class ReaderTable {
   private static final List<String> DUPLICATE =
       List.of(
           """
-          INSERT INTO reader (name, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at)
-          SELECT ?2, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at FROM reader WHERE name = ?1\
+          INSERT INTO reader (name, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at, bookmark)
+          SELECT ?2, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at, bookmark FROM reader WHERE name = ?1\
           """,
           """
           INSERT INTO reader_flow (reader, flow_id, seq, accepted, applied, cause, reason, event_id, detail, since)
@@ -55,7 +55,7 @@ public final class ReaderTable {
       "SELECT name FROM reader WHERE seen_at < ?1 AND held_since < ?1 AND name BETWEEN ?2 AND ?3";
 
   private static final String ASSIGN =
-      "UPDATE reader SET instance = ?, instance_since = ?, furthest = ?, rolled_back_to = ?, url = ? WHERE name = ?";
+      "UPDATE reader SET instance = ?, instance_since = ?, url = ? WHERE name = ?";
 
   private static final String ADD =
       """
@@ -64,7 +64,7 @@ public final class ReaderTable {
       """;
 
   private static final String MOVE =
-      "UPDATE reader SET types = ?, past_types = ?, is_narrowed = ?, url = ?, fetched = ?, proven = ?, stalled_flows = ?, seen_at = ?, furthest = ? WHERE name = ?";
+      "UPDATE reader SET types = ?, past_types = ?, is_narrowed = ?, url = ?, fetched = ?, proven = ?, stalled_flows = ?, seen_at = ?, bookmark = coalesce(?, bookmark) WHERE name = ?";
 
   /**
    * A reader stays ahead for the whole restore, because a delayed fetch may have an older cursor.
@@ -117,15 +117,9 @@ public final class ReaderTable {
     RENAME.forEach(sql -> tx.change(sql, from, to));
   }
 
-  public static void assign(Transaction tx, String name, Reader.Copy copy, Optional<String> url) {
-    tx.changeOne(
-        ASSIGN,
-        copy.instance().text(),
-        copy.since().toEpochMilli(),
-        copy.furthest(),
-        copy.rolledBackTo(),
-        url,
-        name);
+  public static void assign(
+      Transaction tx, String name, ReaderInstance instance, Instant since, Optional<String> url) {
+    tx.changeOne(ASSIGN, instance.text(), since.toEpochMilli(), url, name);
   }
 
   public static void add(Transaction tx, Reader reader) {
@@ -165,9 +159,7 @@ public final class ReaderTable {
         progress.proven(),
         progress.stalledFlows(),
         progress.seenAt().toEpochMilli(),
-        Math.max(
-            reader.copy().map(Reader.Copy::furthest).orElse(0L),
-            contact.isContinued() ? contact.anchor().number() : 0),
+        contact.bookmark(),
         reader.name());
   }
 
@@ -207,8 +199,6 @@ public final class ReaderTable {
         row.flag(14),
         row.optionalText(15)
             .flatMap(ReaderInstance::parse)
-            .map(instance ->
-                new Reader.Copy(
-                    instance, row.time(16).orElseThrow(), row.integer(18), row.optionalText(17))));
+            .map(instance -> new Reader.Copy(instance, row.time(16).orElseThrow(), row.text(17))));
   }
 }

@@ -83,6 +83,7 @@ class ReportReceiptTest {
             report,
             NOW,
             Optional.empty(),
+            Optional.empty(),
             TypeFilter.parse(""),
             false);
     return ReportReceipt.of(stored, contact, part);

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -52,6 +53,9 @@ record SqlQueueFiller(
                     SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
                         .orElse(subscription.createdAt()))));
     SubscriptionFeedTable.setKinds(tx, subscription.id(), definition);
+    if (!subscription.isTemporary()) {
+      KindChangeTable.add(tx, subscription.id(), now);
+    }
     return history.ever();
   }
 

@@ -53,6 +53,12 @@ CREATE TABLE restored_type (
   PRIMARY KEY (type, incarnation)
 );
 
+CREATE TABLE kind_change (
+  at           bigint NOT NULL,
+  subscription bigint NOT NULL,
+  PRIMARY KEY (at, subscription)
+);
+
 CREATE TABLE known_source (
   source   text COLLATE "C" NOT NULL PRIMARY KEY,
   identity text NOT NULL
@@ -84,6 +90,7 @@ DO $$ BEGIN
   EXECUTE format('ALTER TABLE subscription_kind OWNER TO %s; ALTER TABLE subscription_miss OWNER TO %1$s;'
     ' ALTER TABLE subscription_replay OWNER TO %1$s; ALTER TABLE erased_range OWNER TO %1$s;'
     ' ALTER TABLE restored_type OWNER TO %1$s; ALTER TABLE replica_kinds OWNER TO %1$s;'
-    ' ALTER TABLE known_source OWNER TO %1$s; ALTER FUNCTION subscription_claim OWNER TO %1$s',
+    ' ALTER TABLE known_source OWNER TO %1$s; ALTER TABLE kind_change OWNER TO %1$s;'
+    ' ALTER FUNCTION subscription_claim OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
 END $$;

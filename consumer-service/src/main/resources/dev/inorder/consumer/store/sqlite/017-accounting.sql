@@ -65,6 +65,14 @@ CREATE TABLE restored_type (
   PRIMARY KEY (type, incarnation)
 ) STRICT, WITHOUT ROWID;
 
+-- When each subscription was created or its kinds changed. The producer keeps the latest time, so its absence here
+-- reveals a rollback.
+CREATE TABLE kind_change (
+  at           INTEGER NOT NULL,
+  subscription INTEGER NOT NULL,
+  PRIMARY KEY (at, subscription)
+) STRICT, WITHOUT ROWID;
+
 -- In the first database, the identity of each additional source's database, by the source's name or ID.
 CREATE TABLE known_source (
   source   TEXT NOT NULL PRIMARY KEY,

@@ -177,6 +177,34 @@ class KindChangeTest extends SubscriptionFixture {
     assertThat(consumer.get("/missed").body().path("items")).isEmpty();
   }
 
+  @Test
+  void relayRevealsARollbackThatLostOnlyAKindEvenAfterItHasDelivered() {
+    var second = addSecondSource();
+    var tables = consumer.tables().beside(OTHER_SOURCE);
+    var progress = "/progress" + second + "&after=";
+    kinds("log.a");
+    applyTo(second, event("A", 1, "log.b", "{}"), event("A", 2, "log.a", "{}"));
+    awaitHandled("s");
+    // This row stands for a change that adds log.b, and its deletion for the rollback.
+    tables.change(
+        "INSERT INTO kind_change SELECT max(at) + 1, 0 FROM (SELECT at FROM effect UNION SELECT at FROM kind_change) AS earlier");
+    var position = consumer.get(progress).body().path("next").asText();
+    restart();
+    assertThat(consumer.get(progress + position).body().path("next").asText()).isEqualTo(position);
+    assertThat(tables.rows("SELECT type FROM restored_type")).isEmpty();
+
+    tables.change("DELETE FROM kind_change WHERE subscription = 0");
+    restart();
+    applyTo(second, event("A", 3, "log.b", "{}"), event("A", 4, "log.a", "{}"));
+    awaitHandled("s");
+    assertThat(consumer.get(progress + position).body().path("from_start").asBoolean(true))
+        .isFalse();
+    kinds("log.a", "log.b");
+
+    awaitStatus("s", "/missed", 1);
+    assertThat(consumer.get("/missed").body().findValuesAsText("last_seq")).containsExactly("3");
+  }
+
   private JsonNode kinds(String... kinds) {
     return consumer
         .put(

@@ -7,9 +7,7 @@ ALTER TABLE reader ADD COLUMN is_narrowed INTEGER NOT NULL DEFAULT 0;
 -- of its own, whose name is the reader's with a tilde and a suffix.
 ALTER TABLE reader ADD COLUMN instance TEXT;
 ALTER TABLE reader ADD COLUMN instance_since INTEGER;
--- The highest feed number that this copy has read. Unlike fetched, it stays when the reader is sent back.
-ALTER TABLE reader ADD COLUMN furthest INTEGER NOT NULL DEFAULT 0;
--- A hash of the feed number and types that this copy went back to without noticing.
-ALTER TABLE reader ADD COLUMN rolled_back_to TEXT;
+-- The text that this copy last sent, from which it can tell that its database was rolled back.
+ALTER TABLE reader ADD COLUMN bookmark TEXT NOT NULL DEFAULT '';
 -- The time from which a copy's silence counts at the earliest.
 ALTER TABLE reader ADD COLUMN held_since INTEGER NOT NULL DEFAULT 0;

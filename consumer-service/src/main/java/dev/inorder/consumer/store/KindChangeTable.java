@@ -1,0 +1,34 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+
+/**
+ * The table {@code kind_change} has the time of each change to a subscription's kinds, in
+ * milliseconds. The producer keeps the latest, so that a rollback shows even if no event has
+ * arrived since the backup (decision 0049).
+ */
+public final class KindChangeTable {
+  /** The time of the latest change, or 0. */
+  public static final String LATEST = "SELECT coalesce(max(at), 0) FROM kind_change";
+
+  private static final String ADD = "INSERT INTO kind_change (at, subscription) VALUES (?, ?)";
+  private static final String HAS = "SELECT 1 FROM kind_change WHERE at = ?";
+
+  private KindChangeTable() {}
+
+  /** Adds a change as the latest one, also if the clock has stepped back. */
+  public static void add(Transaction tx, long subscription, Instant now) {
+    tx.change(ADD, Math.max(now.toEpochMilli(), latest(tx) + 1), subscription);
+  }
+
+  public static long latest(Snapshot view) {
+    return view.one(LATEST, row -> row.integer(1));
+  }
+
+  /** Whether a change that was once the latest is gone. */
+  public static boolean lacks(Snapshot view, long change) {
+    return change > 0 && !view.exists(HAS, change);
+  }
+}
