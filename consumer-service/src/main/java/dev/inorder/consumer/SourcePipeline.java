@@ -226,9 +226,12 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
             subscriptions.refillBegins(queue);
           }
         };
-    return new ChangeRoutes(
-            feed, unhandled(subscriptions), origin, new BookmarkStore(database), unknownPosition)
+    return new ChangeRoutes(feed, unhandled(subscriptions), origin, bookmarks(), unknownPosition)
         .routes();
+  }
+
+  BookmarkStore bookmarks() {
+    return new BookmarkStore(database, engine.storage().describe());
   }
 
   private UnhandledFeed unhandled(Subscriptions subscriptions) {

@@ -114,7 +114,12 @@ final class UpstreamWiring implements AutoCloseable {
         pipeline,
         pipeline.upstreamInbox(subscriptions),
         new ReplicaStore(
-            location, pipeline.isShared(), engine.database(), engine.id(), upstream.types()));
+            location,
+            pipeline.isShared(),
+            engine.database(),
+            engine.id(),
+            pipeline.bookmarks(),
+            upstream.types()));
   }
 
   private record PipelineTarget(
@@ -178,10 +183,7 @@ final class UpstreamWiring implements AutoCloseable {
           log.warn(
               "reading upstream {} again from an earlier point, because its types were widened or it was restored",
               name);
-      case UpstreamEvent.RolledBack ignored ->
-          log.warn(
-              "the inbox of upstream {} has gone back to an earlier state and counts as restored; handlers may get events again, and subscriptions may have lost kinds",
-              name);
+
       case UpstreamEvent.TypeUnknown(var type) ->
           log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);
       case UpstreamEvent.FlowParked(var flow) ->

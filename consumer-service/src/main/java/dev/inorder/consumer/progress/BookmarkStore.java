@@ -2,65 +2,129 @@ package dev.inorder.consumer.progress;
 
 import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.RestoredTypeTable;
+import dev.inorder.consumer.subscription.queue.KindHistoryTable;
+import dev.inorder.event.Digest;
 import dev.inorder.storage.Database;
 import java.time.Duration;
-import java.util.Locale;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the {@linkplain KindChangeTable latest change of kinds} to a progress position, and records
- * a rollback if a relay returns one that is gone.
- *
- * <p>Its 16 digits extend the cursor of {@link SqlInterventionChanges}. Anywhere else, they would
- * make a replica of release 5c62a616 restart the feed.
+ * Writes the bookmark that a producer keeps for this database, and records a rollback if the
+ * database lacks what a returned one names (decision 0049).
  */
 public final class BookmarkStore {
   private static final Logger LOG = LoggerFactory.getLogger(BookmarkStore.class);
-  private static final Pattern POSITION = Pattern.compile("(.*_\\d+-\\d+)(\\d{16})");
-  private static final String NO_INTERVENTION = "_0-0";
+  private static final Pattern TEXT =
+      Pattern.compile(
+          "(?<identity>\\w+)\\.(?<incarnation>\\w+)\\.(?<pages>\\d{1,18})\\.(?<change>\\d{1,18})");
+  private static final String LACKS_PAGE = "SELECT 1 FROM upstream WHERE version < ?";
   private static final Duration TRUSTED = Duration.ofMillis(250);
 
+  private final String opening = UUID.randomUUID().toString();
   private final Database database;
-  private volatile Latest latest = new Latest(0, System.nanoTime());
+  private final String place;
+  private final String identity;
+  private volatile AtomicReference<String> incarnation = new AtomicReference<>("");
+  private volatile Latest latest = new Latest("", System.nanoTime());
 
-  private record Latest(long change, long trustedUntil) {}
+  private record Latest(String bookmark, long trustedUntil) {}
 
-  public BookmarkStore(Database database) {
+  /**
+   * Reads the database's identity.
+   *
+   * @param place its schema or file, for messages
+   */
+  public BookmarkStore(Database database, String place) {
     this.database = database;
+    this.place = place;
+    this.identity = hash(database.identity());
+    database.onReconnect(ignored -> incarnation = new AtomicReference<>(""));
   }
 
-  static String removeFrom(String position) {
-    var parts = POSITION.matcher(position);
-    return parts.matches() ? parts.group(1) : position;
+  /**
+   * Returns a bookmark.
+   *
+   * @param pages how many pages of a feed the database has stored
+   * @param change see {@link KindChangeTable#LATEST}
+   */
+  public String of(long pages, long change) {
+    return identity + "." + incarnation() + "." + pages + "." + change;
   }
 
-  /** Checks the change in a relay's position, and returns the latest one, or 0. */
-  long check(String position) {
-    var parts = POSITION.matcher(position);
-    long sent = parts.matches() ? Long.parseLong(parts.group(2)) : 0;
+  /** Checks a relay's bookmark, and returns the current one. */
+  String renew(String bookmark) {
     var known = latest;
-    if (sent == known.change && System.nanoTime() - known.trustedUntil < 0) {
-      return sent;
+    if (bookmark.equals(known.bookmark) && System.nanoTime() - known.trustedUntil < 0) {
+      return bookmark;
     }
-    long change = database.poll(KindChangeTable::latest, ignored -> false);
-    if (sent != change
-        && database.read(view -> KindChangeTable.lacks(view, sent))
-        && position.startsWith(database.incarnation() + ".")
-        && RestoredTypeTable.addLostChange(database, sent)) {
-      LOG.warn(
-          "the inbox has gone back to before a change of its subscriptions, and counts as restored; check their kinds");
-    }
-    latest = new Latest(change, System.nanoTime() + TRUSTED.toNanos());
-    return change;
+    long change = database.poll(KindChangeTable::latest, found -> !bookmark.endsWith("." + found));
+    check(bookmark, 0, change);
+    var current = of(0, change);
+    latest = new Latest(current, System.nanoTime() + TRUSTED.toNanos());
+    return current;
   }
 
-  static String addTo(String position, long change) {
-    return change == 0
-        ? position
-        : position
-            + (position.contains("_") ? "" : NO_INTERVENTION)
-            + String.format(Locale.ROOT, "%016d", change);
+  /**
+   * Records a rollback if a bookmark reveals one. The pages and the change that the database
+   * recently had only save queries.
+   */
+  public void check(String bookmark, long knownPages, long knownChange) {
+    var parts = TEXT.matcher(bookmark);
+    if (!parts.matches()
+        || !parts.group("identity").equals(identity)
+        || hasNoticedRestoreFrom(parts.group("incarnation"))) {
+      return;
+    }
+    long pages = Long.parseLong(parts.group("pages"));
+    long change = Long.parseLong(parts.group("change"));
+    if (change != knownChange && database.read(view -> KindChangeTable.lacks(view, change))) {
+      recordLostChange(change);
+    } else if (pages > knownPages && database.read(view -> view.exists(LACKS_PAGE, pages))) {
+      recordLostPages();
+    }
+  }
+
+  private String incarnation() {
+    return incarnation.updateAndGet(
+        known -> known.isEmpty() ? hash(database.incarnation()) : known);
+  }
+
+  private boolean hasNoticedRestoreFrom(String earlier) {
+    var own = incarnation();
+    return !own.equals(earlier) && !own.equals(identity);
+  }
+
+  private void recordLostChange(long change) {
+    boolean isNew =
+        database.writeReadCommitted(tx -> {
+          var position = RestoredTypeTable.addLostChange(tx, change);
+          position.ifPresent(last -> KindHistoryTable.rollBackTo(tx, last));
+          return position.isPresent();
+        });
+    if (isNew) {
+      LOG.warn(
+          "the inbox in {} has gone back to before a change of its subscriptions and counts as restored; check their kinds, and expect handlers to get events again",
+          place);
+    }
+  }
+
+  private void recordLostPages() {
+    // The key bounds the rows of a disk clone, which falls behind its original again and again.
+    if (RestoredTypeTable.add(database, opening + " " + LocalDate.now(ZoneOffset.UTC))) {
+      LOG.warn(
+          "the inbox in {} has gone back to an earlier state and counts as restored; handlers may get events again",
+          place);
+    }
+  }
+
+  public static String hash(String text) {
+    var digest = Digest.of(text).value();
+    return digest.substring(digest.length() - 12);
   }
 }

@@ -42,24 +42,20 @@ public record ChangeRoutes(
     BooleanSupplier isOwn = () -> source.stream().allMatch(origin::admits);
     BooleanSupplier mayWait =
         () -> isOwn.getAsBoolean() && unhandled.changedSince(after, limit).isEmpty();
-    boolean isRelay = request.hasRole(Role.RELAY) && isOwn.getAsBoolean();
-    var steps = UnhandledFeed.steps(after);
-    if (isRelay) {
-      // A lost kind may be added again during the wait, and the rollback must be known by then.
-      bookmarks.check(steps);
-    }
-    var page = feed.read(BookmarkStore.removeFrom(steps), limit, Duration.ofMillis(wait), mayWait);
-    if (page.isFromStart() && isRelay && isOwn.getAsBoolean()) {
+    var stored = request.header("Inorder-Bookmark").filter(ignored -> request.hasRole(Role.RELAY));
+    // A new bookmark does not wait, because a rollback before it is stored would go unnoticed.
+    boolean isCurrent = stored.map(bookmarks::renew).equals(stored);
+    var page =
+        feed.read(
+            UnhandledFeed.steps(after), limit, Duration.ofMillis(isCurrent ? wait : 0), mayWait);
+    if (page.isFromStart() && request.hasRole(Role.RELAY) && isOwn.getAsBoolean()) {
       unknownPosition.accept(after);
     }
     var body = ConsumerJson.changes(page);
-    if (isRelay) {
-      long change = bookmarks.check(steps);
-      // A released replica lists the interventions again after a bookmark, so they would never end.
-      if (page.interventions().isEmpty() || !page.hasMore()) {
-        body.put("next", BookmarkStore.addTo(page.next(), change));
-      }
-    }
+    stored
+        .map(bookmarks::renew)
+        .filter(current -> !current.equals(stored.get()))
+        .ifPresent(current -> body.put("bookmark", current));
     // A producer forgets its list when the feed starts over.
     addUnhandled(body, page.isFromStart() ? "" : after, limit);
     origin.source().ifPresent(own -> body.put("source", own.value()));

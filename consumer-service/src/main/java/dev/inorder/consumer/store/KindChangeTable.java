@@ -13,14 +13,15 @@ public final class KindChangeTable {
   /** The time of the latest change, or 0. */
   public static final String LATEST = "SELECT coalesce(max(at), 0) FROM kind_change";
 
-  private static final String ADD = "INSERT INTO kind_change (at, subscription) VALUES (?, ?)";
+  private static final String ADD = "INSERT INTO kind_change (at) VALUES (?)";
   private static final String HAS = "SELECT 1 FROM kind_change WHERE at = ?";
 
   private KindChangeTable() {}
 
   /** Adds a change as the latest one, also if the clock has stepped back. */
-  public static void add(Transaction tx, long subscription, Instant now) {
-    tx.change(ADD, Math.max(now.toEpochMilli(), latest(tx) + 1), subscription);
+  public static void add(Transaction tx, Instant now) {
+    tx.lock("kind_change");
+    tx.change(ADD, Math.max(now.toEpochMilli(), latest(tx) + 1));
   }
 
   public static long latest(Snapshot view) {

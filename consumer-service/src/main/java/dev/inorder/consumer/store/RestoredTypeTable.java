@@ -3,6 +3,7 @@ package dev.inorder.consumer.store;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,6 +33,8 @@ public final class RestoredTypeTable {
           "unixepoch() * 1000", "subscription_now()");
 
   private static final String HAS = "SELECT 1 FROM restored_type WHERE type = ?";
+  private static final String POSITION =
+      "SELECT position FROM restored_type WHERE type = '@built-in' AND incarnation = ?";
   private static final String FIRST_POSITION =
       "SELECT position FROM restored_type WHERE type = '@built-in' AND at BETWEEN ? AND ? ORDER BY position LIMIT 1";
 
@@ -55,19 +58,20 @@ public final class RestoredTypeTable {
    * known.
    */
   public static boolean add(Database database, String key) {
-    return add(database, key, Long.MAX_VALUE);
-  }
-
-  private static boolean add(Database database, String key, long backupBefore) {
-    return database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key, backupBefore) > 0);
+    return database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key, Long.MAX_VALUE) > 0);
   }
 
   /**
    * Records a rollback that lost a change of kinds. An effect that is newer than that change was
    * not in the backup.
+   *
+   * @return the backup's last effect position; empty if the rollback is known
    */
-  public static boolean addLostChange(Database database, long change) {
-    return add(database, "before " + change, change);
+  public static Optional<Long> addLostChange(Transaction tx, long change) {
+    var key = "before " + change;
+    return tx.change(ADD.in(tx), key, change) > 0
+        ? tx.find(POSITION, row -> row.integer(1), key)
+        : Optional.empty();
   }
 
   /** Whether the database was restored from a backup that had a flow type. */

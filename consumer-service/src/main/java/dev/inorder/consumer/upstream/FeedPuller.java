@@ -187,9 +187,7 @@ public final class FeedPuller implements AutoCloseable {
     }
     var page = fetched.get();
     reporter.served(request, page);
-    if (page.bookmark().isPresent() && into.replica().recordRollback(page.bookmark().get())) {
-      events.accept(new UpstreamEvent.RolledBack());
-    }
+    page.bookmark().ifPresent(bookmark -> into.replica().check(bookmark, stored));
     var state = request.state();
     if (state.source().isEmpty()) {
       into.requireOnly(page.source());
@@ -332,9 +330,6 @@ public final class FeedPuller implements AutoCloseable {
 
     /** The filter was widened or the producer restored, so events are read again. */
     record Rewound() implements UpstreamEvent {}
-
-    /** The inbox has lost events or kinds that it had reported. */
-    record RolledBack() implements UpstreamEvent {}
 
     /** The filter names a type that the producer does not have. */
     record TypeUnknown(String type) implements UpstreamEvent {}

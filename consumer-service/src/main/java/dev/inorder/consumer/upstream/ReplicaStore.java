@@ -1,9 +1,9 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.store.KindChangeTable;
-import dev.inorder.consumer.store.RestoredTypeTable;
+import static dev.inorder.consumer.progress.BookmarkStore.hash;
+
+import dev.inorder.consumer.progress.BookmarkStore;
 import dev.inorder.consumer.subscription.definition.ReplicaKindsTable;
-import dev.inorder.event.Digest;
 import dev.inorder.storage.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Finds out what a fetch says about its process: which copy of the database it uses, how far that
@@ -23,14 +22,6 @@ public final class ReplicaStore {
   /** No subscription can have this name. */
   private static final String KEY = "@types";
 
-  /**
-   * A bookmark has a hash of the incarnation, the number of stored pages, and the latest change of
-   * kinds.
-   */
-  private static final Pattern BOOKMARK = Pattern.compile("(\\w+)\\.(\\d{1,18})\\.(\\d{1,18})");
-
-  private static final String LACKS_PAGE = "SELECT 1 FROM upstream WHERE version < ?";
-
   private static final Duration RENEWAL = Duration.ofSeconds(30);
   private static final Duration TRUSTED = Duration.ofMillis(250);
 
@@ -38,12 +29,13 @@ public final class ReplicaStore {
   private final Database database;
   private final boolean isShared;
   private final Supplier<String> id;
+  private final BookmarkStore bookmarks;
   private final String place;
 
   private final Set<String> types;
   private volatile boolean hasReconnected = true;
   private String instance = "";
-  private String incarnation = "";
+
   private String checkedInstance = "";
   private List<String> otherTypes = List.of();
   private boolean hasJoined;
@@ -62,10 +54,12 @@ public final class ReplicaStore {
       boolean isShared,
       Database database,
       Supplier<String> id,
+      BookmarkStore bookmarks,
       Set<String> types) {
     this.database = database;
     this.isShared = isShared;
     this.id = id;
+    this.bookmarks = bookmarks;
     this.types = types;
 
     this.place = hash(isShared ? location : hostName() + location) + "." + hash(hostName());
@@ -95,8 +89,8 @@ public final class ReplicaStore {
       instance = "";
     }
     if (instance.isEmpty()) {
-      incarnation = hash(database.incarnation());
-      instance = String.join(".", hash(id.get()), incarnation, place);
+
+      instance = String.join(".", hash(id.get()), hash(database.incarnation()), place);
     }
     if (isShared && !types.isEmpty() && System.nanoTime() - readAt >= 0) {
       otherTypes =
@@ -111,46 +105,20 @@ public final class ReplicaStore {
         instance,
         otherTypes,
         checkedInstance.equals(instance)
-            ? Optional.of(incarnation + "." + state.version() + "." + state.kindChange())
+            ? Optional.of(bookmarks.of(state.version(), state.kindChange()))
             : Optional.empty());
   }
 
-  /**
-   * Records a rollback if the database lacks what the producer's bookmark names, and returns
-   * whether that is news.
-   */
-  boolean recordRollback(String bookmark) {
-    boolean isNew = !checkedInstance.equals(instance) && recordIfLost(bookmark);
+  /** Records a rollback if the bookmark that the producer has returned reveals one. */
+  void check(String bookmark, UpstreamStore.State state) {
+    bookmarks.check(bookmark, state.version(), state.kindChange());
     checkedInstance = instance;
-    return isNew;
-  }
-
-  private boolean recordIfLost(String bookmark) {
-    var parts = BOOKMARK.matcher(bookmark);
-    if (!parts.matches() || hasNoticedRestoreFrom(parts.group(1))) {
-      return false;
-    }
-    long change = Long.parseLong(parts.group(3));
-    if (database.read(view -> KindChangeTable.lacks(view, change))) {
-      return RestoredTypeTable.addLostChange(database, change);
-    }
-    return database.read(view -> view.exists(LACKS_PAGE, Long.parseLong(parts.group(2))))
-        && RestoredTypeTable.add(database, bookmark);
-  }
-
-  private boolean hasNoticedRestoreFrom(String earlier) {
-    return !incarnation.equals(earlier) && !incarnation.equals(hash(database.identity()));
   }
 
   void leave() {
     if (hasJoined) {
       database.writeReadCommitted(table::leave);
     }
-  }
-
-  private static String hash(String text) {
-    var digest = Digest.of(text).value();
-    return digest.substring(digest.length() - 12);
   }
 
   /** The name is read from a file, because {@code InetAddress} may wait for DNS. */

@@ -162,7 +162,14 @@ public final class ServiceClient implements AutoCloseable {
    * @throws PeerFailed if none came in time
    */
   public Reply get(String pathAndQuery, Duration longest) {
-    return send(new Request.Builder().url(base + pathAndQuery), longest);
+    return get(pathAndQuery, Map.of(), longest);
+  }
+
+  /** The same with more headers. */
+  public Reply get(String pathAndQuery, Map<String, String> headers, Duration longest) {
+    var request = new Request.Builder().url(base + pathAndQuery);
+    headers.forEach(request::header);
+    return send(request, longest);
   }
 
   /**

@@ -68,7 +68,8 @@ class ReaderCopyTest extends Network {
 
     fetch(orders, "restarted.one.here.pod", late);
     fetch(orders, "recovered.one.here.pod", early);
-    fetch(orders, "restored.two.here.pod", early);
+    fetch(orders, "recovered.one.here.newAddress", early);
+    fetch(orders, "restored.two.here.newAddress", early);
     assertThat(orders.producer("/readers/mail").path("copies")).isEmpty();
 
     for (int i = 1; i < 10; i++) {
@@ -95,7 +96,7 @@ class ReaderCopyTest extends Network {
   @MethodSource("dev.inorder.fixtures.Engine#all")
   void bookmarkOutlastsFetchesWithoutOneAndEachCopyHasItsOwn(Engine engine) throws Exception {
     var orders = orders(engine);
-    assertThat(bookmark(orders, "first.one.here.host", "")).isEmpty();
+    assertThat(bookmark(orders, "first.one.here.host", "")).isEqualTo("none");
     eventually(() ->
         assertThat(bookmark(orders, "first.one.here.host", ",'bookmark':'a'")).isEqualTo("a"));
 
@@ -108,6 +109,7 @@ class ReaderCopyTest extends Network {
     eventually(
         () -> assertThat(bookmark(orders, "copy.one.there.pod", ",'bookmark':'b'")).isEqualTo("b"));
     assertThat(bookmark(orders, "recovered.one.here.host", "")).isEqualTo("a");
+    assertThat(bookmark(orders, "other.two.far.pod", "")).isEqualTo("none");
   }
 
   private static String bookmark(TestNode producer, String instance, String members) {

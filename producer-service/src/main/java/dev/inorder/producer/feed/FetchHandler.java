@@ -63,7 +63,7 @@ public record FetchHandler(
     if (!reader.get().consumer().equals(caller.consumer())) {
       return new FetchOutcome.AnotherConsumer(reader.get());
     }
-    if (!caller.instance().map(reader.get()::hasAdmitted).orElse(true)) {
+    if (!isAdmitted(caller, reader.get())) {
       reader = readers.admit(caller, place, clock.instant());
       if (reader.isEmpty()) {
         return new FetchOutcome.TooManyCopies();
@@ -93,6 +93,15 @@ public record FetchHandler(
             .allMatch(each -> each.isAhead(epoch).equals(Optional.of(false)))) {
       recovery.compare(Optional.empty());
     }
+  }
+
+  /**
+   * Only a process's first fetch, which has no bookmark, updates its host. A proxy may change the
+   * address with each one.
+   */
+  private static boolean isAdmitted(Fetch.Caller caller, Reader reader) {
+    return caller.instance().stream()
+        .allMatch(caller.bookmark().isPresent() ? reader::isAt : reader::hasAdmitted);
   }
 
   private Reader newReader(Fetch request, FeedStore.ReaderPosition place) {

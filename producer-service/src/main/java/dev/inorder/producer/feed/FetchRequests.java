@@ -15,6 +15,7 @@ import dev.inorder.kit.http.Problem.ProblemCode;
 import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.producer.model.FeedCursor;
+import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.model.ReaderInstance;
 import dev.inorder.producer.model.ReaderReport;
@@ -131,11 +132,7 @@ final class FetchRequests {
                 .spelled("instance", "must be four hashes separated by dots", ReaderInstance::parse)
                 .map(instance -> instance.from(host))
             : Optional.empty(),
-        JsonRequests.optionalText(
-            fields,
-            "bookmark",
-            "must be 1 to 200 letters, digits or dots",
-            text -> text.matches("[A-Za-z0-9.]{1,200}")),
+        JsonRequests.optionalText(fields, "bookmark", Reader.BOOKMARK_RULE, Reader.IS_BOOKMARK),
         fields.has("knows_restored") && !fields.flag("knows_restored").orElse(true));
   }
 

@@ -99,6 +99,11 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
     var added = unusedName();
     ReaderTable.duplicate(tx, name, added);
     ReaderTable.assign(tx, added, instance, now, url);
+    // An original that returns after a drill must not compare itself with the restored copy.
+    named
+        .copy()
+        .filter(copy -> copy.instance().incarnation().equals(instance.incarnation()))
+        .ifPresent(copy -> ReaderTable.setBookmark(tx, added, copy.bookmark()));
     return promote(added);
   }
 

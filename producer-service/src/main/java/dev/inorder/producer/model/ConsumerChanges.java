@@ -29,6 +29,7 @@ import java.util.Set;
  * @param acceptsTypedEvents whether it announces the capability {@code typed_events}
  * @param interventions the events that operators voided or evicted there
  * @param unhandled all flows that a subscription is not handling, if that list has changed
+ * @param bookmark a text to store for it
  */
 public record ConsumerChanges(
     Map<FlowId, AppliedPrefix> applied,
@@ -40,7 +41,8 @@ public record ConsumerChanges(
     boolean acceptsTypedEvents,
     List<Intervened> interventions,
     Optional<Map<FlowId, UnhandledEvent>> unhandled,
-    boolean acceptsDeletions) {
+    boolean acceptsDeletions,
+    Optional<String> bookmark) {
   /** Of a consumer or through a relay that does not announce the capability {@code deletion}. */
   public ConsumerChanges(
       Map<FlowId, AppliedPrefix> applied,
@@ -62,7 +64,8 @@ public record ConsumerChanges(
         acceptsTypedEvents,
         interventions,
         unhandled,
-        false);
+        false,
+        Optional.empty());
   }
 
   /** The operator actions on an event at the consumer. */

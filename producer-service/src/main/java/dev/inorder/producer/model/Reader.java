@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,10 @@ public record Reader(
    */
   public static final Duration RETURN_PERIOD = Duration.ofMinutes(30);
 
+  public static final String BOOKMARK_RULE = "must be 1 to 200 letters, digits or dots";
+  public static final Predicate<String> IS_BOOKMARK =
+      Pattern.compile("[A-Za-z0-9.]{1,200}").asMatchPredicate();
+
   /**
    * The copy of the reader's database whose progress this is.
    *
@@ -49,9 +55,9 @@ public record Reader(
     return copy.filter(own -> own.instance.id().equals(instance.id())).isPresent();
   }
 
-  /** Whether this row is of a database that has not moved since it was admitted. */
+  /** Whether this row also has the database's current location and host. */
   public boolean hasAdmitted(ReaderInstance instance) {
-    return isAt(instance) && copy.orElseThrow().instance.location().equals(instance.location());
+    return copy.filter(own -> own.instance.equals(instance)).isPresent();
   }
 
   /** When this copy first fetched. */

@@ -16,6 +16,7 @@ import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
 import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
+import dev.inorder.producer.model.Reader;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -64,6 +65,8 @@ final class ChangesJson {
     var capabilities = optionalList(fields, "capabilities").orElse(List.of());
     var interventions = optionalList(fields, "interventions");
     var unhandled = optionalList(fields, "unhandled");
+    var bookmark =
+        JsonRequests.optionalText(fields, "bookmark", Reader.BOOKMARK_RULE, Reader.IS_BOOKMARK);
     note(fields, "");
     JsonRequests.requireNone(faults);
     Map<FlowId, AppliedPrefix> appliedFlows = new HashMap<>();
@@ -89,7 +92,8 @@ final class ChangesJson {
         capabilities.contains(new Json.Text("typed_events")),
         intervened,
         unhandled.map(ignored -> unhandledFlows),
-        capabilities.contains(new Json.Text("deletion")) && relayCapabilities.contains("deletion"));
+        capabilities.contains(new Json.Text("deletion")) && relayCapabilities.contains("deletion"),
+        bookmark);
   }
 
   /** Empty for an action that only a newer consumer knows. */

@@ -42,6 +42,7 @@ public record ProgressRoutes(
         ProducerJson.object()
             .put("position", position.text())
             .put("source", source.value())
+            .put("bookmark", ledger.bookmark())
             .put(
                 "awaited",
                 isHolding

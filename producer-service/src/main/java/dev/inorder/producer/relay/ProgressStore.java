@@ -45,6 +45,11 @@ public record ProgressStore(Database database) {
     return database.read(ProgressStore::position);
   }
 
+  /** The text from which the consumer can tell that it was rolled back (decision 0049). */
+  String bookmark() {
+    return database.read(ConsumerPositionTable::bookmark);
+  }
+
   /** Whether there are typed flows, and the consumer has not announced that it accepts them. */
   public boolean awaitsCapability() {
     return database.read(SqlTypedEventHold::affectsAnyFlow);
@@ -85,7 +90,7 @@ public record ProgressStore(Database database) {
 
   private static StoredProgress keep(Transaction tx, ConsumerChanges changes, Instant now) {
     // First, so that another relay with the same changes waits here, and not for half of the flows.
-    ConsumerPositionTable.move(tx, changes.next());
+    ConsumerPositionTable.move(tx, changes.next(), changes.bookmark());
     if (changes.fromStart()) {
       // A deletion under way would store in its bases what is taken back here.
       DeletionTable.exclude(tx);

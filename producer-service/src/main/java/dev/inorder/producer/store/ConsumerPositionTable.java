@@ -11,7 +11,9 @@ import java.util.Optional;
  */
 public final class ConsumerPositionTable {
   private static final String POSITION = "SELECT position FROM consumer_position";
-  private static final String MOVE = "UPDATE consumer_position SET position = ?";
+  private static final String MOVE =
+      "UPDATE consumer_position SET position = ?, bookmark = coalesce(?, bookmark)";
+  private static final String BOOKMARK = "SELECT bookmark FROM consumer_position";
 
   private static final String BEGIN_ANEW =
       "UPDATE consumer_position SET all_told = 0, refill_after = '', refill_seq = NULL";
@@ -36,8 +38,12 @@ public final class ConsumerPositionTable {
     return view.one(POSITION, row -> row.text(1));
   }
 
-  public static void move(Transaction tx, String next) {
-    tx.defer(MOVE, next);
+  public static String bookmark(Snapshot view) {
+    return view.one(BOOKMARK, row -> row.text(1));
+  }
+
+  public static void move(Transaction tx, String next, Optional<String> bookmark) {
+    tx.defer(MOVE, next, bookmark);
   }
 
   /** The consumer tells everything once more. */

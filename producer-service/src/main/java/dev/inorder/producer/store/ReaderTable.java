@@ -31,8 +31,8 @@ public final class ReaderTable {
   private static final List<String> DUPLICATE =
       List.of(
           """
-          INSERT INTO reader (name, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at, bookmark)
-          SELECT ?2, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at, bookmark FROM reader WHERE name = ?1\
+          INSERT INTO reader (name, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at)
+          SELECT ?2, consumer, types, past_types, start, fetched, proven, stalled_flows, seen_at, created_at FROM reader WHERE name = ?1\
           """,
           """
           INSERT INTO reader_flow (reader, flow_id, seq, accepted, applied, cause, reason, event_id, detail, since)
@@ -56,6 +56,8 @@ public final class ReaderTable {
 
   private static final String ASSIGN =
       "UPDATE reader SET instance = ?, instance_since = ?, url = ? WHERE name = ?";
+
+  private static final String SET_BOOKMARK = "UPDATE reader SET bookmark = ? WHERE name = ?";
 
   private static final String ADD =
       """
@@ -111,6 +113,10 @@ public final class ReaderTable {
   /** Stores a reader's progress under a second name too. */
   public static void duplicate(Transaction tx, String from, String to) {
     DUPLICATE.forEach(sql -> tx.change(sql, from, to));
+  }
+
+  public static void setBookmark(Transaction tx, String name, String bookmark) {
+    tx.changeOne(SET_BOOKMARK, bookmark, name);
   }
 
   public static void rename(Transaction tx, String from, String to) {

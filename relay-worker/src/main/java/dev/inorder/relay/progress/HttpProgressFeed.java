@@ -46,7 +46,8 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   @Override
   public Position position() {
     var reply = producer.get(PATH, HttpOutbox.LONGEST_REQUEST).requireOk("the producer");
-    return position(reply, reply.fields().spelled("source", SourceId.RULE, SourceId::parse));
+    return position(
+        reply, reply.fields().spelled("source", SourceId.RULE, SourceId::parse), bookmark(reply));
   }
 
   @Override
@@ -54,14 +55,17 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
     var source = since.source().map(id -> "&source=" + id).orElse("");
     var limit = pageSize < FULL_PAGE ? "&limit=" + pageSize : "";
     var query = "?after=" + since.text() + "&wait_ms=" + patience.toMillis() + source + limit;
+    var headers = since.bookmark().map(text -> Map.of("Inorder-Bookmark", text)).orElse(Map.of());
     try {
       var reply =
           shrinkingOnTimeout(() ->
-              consumer.get(PATH + query + meant(), patience.plus(HttpOutbox.LONGEST_REQUEST)));
-      return new Changes(cursor(reply.requireOk("the consumer"), "next"), reply.text());
+              consumer.get(
+                  PATH + query + meant(), headers, patience.plus(HttpOutbox.LONGEST_REQUEST)));
+      return new Changes(
+          cursor(reply.requireOk("the consumer"), "next"), reply.text(), bookmark(reply));
     } catch (PeerFailed e) {
       if (consumer.isClosed()) {
-        return new Changes(since.text(), "");
+        return new Changes(since.text(), "", Optional.empty());
       }
       throw e;
     }
@@ -75,7 +79,8 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
         shrinkingOnTimeout(
             () -> producer.post(path, changes.text(), CAPABILITIES, HttpOutbox.LONGEST_REQUEST));
     pageSize = Math.clamp(reply.isTooLarge() ? pageSize / 2 : pageSize + 1, 1, FULL_PAGE);
-    return position(reply.requireOk("the producer"), since.source());
+    return position(
+        reply.requireOk("the producer"), since.source(), changes.bookmark().or(since::bookmark));
   }
 
   /** Whether the producer holds typed events until it is given the consumer's progress. */
@@ -110,9 +115,17 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
     consumer.close();
   }
 
-  private static Position position(Reply reply, Optional<SourceId> source) {
+  private static Position position(
+      Reply reply, Optional<SourceId> source, Optional<String> bookmark) {
     boolean isAwaited = reply.fields().flag("awaited").orElse(false);
-    return new Position(cursor(reply, "position"), source, isAwaited);
+    return new Position(cursor(reply, "position"), source, isAwaited, bookmark);
+  }
+
+  private static Optional<String> bookmark(Reply reply) {
+    return reply
+        .fields()
+        .spelled("bookmark", "must be a bookmark", Optional::of)
+        .filter(text -> text.matches(POSITION));
   }
 
   private static String cursor(Reply reply, String name) {

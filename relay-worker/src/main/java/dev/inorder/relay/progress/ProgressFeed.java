@@ -22,8 +22,11 @@ public interface ProgressFeed {
    * @param source whose events are meant, where the producer says so
    * @param isAwaited whether the producer is to be told at once what there is, also where nothing
    *     changed
+   * @param bookmark the one that the producer stores for the consumer; empty if it is of release
+   *     5c62a616
    */
-  record Position(String text, Optional<SourceId> source, boolean isAwaited) {}
+  record Position(
+      String text, Optional<SourceId> source, boolean isAwaited, Optional<String> bookmark) {}
 
   /**
    * What changed at the consumer since then; where nothing did, waits up to {@code patience}.
@@ -45,6 +48,7 @@ public interface ProgressFeed {
    *
    * @param next the position behind it; the same where nothing changed
    * @param text the consumer's answer as it came, which the relay does not look into
+   * @param bookmark the consumer's new one, if it has changed
    */
-  record Changes(String next, String text) {}
+  record Changes(String next, String text, Optional<String> bookmark) {}
 }

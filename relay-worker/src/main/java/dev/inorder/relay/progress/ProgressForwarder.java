@@ -57,6 +57,9 @@ public final class ProgressForwarder {
       boolean isNew = !changes.next().equals(since.text());
       position =
           isNew || since.isAwaited() ? Optional.of(feed.keep(since, changes)) : Optional.empty();
+      if (position.isEmpty() && changes.bookmark().isPresent()) {
+        feed.keep(since, changes);
+      }
       var overtaken = position.filter(kept -> !kept.text().equals(changes.next()));
       if (overtaken.isPresent()) {
         return standBy(overtaken.get());

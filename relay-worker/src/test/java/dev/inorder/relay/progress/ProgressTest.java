@@ -183,7 +183,9 @@ class ProgressTest {
           new HttpProgressFeed(contact(producer.url()), contact(waiting.url()), Optional::empty);
       var changes =
           CompletableFuture.supplyAsync(() ->
-              held.changes(new Position("p1", Optional.empty(), false), Duration.ofSeconds(20)));
+              held.changes(
+                  new Position("p1", Optional.empty(), false, Optional.empty()),
+                  Duration.ofSeconds(20)));
       asked.await();
       held.close();
       assertThat(changes.get(5, TimeUnit.SECONDS).next()).isEqualTo("p1");

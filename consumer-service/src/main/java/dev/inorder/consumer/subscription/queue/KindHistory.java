@@ -97,6 +97,18 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
     return new KindHistory(spans, absent);
   }
 
+  /**
+   * The history once it is known that the kinds that were added after a position may only have
+   * returned.
+   */
+  KindHistory rolledBackTo(long position) {
+    var absent = new ArrayList<>(absences);
+    accounted.stream()
+        .filter(span -> span.isOpen() && span.after > position)
+        .forEach(span -> absent.add(new Span(span.kind, position, span.after)));
+    return new KindHistory(accounted, absent);
+  }
+
   /** The history once the misses of the first absence are recorded up to a position. */
   KindHistory recordedTo(long position) {
     var left = new ArrayList<>(absences);

@@ -11,14 +11,25 @@ import java.util.stream.Stream;
  * The table {@code subscription_kind}. Its writers hold the subscription's row in {@code
  * subscription_feed}.
  */
-final class KindHistoryTable {
+public final class KindHistoryTable {
   private static final String LIST =
       "SELECT kind, after_position, last_position FROM subscription_kind WHERE subscription = ? AND is_absence = ?";
   private static final String ADD =
       "INSERT INTO subscription_kind (subscription, is_absence, kind, after_position, last_position) VALUES (?, ?, ?, ?, ?)";
   private static final String DELETE = "DELETE FROM subscription_kind WHERE subscription = ?";
 
+  private static final String SUBSCRIPTIONS =
+      "SELECT DISTINCT subscription FROM subscription_kind ORDER BY subscription";
+
   private KindHistoryTable() {}
+
+  /** Accounts for the kinds that were added between a rollback and its discovery. */
+  public static void rollBackTo(Transaction tx, long position) {
+    for (long id : tx.list(SUBSCRIPTIONS, row -> row.integer(1))) {
+      SubscriptionFeedTable.setHasWork(tx, id, true);
+      put(tx, id, find(tx, id).rolledBackTo(position));
+    }
+  }
 
   static KindHistory find(Snapshot view, long id) {
     Row.Reader<Span> span = row -> new Span(row.text(1), row.integer(2), row.integer(3));

@@ -54,7 +54,7 @@ record SqlQueueFiller(
                         .orElse(subscription.createdAt()))));
     SubscriptionFeedTable.setKinds(tx, subscription.id(), definition);
     if (!subscription.isTemporary()) {
-      KindChangeTable.add(tx, subscription.id(), now);
+      KindChangeTable.add(tx, now);
     }
     return history.ever();
   }

@@ -54,9 +54,7 @@ CREATE TABLE restored_type (
 );
 
 CREATE TABLE kind_change (
-  at           bigint NOT NULL,
-  subscription bigint NOT NULL,
-  PRIMARY KEY (at, subscription)
+  at bigint NOT NULL PRIMARY KEY
 );
 
 CREATE TABLE known_source (

@@ -67,11 +67,7 @@ CREATE TABLE restored_type (
 
 -- When each subscription was created or its kinds changed. The producer keeps the latest time, so its absence here
 -- reveals a rollback.
-CREATE TABLE kind_change (
-  at           INTEGER NOT NULL,
-  subscription INTEGER NOT NULL,
-  PRIMARY KEY (at, subscription)
-) STRICT, WITHOUT ROWID;
+CREATE TABLE kind_change (at INTEGER PRIMARY KEY) STRICT;
 
 -- In the first database, the identity of each additional source's database, by the source's name or ID.
 CREATE TABLE known_source (

@@ -178,31 +178,42 @@ class KindChangeTest extends SubscriptionFixture {
   }
 
   @Test
-  void relayRevealsARollbackThatLostOnlyAKindEvenAfterItHasDelivered() {
+  void relayRevealsARollbackThatLostOnlyKindsEvenAfterOneHasReturned() {
     var second = addSecondSource();
     var tables = consumer.tables().beside(OTHER_SOURCE);
-    var progress = "/progress" + second + "&after=";
     kinds("log.a");
     applyTo(second, event("A", 1, "log.b", "{}"), event("A", 2, "log.a", "{}"));
     awaitHandled("s");
-    // This row stands for a change that adds log.b, and its deletion for the rollback.
+    // This row stands for a change that adds two kinds, and its deletion for the rollback.
     tables.change(
-        "INSERT INTO kind_change SELECT max(at) + 1, 0 FROM (SELECT at FROM effect UNION SELECT at FROM kind_change) AS earlier");
-    var position = consumer.get(progress).body().path("next").asText();
+        "INSERT INTO kind_change SELECT max(at) + 1 FROM (SELECT at FROM effect UNION SELECT at FROM kind_change) AS earlier");
+    var bookmark = progress(second, "none").replaceAll("(?s).*\"bookmark\":\"([^\"]+).*", "$1");
     restart();
-    assertThat(consumer.get(progress + position).body().path("next").asText()).isEqualTo(position);
-    assertThat(tables.rows("SELECT type FROM restored_type")).isEmpty();
+    assertThat(progress(second, bookmark)).contains("next").doesNotContain("bookmark");
+    assertThat(progress("", bookmark)).as("another database").contains("bookmark");
+    assertThat(consumer.tables().rows("SELECT type FROM restored_type")).isEmpty();
 
-    tables.change("DELETE FROM kind_change WHERE subscription = 0");
+    tables.change("DELETE FROM kind_change WHERE at = (SELECT max(at) FROM kind_change)");
     restart();
-    applyTo(second, event("A", 3, "log.b", "{}"), event("A", 4, "log.a", "{}"));
+    applyTo(second, event("A", 3, "log.b", "{}"), event("A", 4, "log.c", "{}"));
     awaitHandled("s");
-    assertThat(consumer.get(progress + position).body().path("from_start").asBoolean(true))
-        .isFalse();
     kinds("log.a", "log.b");
+    applyTo(second, event("A", 5, "log.b", "{}"));
+    awaitHandled("s");
+    assertThat(status("s").path("missed").asInt(-1)).isZero();
 
+    assertThat(progress(second, bookmark)).contains("bookmark");
     awaitStatus("s", "/missed", 1);
-    assertThat(consumer.get("/missed").body().findValuesAsText("last_seq")).containsExactly("3");
+    kinds("log.*");
+    awaitStatus("s", "/missed", 2);
+    assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
+        .containsExactly("3", "4");
+  }
+
+  private String progress(String source, String bookmark) {
+    return consumer
+        .send(consumer.request("/progress" + source).header("Inorder-Bookmark", bookmark).build())
+        .body();
   }
 
   private JsonNode kinds(String... kinds) {

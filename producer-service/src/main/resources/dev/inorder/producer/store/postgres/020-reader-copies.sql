@@ -1,5 +1,6 @@
 -- sqlite/019-reader-copies.sql describes these columns.
 ALTER TABLE reader
   ADD COLUMN past_types text, ADD COLUMN is_narrowed smallint NOT NULL DEFAULT 0,
-  ADD COLUMN instance text, ADD COLUMN instance_since bigint, ADD COLUMN bookmark text NOT NULL DEFAULT '',
+  ADD COLUMN instance text, ADD COLUMN instance_since bigint, ADD COLUMN bookmark text NOT NULL DEFAULT 'none',
   ADD COLUMN held_since bigint NOT NULL DEFAULT 0;
+ALTER TABLE consumer_position ADD COLUMN bookmark text NOT NULL DEFAULT 'none';

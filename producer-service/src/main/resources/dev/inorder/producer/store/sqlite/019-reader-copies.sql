@@ -8,6 +8,9 @@ ALTER TABLE reader ADD COLUMN is_narrowed INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE reader ADD COLUMN instance TEXT;
 ALTER TABLE reader ADD COLUMN instance_since INTEGER;
 -- The text that this copy last sent, from which it can tell that its database was rolled back.
-ALTER TABLE reader ADD COLUMN bookmark TEXT NOT NULL DEFAULT '';
+ALTER TABLE reader ADD COLUMN bookmark TEXT NOT NULL DEFAULT 'none';
 -- The time from which a copy's silence counts at the earliest.
 ALTER TABLE reader ADD COLUMN held_since INTEGER NOT NULL DEFAULT 0;
+
+-- The relay's consumer has a bookmark too.
+ALTER TABLE consumer_position ADD COLUMN bookmark TEXT NOT NULL DEFAULT 'none';
