@@ -183,7 +183,6 @@ final class UpstreamWiring implements AutoCloseable {
           log.warn(
               "reading upstream {} again from an earlier point, because its types were widened or it was restored",
               name);
-
       case UpstreamEvent.TypeUnknown(var type) ->
           log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);
       case UpstreamEvent.FlowParked(var flow) ->

@@ -109,7 +109,7 @@ public final class BookmarkStore {
         });
     if (isNew) {
       LOG.warn(
-          "the inbox in {} has gone back to before a change of its subscriptions and counts as restored; check their kinds, and expect handlers to get events again",
+          "the inbox in {} has gone back to before a change of its subscriptions and counts as restored; check them and their kinds, and expect handlers to get events again",
           place);
     }
   }

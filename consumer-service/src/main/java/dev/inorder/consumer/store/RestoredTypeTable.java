@@ -38,6 +38,11 @@ public final class RestoredTypeTable {
   private static final String FIRST_POSITION =
       "SELECT position FROM restored_type WHERE type = '@built-in' AND at BETWEEN ? AND ? ORDER BY position LIMIT 1";
 
+  private static final Sql ADD_POSITION =
+      Sql.on(
+          "INSERT INTO restored_type (type, incarnation, position, at) VALUES ('@built-in', ?, ?, %s) ON CONFLICT DO NOTHING",
+          "unixepoch() * 1000", "subscription_now()");
+
   private RestoredTypeTable() {}
 
   /** Records a restore that has happened, and each later one, before anything is applied. */
@@ -72,6 +77,14 @@ public final class RestoredTypeTable {
     return tx.change(ADD.in(tx), key, change) > 0
         ? tx.find(POSITION, row -> row.integer(1), key)
         : Optional.empty();
+  }
+
+  /**
+   * Records that a restore of the first database has removed a subscription that had finished this
+   * source up to a position.
+   */
+  static void addLostSubscription(Transaction tx, long id, long position) {
+    tx.change(ADD_POSITION.in(tx), "subscription " + id, position);
   }
 
   /** Whether the database was restored from a backup that had a flow type. */

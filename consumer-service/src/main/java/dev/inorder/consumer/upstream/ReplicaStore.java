@@ -89,7 +89,6 @@ public final class ReplicaStore {
       instance = "";
     }
     if (instance.isEmpty()) {
-
       instance = String.join(".", hash(id.get()), hash(database.incarnation()), place);
     }
     if (isShared && !types.isEmpty() && System.nanoTime() - readAt >= 0) {

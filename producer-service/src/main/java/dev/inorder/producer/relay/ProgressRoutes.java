@@ -42,13 +42,13 @@ public record ProgressRoutes(
         ProducerJson.object()
             .put("position", position.text())
             .put("source", source.value())
-            .put("bookmark", ledger.bookmark())
             .put(
                 "awaited",
                 isHolding
                     || ledger.defersDeletions()
                     || position.isRefilling()
-                    || !recovery.isCompared());
+                    || !recovery.isCompared())
+            .put("bookmark", ledger.bookmark());
     return Response.json(200, isHolding ? body.put("holds_typed_events", true) : body);
   }
 

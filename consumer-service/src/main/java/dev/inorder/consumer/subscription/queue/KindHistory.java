@@ -30,20 +30,10 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
     }
   }
 
-  /** The history of a subscription that has always had these kinds. */
-  static KindHistory of(List<String> kinds) {
-    return new KindHistory(kinds.stream().map(kind -> new Span(kind, 0, OPEN)).toList(), List.of());
-  }
-
-  /**
-   * The history of a subscription that lacked all its kinds after one position and up to another.
-   */
-  static KindHistory absent(List<String> kinds, long after, long last) {
-    return after >= last
-        ? of(kinds)
-        : new KindHistory(
-            kinds.stream().map(kind -> new Span(kind, last, OPEN)).toList(),
-            kinds.stream().map(kind -> new Span(kind, after, last)).toList());
+  /** The history of a subscription that has had these kinds since a position. */
+  static KindHistory since(long position, List<String> kinds) {
+    return new KindHistory(
+        kinds.stream().map(kind -> new Span(kind, position, OPEN)).toList(), List.of());
   }
 
   private List<String> current() {

@@ -6,6 +6,7 @@ import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.store.SqlLostSubscriptions;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
@@ -251,6 +252,12 @@ public final class QueueStore {
   /** The IDs of the subscriptions that have rows here. */
   public List<Long> subscriptionIds() {
     return database.read(SubscriptionFeedTable::ids);
+  }
+
+  /** Prepares to {@link #purge} subscriptions that the first source's database does not define. */
+  List<Long> retire(List<Long> ids, QueueStore first) {
+    new SqlLostSubscriptions(first.database, database, clock.instant()).record(ids);
+    return ids;
   }
 
   /**

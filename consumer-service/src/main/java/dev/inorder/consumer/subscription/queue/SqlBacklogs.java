@@ -120,7 +120,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
     var feed = SubscriptionFeedTable.find(view, id);
     long position = feed.map(SubscriptionFeedTable.Feed::position).orElse(start);
     boolean hasWork = feed.filter(row -> !row.isPlain(subscription.definition())).isPresent();
-    var history = hasWork ? KindHistoryTable.find(view, id) : KindHistory.of(List.of());
+    var history = hasWork ? KindHistoryTable.find(view, id) : KindHistory.since(0, List.of());
     long toReplay =
         hasWork && flow.isEmpty()
             ? ReplayTable.find(view, id).map(ReplayTable.Job::left).orElse(0L)

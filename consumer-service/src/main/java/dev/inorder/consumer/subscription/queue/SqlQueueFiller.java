@@ -43,7 +43,7 @@ record SqlQueueFiller(
         tx,
         subscription.id(),
         history.ever().isEmpty()
-            ? KindHistory.absent(kinds, lostAfter().orElse(start), Math.min(start, feed.end()))
+            ? firstHistory(kinds)
             : history.changedTo(
                 kinds,
                 feed.position(),
@@ -57,6 +57,15 @@ record SqlQueueFiller(
       KindChangeTable.add(tx, now);
     }
     return history.ever();
+  }
+
+  private KindHistory firstHistory(List<String> kinds) {
+    return lostAfter()
+        .map(position ->
+            KindHistory.since(Math.min(start, feed.end()), kinds).rolledBackTo(position))
+        .filter(history -> !history.absences().isEmpty())
+        .orElseGet(() ->
+            KindHistory.since(isCertainlyNew() ? 0 : Math.min(start, feed.position()), kinds));
   }
 
   /** Works on the effects up to a position, which were applied before the definition was read. */
@@ -131,9 +140,13 @@ record SqlQueueFiller(
     return !queued.isEmpty();
   }
 
+  private boolean isCertainlyNew() {
+    return subscription.isHandedOver() || subscription.isTemporary();
+  }
+
   /** The position after which the subscription may have existed before a restore removed it. */
   private Optional<Long> lostAfter() {
-    return subscription.isHandedOver() || subscription.isTemporary()
+    return isCertainlyNew()
         ? Optional.empty()
         : RestoredTypeTable.subscriptionLostAfter(tx, subscription.createdAt());
   }

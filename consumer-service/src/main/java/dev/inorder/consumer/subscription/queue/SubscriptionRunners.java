@@ -99,17 +99,23 @@ public final class SubscriptionRunners implements AutoCloseable {
         return Duration.ZERO;
       }
     }
+    // This comes first, because a new runner may belong to a lost subscription's successor.
+    var retired = new HashMap<QueueStore, List<Long>>();
+    for (var source : used) {
+      var undefined = source.getValue().stream().filter(id -> !ids.contains(id)).toList();
+      sources
+          .attempt(source.getKey(), queue -> queue.retire(undefined, sources.queues().getFirst()))
+          .ifPresent(each -> retired.put(source.getKey(), each));
+    }
     stored.forEach(each ->
         runners.computeIfAbsent(each.id(), ignored -> new SubscriptionRunner(each, context)));
     context.events().accept(new SubscriptionEvent.Loaded(stored));
-    var wait = IDLE;
-    for (var source : used) {
+    var wait = retired.size() < used.size() ? AWAIT_WORKER : IDLE;
+    for (var source : retired.entrySet()) {
       for (long id : source.getValue()) {
-        if (!ids.contains(id)) {
-          boolean hasPurged =
-              sources.attempt(source.getKey(), queue -> queue.purge(id)).orElse(false);
-          wait = hasPurged || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
-        }
+        boolean hasPurged =
+            sources.attempt(source.getKey(), queue -> queue.purge(id)).orElse(false);
+        wait = hasPurged || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
       }
     }
     return wait;

@@ -198,16 +198,45 @@ class KindChangeTest extends SubscriptionFixture {
     applyTo(second, event("A", 3, "log.b", "{}"), event("A", 4, "log.c", "{}"));
     awaitHandled("s");
     kinds("log.a", "log.b");
+    subscribe("lost", receiver.webhook(""));
+    awaitHandled("lost");
     applyTo(second, event("A", 5, "log.b", "{}"));
     awaitHandled("s");
     assertThat(status("s").path("missed").asInt(-1)).isZero();
 
     assertThat(progress(second, bookmark)).contains("bookmark");
+    awaitStatus("lost", "/missed", 2);
+    act("lost/acknowledge", "");
     awaitStatus("s", "/missed", 1);
     kinds("log.*");
     awaitStatus("s", "/missed", 2);
     assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
         .containsExactly("3", "4");
+  }
+
+  @Test
+  void subscriptionThatARestoreOfTheFirstDatabaseRemovedMissesWhatItHadNotHandledElsewhere() {
+    var second = addSecondSource();
+    kinds("log.*");
+    applyTo(second, logged("A", 1));
+    awaitHandled("s");
+    act("s/pause", "");
+    applyTo(second, logged("A", 2));
+    consumer.close();
+    consumer.tables().change("DELETE FROM subscription");
+    consumer
+        .tables()
+        .change(
+            "UPDATE identity SET %s = 'restored'"
+                .formatted(engine == Engine.SQLITE ? "incarnation" : "cluster"));
+    start(InstantSource.system());
+    applyTo(second, logged("A", 3));
+
+    kinds("log.*");
+
+    awaitStatus("s", "/missed", 2);
+    assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
+        .containsExactly("2", "3");
   }
 
   private String progress(String source, String bookmark) {
