@@ -19,6 +19,11 @@ public final class Memo<K, V> implements Function<K, V> {
 
   @Override
   public V apply(K key) {
+    var known = values.get(key);
+    return known != null ? known : computeOnce(key);
+  }
+
+  private V computeOnce(K key) {
     try (var held = locks.computeIfAbsent(key, ignored -> new Mutex()).hold()) {
       var value = values.get(key);
       if (value == null) {
