@@ -8,7 +8,6 @@ import dev.inorder.storage.Database;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -26,12 +25,14 @@ public final class BookmarkStore {
   private static final String LACKS_PAGE = "SELECT 1 FROM upstream WHERE version < ?";
   private static final Duration TRUSTED = Duration.ofMillis(250);
 
-  private final String opening = UUID.randomUUID().toString();
   private final Database database;
   private final String place;
   private final String identity;
   private volatile AtomicReference<String> incarnation = new AtomicReference<>("");
   private volatile Latest latest = new Latest("", System.nanoTime());
+
+  /** One record a day bounds the rows of a disk clone, which falls behind again and again. */
+  private volatile LocalDate pagesLostOn = LocalDate.MIN;
 
   private record Latest(String bookmark, long trustedUntil) {}
 
@@ -86,7 +87,7 @@ public final class BookmarkStore {
     if (change != knownChange && database.read(view -> KindChangeTable.lacks(view, change))) {
       recordLostChange(change);
     } else if (pages > knownPages && database.read(view -> view.exists(LACKS_PAGE, pages))) {
-      recordLostPages();
+      recordLostPages(bookmark);
     }
   }
 
@@ -114,9 +115,10 @@ public final class BookmarkStore {
     }
   }
 
-  private void recordLostPages() {
-    // The key bounds the rows of a disk clone, which falls behind its original again and again.
-    if (RestoredTypeTable.add(database, opening + " " + LocalDate.now(ZoneOffset.UTC))) {
+  private void recordLostPages(String bookmark) {
+    var today = LocalDate.now(ZoneOffset.UTC);
+    if (!today.equals(pagesLostOn) && RestoredTypeTable.add(database, bookmark)) {
+      pagesLostOn = today;
       LOG.warn(
           "the inbox in {} has gone back to an earlier state and counts as restored; handlers may get events again",
           place);

@@ -278,7 +278,7 @@ enum NetworkAction {
     assertThat(tables.restores()).as("restores after the backup").isEqualTo(restores);
     restoreAudit(network, backup);
     network.operator.recoverFromOldBackup(inboxes);
-    assertThat(tables.restores()).as("restores").isGreaterThan(restores);
+    assertThat(tables.restores()).as("restores").isEqualTo(restores + 1);
     network.operator.replay(network.subscribersOf(inboxes.getFirst()).getFirst());
     network.links.storm();
   }
