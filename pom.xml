@@ -40,6 +40,7 @@
     <program>false</program>
     <program.main />
     <format.phase>validate</format.phase>
+    <generated.files.phase>generate-resources</generated.files.phase>
     <format.mode>check</format.mode>
     <api.check.phase>verify</api.check.phase>
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
@@ -459,6 +460,8 @@
         </property>
       </activation>
       <properties>
+        <!-- CI runs two such builds at once, so they must not write the same files. -->
+        <generated.files.phase>none</generated.files.phase>
         <format.phase>none</format.phase>
         <api.check.phase>none</api.check.phase>
         <enforcer.skip>true</enforcer.skip>

@@ -88,7 +88,7 @@
             <!-- Of its files the page under /docs/ needs these two, and the images no other. They are
                  unpacked at each build: among the classes that would make all modules compile anew. -->
             <id>swagger-ui</id>
-            <phase>generate-resources</phase>
+            <phase>${generated.files.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
