@@ -514,6 +514,29 @@ tests:
               runbook: docs/operate/alerts.md#inordereventsmissed
       - {alertname: InorderEventsMissed, eval_time: 16m, exp_alerts: []}
 
+  - name: a consumer reports a rollback and a doubtful duplicate from its first scrape on
+    interval: 1m
+    input_series:
+      - {series: 'inorder_inbox_rollbacks{service="stock",instance="a"}', values: '1x5 0x5'}
+      - {series: 'inorder_flows_doubtful{service="stock",instance="a"}', values: '1x5 0x5'}
+    alert_rule_test:
+      - alertname: InorderInboxRolledBack
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: stock}
+            exp_annotations:
+              summary: "The inbox has gone back to an earlier state. Check its subscriptions, and your data for repeated events."
+              runbook: docs/operate/alerts.md#inorderinboxrolledback
+      - {alertname: InorderInboxRolledBack, eval_time: 7m, exp_alerts: []}
+      - alertname: InorderDuplicateDoubtful
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: stock}
+            exp_annotations:
+              summary: "An event that was dropped as a duplicate may have been a new one. Check that your handlers have had it."
+              runbook: docs/operate/alerts.md#inorderduplicatedoubtful
+      - {alertname: InorderDuplicateDoubtful, eval_time: 7m, exp_alerts: []}
+
   - name: a refused consumer takes over until the first returns
     interval: 15s
     input_series:

@@ -223,6 +223,18 @@ groups:
             explains it. Check for an erasure that waits for a subscription, for CONSUMER_APPLY=manual
             and for errors in the consumer's log.
           runbook: docs/operate/alerts.md#inordereventsnotapplied
+      - alert: InorderInboxRolledBack
+        expr: max by (service) (inorder_inbox_rollbacks) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The inbox has gone back to an earlier state. Check its subscriptions, and your data for repeated events."
+          runbook: docs/operate/alerts.md#inorderinboxrolledback
+      - alert: InorderDuplicateDoubtful
+        expr: max by (service) (inorder_flows_doubtful) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "An event that was dropped as a duplicate may have been a new one. Check that your handlers have had it."
+          runbook: docs/operate/alerts.md#inorderduplicatedoubtful
 
   # Every consumer instance reports the same gauges, so these rules take the maximum, never the sum.
   # A pause or an outage explains the other symptoms, and silences their alerts. That is decided per

@@ -162,14 +162,12 @@ public final class ConsumerService implements AutoCloseable {
             "inorder.flows.started.at.base",
             "Flows that began with a base in place of deleted events",
             all -> all.stream().mapToLong(DeletionStore.Totals::startedAtBase).sum());
-    new ConsumerGauges(shared.kit().registry(), shared.clock())
-        .show(
-            () ->
-                pipelines
-                    .each(each -> each.overview.totals())
-                    .reduce(InboxTotals::plus)
-                    .orElseThrow(),
-            () -> pipelines.unusable().size());
+    var gauges = new ConsumerGauges(shared.kit().registry(), shared.clock());
+    gauges.showWarnings(time -> pipelines.each(each -> each.overview.warningsSince(time)).toList());
+    gauges.show(
+        () ->
+            pipelines.each(each -> each.overview.totals()).reduce(InboxTotals::plus).orElseThrow(),
+        () -> pipelines.unusable().size());
     DatabaseGauges.register(
         shared.kit(), () -> pipelines.all().map(SourcePipeline::database).toList());
   }

@@ -1,6 +1,7 @@
 package dev.inorder.consumer;
 
 import dev.inorder.consumer.apply.Applier.ApplyEvent;
+import dev.inorder.consumer.inspect.OverviewStore.Warnings;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxTotals;
@@ -27,11 +28,13 @@ import dev.inorder.kit.tracing.Tracing;
 import dev.inorder.kit.tracing.Tracing.Kind;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -163,6 +166,20 @@ final class ConsumerTelemetry {
 
   /** How the consumer stands now, as metrics. */
   record ConsumerGauges(MeterRegistry registry, InstantSource clock) {
+
+    private static final Duration WARNING_PERIOD = Duration.ofDays(1);
+
+    void showWarnings(Function<Instant, List<Warnings>> since) {
+      new Gauges<>(registry, () -> since.apply(clock.instant().minus(WARNING_PERIOD)))
+          .show(
+              "inorder.inbox.rollbacks",
+              "Rollbacks of the inbox that were discovered in the last day",
+              all -> all.stream().mapToLong(Warnings::rollbacks).sum())
+          .show(
+              "inorder.flows.doubtful",
+              "Flows with a doubtful duplicate in the last day",
+              all -> all.stream().mapToLong(Warnings::doubtfulFlows).sum());
+    }
 
     void show(Supplier<InboxTotals> source, IntSupplier unusableSources) {
       new Gauges<>(registry, unusableSources::getAsInt)

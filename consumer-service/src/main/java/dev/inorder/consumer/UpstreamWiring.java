@@ -181,7 +181,7 @@ final class UpstreamWiring implements AutoCloseable {
       }
       case UpstreamEvent.Rewound ignored ->
           log.warn(
-              "reading upstream {} again from an earlier point, because its types were widened or it was restored",
+              "reading upstream {} again from an earlier point, because its types were widened, it was restored, or the erasures of a dropped type are needed",
               name);
       case UpstreamEvent.TypeUnknown(var type) ->
           log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);

@@ -12,6 +12,7 @@ import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.BaseTable;
+import dev.inorder.consumer.store.DoubtfulDuplicateTable;
 import dev.inorder.consumer.store.EvictedTable;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.OperatorActionTable;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +110,7 @@ public record SqlInbox(
     SqlUnreachableEvents.evict(tx, events, now);
     var batch = new SqlReceiveBatch(tx, events);
     List<ReceiveOutcome> outcomes = new ArrayList<>();
+    Map<Event, Instant> uncompared = new LinkedHashMap<>();
     long waiting = countWaiting.applyAsLong(tx, events.size());
     for (var event : events) {
       if (stopped.filter(flows -> flows.contains(event.flowId())).isPresent()) {
@@ -124,9 +127,12 @@ public record SqlInbox(
                   .filter(
                       time -> BaseTable.wasCommittedBefore(tx, event.flowId(), event.seq(), time))
                   .isPresent();
+      var ofDeleted = ReceiveRule.ofDeleted(event, holder, batch.applied(event), isSeqReused);
+      if (ofDeleted.filter(SqlInbox::isHere).isPresent() && !event.kind().isBase()) {
+        context.committedAt().ifPresent(time -> uncompared.put(event, time));
+      }
       var outcome =
-          ReceiveRule.ofDeleted(event, holder, batch.applied(event), isSeqReused)
-              .orElseGet(() -> ReceiveRule.decide(event, recorded, holder, capacity));
+          ofDeleted.orElseGet(() -> ReceiveRule.decide(event, recorded, holder, capacity));
       if (outcome instanceof ReceiveOutcome.IdConflict
           && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
         outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
@@ -142,6 +148,7 @@ public record SqlInbox(
       }
       outcomes.add(outcome);
     }
+    DoubtfulDuplicateTable.record(tx, uncompared, now);
     insert.accept(tx, batch.added());
     from.voided().forEach((event, by) -> markVoided(tx, event, by, now));
     if (!isSourceKnown) {

@@ -1,6 +1,8 @@
 package dev.inorder.consumer.inspect;
 
 import dev.inorder.consumer.model.InboxTotals;
+import dev.inorder.consumer.store.DoubtfulDuplicateTable;
+import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Word;
@@ -8,6 +10,7 @@ import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -52,6 +55,21 @@ public record OverviewStore(Database database) {
       return view.find(TOTALS.in(view), row -> totals(row, blocked), InboxTotals.COUNTED_UP_TO)
           .orElseThrow();
     });
+  }
+
+  /**
+   * The signs of a restore that an operator may not know of.
+   *
+   * @param rollbacks those that a producer or another source has revealed
+   * @param doubtfulFlows see {@link DoubtfulDuplicateTable}
+   */
+  public record Warnings(long rollbacks, long doubtfulFlows) {}
+
+  public Warnings warningsSince(Instant time) {
+    return database.read(view ->
+        new Warnings(
+            RestoredTypeTable.countRollbacksSince(view, time),
+            DoubtfulDuplicateTable.countSince(view, time)));
   }
 
   private static InboxTotals totals(Row row, Map<Word, Long> blocked) {

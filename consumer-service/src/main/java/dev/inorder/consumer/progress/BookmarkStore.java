@@ -117,7 +117,7 @@ public final class BookmarkStore {
 
   private void recordLostPages(String bookmark) {
     var today = LocalDate.now(ZoneOffset.UTC);
-    if (!today.equals(pagesLostOn) && RestoredTypeTable.add(database, bookmark)) {
+    if (!today.equals(pagesLostOn) && RestoredTypeTable.addRollback(database, bookmark)) {
       pagesLostOn = today;
       LOG.warn(
           "the inbox in {} has gone back to an earlier state and counts as restored; handlers may get events again",

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * What changed in the consumer's database, by the positions of its effects and stalls.
@@ -97,7 +98,11 @@ public final class SqlChanges implements Changes {
     var own = incarnation.get();
     if (position.startsWith(own + ".")) {
       // The day bounds the rows that mistyped positions can add.
-      RestoredTypeTable.add(database, own + " " + LocalDate.now(ZoneOffset.UTC));
+      if (RestoredTypeTable.addRollback(database, own + " " + LocalDate.now(ZoneOffset.UTC))) {
+        LoggerFactory.getLogger(SqlChanges.class)
+            .warn(
+                "the relay's inbox has gone back to an earlier state and counts as restored; handlers may get events again");
+      }
     }
   }
 

@@ -81,6 +81,7 @@ public final class ConsumerSchema {
               "subscription_audit",
               "subscription_create",
               "subscription_claim",
+              "subscription_delete",
               "subscribe",
               "take",
               "take_with_context",

@@ -43,6 +43,14 @@ public final class RestoredTypeTable {
           "INSERT INTO restored_type (type, incarnation, position, at) VALUES ('@built-in', ?, ?, %s) ON CONFLICT DO NOTHING",
           "unixepoch() * 1000", "subscription_now()");
 
+  /**
+   * This begins the key of a restore that something other than the database itself has revealed.
+   */
+  private static final String ROLLBACK = "rollback ";
+
+  private static final String ROLLBACKS =
+      "SELECT count(*) FROM restored_type WHERE type = '@built-in' AND incarnation LIKE ? AND at > ?";
+
   private RestoredTypeTable() {}
 
   /** Records a restore that has happened, and each later one, before anything is applied. */
@@ -54,7 +62,8 @@ public final class RestoredTypeTable {
       }
     });
     if (isCopy.getAsBoolean()) {
-      add(database, database.incarnation());
+      database.writeReadCommitted(
+          tx -> tx.change(ADD.in(tx), database.incarnation(), Long.MAX_VALUE));
     }
   }
 
@@ -62,8 +71,9 @@ public final class RestoredTypeTable {
    * Records that the database has gone back to its present state, or returns false if the key is
    * known.
    */
-  public static boolean add(Database database, String key) {
-    return database.writeReadCommitted(tx -> tx.change(ADD.in(tx), key, Long.MAX_VALUE) > 0);
+  public static boolean addRollback(Database database, String key) {
+    return database.writeReadCommitted(
+        tx -> tx.change(ADD.in(tx), ROLLBACK + key, Long.MAX_VALUE) > 0);
   }
 
   /**
@@ -73,7 +83,7 @@ public final class RestoredTypeTable {
    * @return the backup's last effect position; empty if the rollback is known
    */
   public static Optional<Long> addLostChange(Transaction tx, long change) {
-    var key = "before " + change;
+    var key = ROLLBACK + "before " + change;
     return tx.change(ADD.in(tx), key, change) > 0
         ? tx.find(POSITION, row -> row.integer(1), key)
         : Optional.empty();
@@ -81,10 +91,14 @@ public final class RestoredTypeTable {
 
   /**
    * Records that a restore of the first database has removed a subscription that had finished this
-   * source up to a position.
+   * source up to a position. It returns false if that is known.
    */
-  static void addLostSubscription(Transaction tx, long id, long position) {
-    tx.change(ADD_POSITION.in(tx), "subscription " + id, position);
+  static boolean addLostSubscription(Transaction tx, long id, long position) {
+    return tx.change(ADD_POSITION.in(tx), ROLLBACK + "subscription " + id, position) > 0;
+  }
+
+  public static long countRollbacksSince(Snapshot view, Instant time) {
+    return view.one(ROLLBACKS, row -> row.integer(1), ROLLBACK + "%", time.toEpochMilli());
   }
 
   /** Whether the database was restored from a backup that had a flow type. */

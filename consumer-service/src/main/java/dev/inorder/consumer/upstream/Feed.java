@@ -39,8 +39,13 @@ public interface Feed extends AutoCloseable {
    * @param instance tells its database from a copy
    * @param otherTypes the types that only other replicas list, where {@code *} means all
    * @param bookmark empty until the one that the producer has stored is checked
+   * @param storedTypes the types whose erasures it may not have got
    */
-  record Replica(String instance, List<String> otherTypes, Optional<String> bookmark) {}
+  record Replica(
+      String instance,
+      List<String> otherTypes,
+      Optional<String> bookmark,
+      List<String> storedTypes) {}
 
   /** A number of bytes, and how many of them each element of a request takes. */
   record Spare(
@@ -113,6 +118,8 @@ public interface Feed extends AutoCloseable {
    * @param hasForgotten whether the producer may lack operator actions that it was told of
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
    * @param bookmark the one that the producer has stored; empty if it is of release 5c62a616
+   * @param coversStoredTypes whether the feed has all erasures of the request's stored types from
+   *     here on
    */
   record Page(
       SourceId source,
@@ -124,7 +131,8 @@ public interface Feed extends AutoCloseable {
       List<Entry> entries,
       Map<FlowId, Long> ends,
       Optional<Receipt> receipt,
-      Optional<String> bookmark) {}
+      Optional<String> bookmark,
+      boolean coversStoredTypes) {}
 
   /** A flow type as the producer stores it. */
   record Definition(String type, String digest, String json) {}

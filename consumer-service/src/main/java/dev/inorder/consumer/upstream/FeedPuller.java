@@ -201,8 +201,10 @@ public final class FeedPuller implements AutoCloseable {
         !page.cursor().equals(state.cursor())
             || !request.flows().isEmpty()
             || !state.actions().isEmpty();
-    if (isBusy || page.isRewound() || !page.entries().isEmpty()) {
-      keep(into, request, page);
+    boolean isIdle = !isBusy && !page.isRewound() && page.entries().isEmpty();
+    boolean isStored = isIdle || keep(into, request, page);
+    if (isStored && page.coversStoredTypes()) {
+      into.replica().confirmStoredTypes();
     }
     boolean isNews = contact.at().isEmpty() || contact.failure().isPresent();
     contact = new LeaseStore.Contact(Optional.of(clock.instant()), page.lag(), Optional.empty());
@@ -239,7 +241,9 @@ public final class FeedPuller implements AutoCloseable {
     return request.waiting(isUrgent ? Duration.ZERO : isBehind ? BEHIND_WAIT : longest);
   }
 
-  private void keep(Target into, Feed.Fetch request, Feed.Page page) throws InterruptedException {
+  /** Stores a page, or returns false if the inbox has changed since the request. */
+  private boolean keep(Target into, Feed.Fetch request, Feed.Page page)
+      throws InterruptedException {
     var kept = into.inbox().keep(request, page, upstream.from());
     if (kept.isPresent()) {
       version++;
@@ -249,6 +253,7 @@ public final class FeedPuller implements AutoCloseable {
       kept.get().parked().forEach(flow -> events.accept(new UpstreamEvent.FlowParked(flow)));
       into.apply(kept.get());
     }
+    return kept.isPresent();
   }
 
   /** The events of a type that is refused are stored and blocked, so the other types go on. */

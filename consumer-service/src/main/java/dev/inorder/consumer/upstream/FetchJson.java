@@ -42,6 +42,7 @@ final class FetchJson {
     body.put("wait_ms", request.longestWait().toMillis());
     upstream.types().forEach(body.putArray("types")::add);
     from.otherTypes().forEach(type -> body.withArrayProperty("replica_types").add(type));
+    from.storedTypes().forEach(type -> body.withArrayProperty("stored_types").add(type));
     // A node's own producer is copied together with its inbox, so all copies give it the same ID.
     body.put(
         "instance",
@@ -140,7 +141,8 @@ final class FetchJson {
         fields.has("part")
             ? fields.value("part").map(Fields::ofAnswer).flatMap(FetchJson::receipt)
             : Optional.empty(),
-        bookmark);
+        bookmark,
+        fields.has("covers_stored_types") && fields.flag("covers_stored_types").orElse(false));
   }
 
   private static Optional<Feed.Receipt> receipt(Fields fields) {

@@ -69,7 +69,8 @@ class ProgressReporterTest {
 
   private static int bytes(Feed.Fetch request) {
     return FetchJson.bytes(
-        FetchJson.write(CALLER, request, new Feed.Replica("a.b.c.d", List.of(), Optional.empty())));
+        FetchJson.write(
+            CALLER, request, new Feed.Replica("a.b.c.d", List.of(), Optional.empty(), List.of())));
   }
 
   private static BehindFlow failing(String flow) {

@@ -218,6 +218,8 @@ class MissedEventsTest extends Network {
     subscribe(mail, "s", "'kinds':['order.*','refund.*']");
 
     awaitMissed(mail, "s kind_absent B 1-1");
+    eventually(() ->
+        assertThat(mail.consumer("/metrics").asText()).contains("inorder_inbox_rollbacks 1.0"));
   }
 
   private static void awaitPassed(TestNode node, int position) {

@@ -236,6 +236,41 @@ class ReaderTokenTest extends Network {
     awaitMetric(orders, "inorder_reader_narrowed\\{.*} 0");
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void typeThatWasDroppedBeforeTheUpgradeIsErasedOnceTheTokenPermitsIt(Engine engine)
+      throws Exception {
+    var orders = guarded(engine, "shop");
+    var shop = readerOf(orders, "shop");
+    orders.append("refund.noted", "R", 1);
+    eventually(() -> assertThat(shop.handled("orders", "R")).hasSize(1));
+    shop.start(
+        upstreams(orders.asUpstream(BEGINNING + ", types: [order], token: " + tokenOf("shop"))));
+    orders.append("order.noted", "A", 1);
+    eventually(() -> assertThat(shop.handled("orders", "A")).hasSize(1));
+    shop.stop();
+    orders.stop();
+    orders.inOutbox("UPDATE reader SET past_types = NULL, types = 'order'");
+    shop.inSource("orders", "UPDATE upstream SET gets_all_erasures = 0");
+    orders.start(tokens(orders, "shop:order"));
+    orders.producer("POST", "/flows/R/erase", SIGNED);
+    awaitErased(orders, "R");
+    orders.append("order.noted", "A", 2);
+
+    shop.restart();
+    awaitMetric(orders, "inorder_reader_narrowed\\{.*} 1");
+    eventually(() -> assertThat(shop.handled("orders", "A")).hasSize(2));
+    assertThat(shop.consumer("GET", "/inbox/R-1", "").status()).isEqualTo(200);
+
+    orders.start(tokens(orders, "shop"));
+    eventually(() -> assertThat(shop.consumer("GET", "/inbox/R-1", "").status()).isEqualTo(404));
+    eventually(() ->
+        assertThat(shop.inSource("orders", "SELECT gets_all_erasures FROM upstream"))
+            .containsExactly("1"));
+    awaitMetric(orders, "inorder_reader_narrowed\\{.*} 0");
+    assertThat(shop.handled("orders", "A")).containsExactly("A-1", "A-2");
+  }
+
   @Test
   void repairTakesNoCopyOfAnotherType() throws Exception {
     var orders = guarded(Engine.SQLITE, "shop:order");

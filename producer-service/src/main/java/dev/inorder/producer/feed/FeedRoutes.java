@@ -93,8 +93,16 @@ public record FeedRoutes(FetchHandler fetchHandler) {
                   "The producer was restored",
                   "the producer was restored to an older state and serves no reader until you run ./inorder resume there")
               .answer();
-      case FetchOutcome.Served(var page, boolean isRewound, var bookmark, var receipt) -> {
+      case FetchOutcome.Served(
+              var page,
+              boolean isRewound,
+              var bookmark,
+              var receipt,
+              boolean coversStoredTypes) -> {
         var body = json(page).put("rewound", isRewound);
+        if (coversStoredTypes) {
+          body.put("covers_stored_types", true);
+        }
         bookmark.ifPresent(text -> body.put("bookmark", text));
         receipt.ifPresent(each ->
             body.putObject("part")

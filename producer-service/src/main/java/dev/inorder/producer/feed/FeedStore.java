@@ -139,7 +139,9 @@ public record FeedStore(Database database) {
       view.reusePlans();
       var digests = digests(view);
       var nearby = FeedRunTable.slotsLater(view, after, after + request.limit());
-      var events = new SqlFeedEvents(view, request, reader.name(), place.pastTypes(reader));
+      var events =
+          new SqlFeedEvents(
+              view, request, reader.name(), place.pastTypes(reader).union(request.knownTypes()));
       var state = State.find(view);
       var slots = nearby.get();
       FeedRunTable.require(view, place.anchor(), slots);

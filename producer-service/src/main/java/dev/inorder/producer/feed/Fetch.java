@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * @param flows if there are any, their events after these seqs are fetched and the cursor stays
  * @param definitions the digests of the definitions that the reader has got
  * @param requestsAllTypes whether only its token limits the filter
+ * @param allowed the types that its token permits
+ * @param storedTypes the types that it has flows of, if it may have dropped some under release
+ *     5c62a616
  */
 record Fetch(
     Caller caller,
@@ -36,7 +39,9 @@ record Fetch(
     Duration longestWait,
     Set<String> definitions,
     ReaderReport report,
-    boolean requestsAllTypes) {
+    boolean requestsAllTypes,
+    TypeFilter allowed,
+    List<String> storedTypes) {
   /** About the memory of a text's objects, without its characters. */
   private static final int TEXT_BYTES = 100;
 
@@ -51,7 +56,15 @@ record Fetch(
         longest,
         definitions,
         report,
-        requestsAllTypes);
+        requestsAllTypes,
+        allowed,
+        storedTypes);
+  }
+
+  /** The types of the filter, and the stored ones that the token permits. */
+  TypeFilter knownTypes() {
+    var permitted = storedTypes.stream().filter(allowed::matches).toList();
+    return permitted.isEmpty() ? filter : filter.union(TypeFilter.of(permitted));
   }
 
   /** An estimate of the memory that it takes. */
@@ -60,6 +73,7 @@ record Fetch(
         Stream.of(
             Stream.of(cursor, filter.toString()),
             definitions.stream(),
+            storedTypes.stream(),
             flows.keySet().stream().map(FlowId::value),
             report.texts());
     return texts.flatMap(each -> each).mapToInt(text -> TEXT_BYTES + 2 * text.length()).sum();
@@ -110,9 +124,15 @@ record Fetch(
      * @param bookmark the one that was stored before this fetch; empty for a reader of release
      *     5c62a616
      * @param receipt present if the report was a part
+     * @param coversStoredTypes whether the request had stored types, and now gets all their
+     *     erasures
      */
     record Served(
-        Page page, boolean isRewound, Optional<String> bookmark, Optional<ReportReceipt> receipt)
+        Page page,
+        boolean isRewound,
+        Optional<String> bookmark,
+        Optional<ReportReceipt> receipt,
+        boolean coversStoredTypes)
         implements FetchOutcome {}
   }
 

@@ -141,13 +141,23 @@ public record FetchHandler(
   private FetchOutcome serve(
       Fetch request, FeedStore.ReaderPosition place, Reader reader, long seen)
       throws InterruptedException {
+    var pastTypes = place.pastTypes(reader).union(request.knownTypes());
+    var stored = request.storedTypes();
+    boolean lacksErasures = !stored.stream().allMatch(pastTypes::matches);
+    boolean coversStored = !stored.isEmpty() && !lacksErasures;
+    // The reader repeats its stored types until all are covered, so it is sent back only then.
     boolean isWidened =
-        place.cursor().filter(cursor -> !cursor.filter().covers(request.filter())).isPresent();
+        place
+            .cursor()
+            .filter(cursor ->
+                !cursor.filter().covers(request.filter())
+                    || (coversStored && !stored.stream().allMatch(cursor.filter()::matches)))
+            .isPresent();
     long after = isWidened ? reader.start().number() : continuation(place, reader);
     if (place.isAhead()) {
       rewinds.accept(reader.name());
     }
-    var pastTypes = place.pastTypes(reader).union(request.filter());
+
     var bookmark = reader.copy().map(Reader.Copy::bookmark);
     var contact =
         new Reader.Contact(
@@ -162,12 +172,15 @@ public record FetchHandler(
             request.caller().instance(),
             request.caller().bookmark(),
             pastTypes,
-            request.requestsAllTypes());
+            request.requestsAllTypes(),
+            lacksErasures);
     var delay = delay(reader, contact);
     long recordAt = System.nanoTime() + delay.toNanos();
     var receipt = delay.isPositive() ? Optional.<ReportReceipt>empty() : record(contact);
-    if (place.idle().isPresent() && !await(seen, request.longestWait(), delay, contact)) {
-      return new FetchOutcome.Served(place.idle().get(), false, bookmark, receipt);
+    if (place.idle().isPresent()
+        && !isWidened
+        && !await(seen, request.longestWait(), delay, contact)) {
+      return new FetchOutcome.Served(place.idle().get(), false, bookmark, receipt, coversStored);
     }
     long seenBeforeRead = head.seen();
     var read = feed.read(request, place, reader, after);
@@ -175,7 +188,8 @@ public record FetchHandler(
     if (System.nanoTime() - recordAt < 0) {
       positionCache.remember(request, read, seenBeforeRead);
     }
-    return new FetchOutcome.Served(read.page(), place.isAhead() || isWidened, bookmark, receipt);
+    return new FetchOutcome.Served(
+        read.page(), place.isAhead() || isWidened, bookmark, receipt, coversStored);
   }
 
   /**

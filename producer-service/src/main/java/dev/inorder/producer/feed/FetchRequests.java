@@ -79,7 +79,9 @@ final class FetchRequests {
             Set.copyOf(
                 texts("definitions", "must be a digest", text -> text.length() <= LONGEST_DIGEST)),
             report(),
-            filter.types().isEmpty());
+            filter.types().isEmpty(),
+            allowed,
+            texts("stored_types", FlowType.NAME_RULE, FlowType::isName));
     if (request.filter().toString().length() > FeedCursor.LONGEST / 2) {
       fields.fault("types", "must have at most " + FeedCursor.LONGEST / 2 + " characters in all");
     }

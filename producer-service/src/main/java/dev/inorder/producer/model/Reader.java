@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * @param consumer the identity of its database
  * @param url where its consumer listens, as seen from here
  * @param pastTypes every type that it has ever read, and so gets the erasures of
- * @param isNarrowed whether its token has taken away a type that it still requests
+ * @param isNarrowed whether its token has taken away a type that it still requests, or whose
+ *     erasures it lacks
  * @param copy empty for a reader of release 5c62a616
  */
 public record Reader(
@@ -104,6 +105,7 @@ public record Reader(
    * A fetch after a number of the feed.
    *
    * @param isContinued whether that is the number of the reader's cursor, so it is not sent back
+   * @param lacksErasures whether its token withholds those of a type that it has stored
    */
   public record Contact(
       String name,
@@ -117,7 +119,8 @@ public record Reader(
       Optional<ReaderInstance> instance,
       Optional<String> bookmark,
       TypeFilter pastTypes,
-      boolean requestsAllTypes) {}
+      boolean requestsAllTypes,
+      boolean lacksErasures) {}
 
   /**
    * The flow types that a reader gets.

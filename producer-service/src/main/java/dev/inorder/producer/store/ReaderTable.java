@@ -159,7 +159,7 @@ public final class ReaderTable {
         MOVE,
         contact.filter().toString(),
         past.toString(),
-        contact.requestsAllTypes() && !contact.filter().covers(past),
+        contact.lacksErasures() || (contact.requestsAllTypes() && !contact.filter().covers(past)),
         contact.url(),
         progress.fetched(),
         progress.proven(),

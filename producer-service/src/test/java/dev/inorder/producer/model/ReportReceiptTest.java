@@ -85,6 +85,7 @@ class ReportReceiptTest {
             Optional.empty(),
             Optional.empty(),
             TypeFilter.parse(""),
+            false,
             false);
     return ReportReceipt.of(stored, contact, part);
   }

@@ -4,6 +4,7 @@ ALTER TABLE subscription_feed
 ALTER TABLE subscription ADD COLUMN created_at bigint;
 ALTER TABLE subscription ALTER COLUMN created_at SET DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
 ALTER TABLE subscription_event ADD COLUMN replayed_at bigint;
+ALTER TABLE upstream ADD COLUMN gets_all_erasures smallint NOT NULL DEFAULT 0;
 
 -- The default fills the existing rows without rewriting them.
 ALTER TABLE projection ADD COLUMN base_committed_at bigint DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
@@ -57,6 +58,19 @@ CREATE TABLE kind_change (
   at bigint NOT NULL PRIMARY KEY
 );
 
+CREATE TABLE doubtful_duplicate (
+  flow_id text COLLATE "C" NOT NULL PRIMARY KEY,
+  seq     bigint NOT NULL,
+  at      bigint NOT NULL
+);
+
+CREATE TABLE deleted_subscription (
+  id bigint NOT NULL PRIMARY KEY
+);
+-- The trigger also sees what a replica of the previous release deletes. Its body is in functions/.
+CREATE FUNCTION subscription_delete() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
+CREATE TRIGGER subscription_delete AFTER DELETE ON subscription FOR EACH ROW EXECUTE FUNCTION subscription_delete();
+
 CREATE TABLE known_source (
   source   text COLLATE "C" NOT NULL PRIMARY KEY,
   identity text NOT NULL
@@ -89,6 +103,7 @@ DO $$ BEGIN
     ' ALTER TABLE subscription_replay OWNER TO %1$s; ALTER TABLE erased_range OWNER TO %1$s;'
     ' ALTER TABLE restored_type OWNER TO %1$s; ALTER TABLE replica_kinds OWNER TO %1$s;'
     ' ALTER TABLE known_source OWNER TO %1$s; ALTER TABLE kind_change OWNER TO %1$s;'
-    ' ALTER FUNCTION subscription_claim OWNER TO %1$s',
+    ' ALTER TABLE doubtful_duplicate OWNER TO %1$s; ALTER TABLE deleted_subscription OWNER TO %1$s;'
+    ' ALTER FUNCTION subscription_claim OWNER TO %1$s; ALTER FUNCTION subscription_delete OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
 END $$;

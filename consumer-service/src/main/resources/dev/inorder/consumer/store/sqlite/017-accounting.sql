@@ -78,3 +78,19 @@ CREATE TABLE known_source (
 -- When the flow's last deleted event was committed. For an older base, this migration's time is an upper bound.
 ALTER TABLE projection ADD COLUMN base_committed_at INTEGER;
 UPDATE projection SET base_committed_at = unixepoch() * 1000 WHERE base_seq IS NOT NULL;
+
+-- For each flow, the latest event that was dropped as a duplicate although it is newer than the deleted one at its seq.
+CREATE TABLE doubtful_duplicate (
+  flow_id TEXT    NOT NULL PRIMARY KEY,
+  seq     INTEGER NOT NULL,
+  at      INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+
+-- This is 0 until the producer is known to send the erasures of every type that is stored here.
+ALTER TABLE upstream ADD COLUMN gets_all_erasures INTEGER NOT NULL DEFAULT 0;
+
+-- A subscription that has a queue, but is neither defined nor listed here, was lost in a restore of the first database.
+CREATE TABLE deleted_subscription (id INTEGER PRIMARY KEY) STRICT;
+CREATE TRIGGER subscription_delete AFTER DELETE ON subscription BEGIN
+  INSERT INTO deleted_subscription (id) VALUES (OLD.id) ON CONFLICT DO NOTHING;
+END;

@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.consumer.RunningConsumer;
@@ -15,7 +16,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a subscription gets and misses when its kinds change. */
 @ParameterizedClass
@@ -214,8 +217,10 @@ class KindChangeTest extends SubscriptionFixture {
         .containsExactly("3", "4");
   }
 
-  @Test
-  void subscriptionThatARestoreOfTheFirstDatabaseRemovedMissesWhatItHadNotHandledElsewhere() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void subscriptionThatARestoreOfTheFirstDatabaseRemovedMissesWhatItHadNotHandledElsewhere(
+      boolean isNoticed) {
     var second = addSecondSource();
     kinds("log.*");
     applyTo(second, logged("A", 1));
@@ -224,11 +229,11 @@ class KindChangeTest extends SubscriptionFixture {
     applyTo(second, logged("A", 2));
     consumer.close();
     consumer.tables().change("DELETE FROM subscription");
-    consumer
-        .tables()
-        .change(
-            "UPDATE identity SET %s = 'restored'"
-                .formatted(engine == Engine.SQLITE ? "incarnation" : "cluster"));
+    consumer.tables().change("DELETE FROM deleted_subscription");
+    consumer.tables().change("DELETE FROM subscription_feed");
+    if (isNoticed) {
+      markFirstDatabaseRestored();
+    }
     start(InstantSource.system());
     applyTo(second, logged("A", 3));
 
@@ -237,6 +242,39 @@ class KindChangeTest extends SubscriptionFixture {
     awaitStatus("s", "/missed", 2);
     assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
         .containsExactly("2", "3");
+    await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 1.0"));
+  }
+
+  @Test
+  void subscriptionThatAReleasedReplicaDeletesAfterARestoreIsNotLost() {
+    var second = addSecondSource();
+    kinds("log.*");
+    applyTo(second, logged("A", 1));
+    awaitHandled("s");
+    consumer.close();
+    consumer.tables().change("DELETE FROM subscription");
+    markFirstDatabaseRestored();
+    start(InstantSource.system());
+    applyTo(second, logged("A", 2));
+
+    kinds("log.*");
+    applyTo(second, logged("A", 3));
+    awaitHandled("s");
+
+    assertThat(status("s").path("missed").asInt(-1)).isZero();
+    assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0");
+  }
+
+  private void markFirstDatabaseRestored() {
+    consumer
+        .tables()
+        .change(
+            "UPDATE identity SET %s = 'restored'"
+                .formatted(engine == Engine.SQLITE ? "incarnation" : "cluster"));
+  }
+
+  private String metrics() {
+    return consumer.send(consumer.request("/metrics").build()).body();
   }
 
   private String progress(String source, String bookmark) {

@@ -180,25 +180,44 @@ class RecoveryAfterDeletionTest extends CommandStack {
         "{'advances':[{'flow_id':'D','event_id':'lost','expected_seq':0,'kind':'door.opened'}]}");
 
     awaitJson(producer, "/flows/D", "'accepted':1");
+    awaitText(consumer, "/metrics", "inorder_flows_doubtful 1");
+  }
+
+  @Test
+  void seqThatIsUsedAgainWithinAMinuteIsDoubtfulButALateCopyIsNot() throws Exception {
+    var committedAt = loseOldEvent();
+
+    assertThat(deliver("lost", committedAt)).contains("duplicate");
+    assertThat(get(consumer, "/metrics")).contains("inorder_flows_doubtful 0");
+
+    assertThat(deliver("new", committedAt.plusSeconds(5))).contains("duplicate");
+    stopAll();
+    startAll();
+    awaitText(consumer, "/metrics", "inorder_flows_doubtful 1");
+  }
+
+  private String deliver(String event, Instant committedAt) {
+    return postJson(
+        consumer,
+        "/inbox?committed_at=" + Timestamp.of(committedAt),
+        "{'flow_id':'D','event_id':'%s','seq':1,'schema':1,'kind':'door.opened','payload':{}}"
+            .formatted(event));
   }
 
   /**
-   * Leaves the consumer with a deleted event from an hour ago, which the producer knows nothing of.
+   * Leaves the consumer with a deleted event that the producer knows nothing of, and returns its
+   * commit time.
    */
-  private void loseOldEvent() throws IOException {
+  private Instant loseOldEvent() throws IOException {
     advance("L", "L1", "log.noted", "");
     awaitJson(consumer, "/projection/L", "'last_seq':1");
-    var path = "/inbox?committed_at=" + Timestamp.of(Instant.now().minusSeconds(3600));
-    assertThat(
-            postJson(
-                consumer,
-                path,
-                "{'flow_id':'D','event_id':'lost','seq':1,'schema':1,'kind':'door.opened','payload':{}}"))
-        .startsWith("202");
+    var committedAt = Instant.now().minusSeconds(3600);
+    assertThat(deliver("lost", committedAt)).startsWith("202");
     awaitJson(consumer, "/projection/D", "'last_seq':1");
     advance("L", "L2", "log.noted", "");
     restartWithRetention("1s");
     awaitJson(consumer, "/projection/D", "'base':{'seq':1");
+    return committedAt;
   }
 
   /** Appends an event to every flow, or to every second one. */

@@ -41,6 +41,7 @@ enum NetworkAction {
       network.calmly(() ->
           network.operator.subscribeLate(
               network.upstreamsOf(network.shipping).getFirst().inbox()))),
+  LOSE_SUBSCRIPTION(NetworkAction::loseSubscription),
   REPLAY(NetworkAction::replay),
   RESTORE_PRODUCER(NetworkAction::restoreProducer),
   RESTORE_SAGA_NODE(NetworkAction::restoreSagaNode),
@@ -66,6 +67,7 @@ enum NetworkAction {
             List.of(
                 ROLL_OUT,
                 DRILL_RESTORE,
+                LOSE_SUBSCRIPTION,
                 RESTORE_SQLITE_READER_BEYOND_RETENTION,
                 OVERWRITE_SQLITE_READER));
     Collections.shuffle(slow, random);
@@ -132,6 +134,11 @@ enum NetworkAction {
             "UPDATE inbox_%s.upstream SET lease_owner = 'dead', lease_until = lease_until + 3600000"
                 .formatted(edge.producer().name));
     network.awaitTraffic();
+  }
+
+  private static void loseSubscription(Network network) throws Exception {
+    var inbox = network.upstreamsOf(network.shipping).getFirst().inbox();
+    network.calmly(() -> network.atRest(() -> network.operator.loseSubscription(inbox)));
   }
 
   /** The saga's handlers would append their replies again, so they are left out. */

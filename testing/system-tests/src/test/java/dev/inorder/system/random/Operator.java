@@ -27,6 +27,14 @@ final class Operator {
       SELECT ?, source, flow_id, seq, concat_ws(' ', event_id, kind, schema, payload) FROM inbox.take(?, 1000)\
       """;
 
+  private static final String LOSE =
+      """
+      DO $$ DECLARE lost bigint; BEGIN
+        DELETE FROM inbox.subscription WHERE name = '%s' RETURNING id INTO STRICT lost;
+        DELETE FROM inbox.deleted_subscription WHERE id = lost;
+      END $$\
+      """;
+
   private final Stage stage;
 
   /** By the inbox's name. A void also counts for later subscriptions. */
@@ -54,6 +62,35 @@ final class Operator {
     late.decisions().waive(voidedAt(inbox));
     stage.atRest(() -> takeUntilAccounted(late));
     late.acknowledge();
+    stage.delete(inbox.consumer().get(), path, "{}");
+  }
+
+  /**
+   * The first database loses a subscription as in an unnoticed rollback, and the source keeps its
+   * queue. It is then created again from now. Applications are stopped.
+   */
+  void loseSubscription(Inbox inbox) throws Exception {
+    var lost = new Subscriber(stage, inbox, stage.unique("lost_"), Subscriber.WILDCARD);
+    var path = "/subscriptions/" + lost.name();
+    var kind = stage.catalog.newestKind();
+    lost.decisions().waive(Range.upTo(inbox.committed().call()));
+    stage.put(inbox.consumer().get(), path, "{\"from\":\"now\"}");
+    var flow = book(inbox, "orphaned:", kind);
+    var database = inbox.tables().database().orElseThrow();
+    stage
+        .await(lost + " handles " + flow)
+        .until(() -> {
+          database.read(TAKE, lost.name(), lost.name());
+          return inbox.tables().cursor(lost.name(), flow) == 1;
+        });
+    inbox.origin().book(flow, kind);
+    database.run(LOSE.formatted(lost.name()));
+    inbox.origin().book(flow, kind);
+    stage.awaitReached(inbox, Map.of(flow, 3L));
+    stage.put(inbox.consumer().get(), path, "{\"from\":\"now\"}");
+    lost.decisions().risk(inbox.committed().call(), "kind_absent", "deleted_at_consumer", "erased");
+    takeUntilAccounted(lost);
+    lost.acknowledge();
     stage.delete(inbox.consumer().get(), path, "{}");
   }
 

@@ -1,0 +1,67 @@
+package dev.inorder.consumer.store;
+
+import dev.inorder.consumer.model.InboxTotals;
+import dev.inorder.event.Event;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The table {@code doubtful_duplicate} has the flows in which a dropped event was newer than the
+ * deleted one at its seq. Such an event was either recommitted or has reused the seq, and nothing
+ * is left to tell which (decision 0049).
+ */
+public final class DoubtfulDuplicateTable {
+  private static final Logger LOG = LoggerFactory.getLogger(DoubtfulDuplicateTable.class);
+
+  /** A commit time is taken before the flow is locked, so an earlier seq can be slightly newer. */
+  private static final Duration DISORDER = Duration.ofSeconds(1);
+
+  private static final String BASE_TIMES =
+      "SELECT flow_id, coalesce(base_committed_at, 0) FROM projection WHERE flow_id IN (?)";
+  private static final String PUT =
+      "INSERT INTO doubtful_duplicate (flow_id, seq, at) VALUES (?, ?, ?) ON CONFLICT (flow_id) DO UPDATE SET seq = excluded.seq, at = excluded.at";
+  private static final String COUNT =
+      "SELECT count(*) FROM (SELECT 1 FROM doubtful_duplicate WHERE at > ? LIMIT ?) AS recent";
+
+  private DoubtfulDuplicateTable() {}
+
+  /**
+   * Records and logs the doubtful ones among events that were dropped without a comparison.
+   *
+   * @param dropped the events with their commit times
+   */
+  public static void record(Transaction tx, Map<Event, Instant> dropped, Instant now) {
+    if (dropped.isEmpty()) {
+      return;
+    }
+    // One query rules out the true copies, of which a reread of the feed has many.
+    var baseTimes =
+        tx.map(
+            BASE_TIMES,
+            row -> row.text(1),
+            row -> row.integer(2),
+            dropped.keySet().stream().map(event -> event.flowId().value()).distinct().toList());
+    dropped.forEach((event, committedAt) -> {
+      var flow = event.flowId();
+      var time = committedAt.minus(DISORDER);
+      if (time.toEpochMilli() > baseTimes.getOrDefault(flow.value(), 0L)
+          && BaseTable.wasCommittedBefore(tx, flow, event.seq(), time)) {
+        tx.defer(PUT, flow.value(), event.seq(), now.toEpochMilli());
+        LOG.warn(
+            "dropped {}, seq {} of flow {} as a doubtful duplicate: it is newer than the deleted event at that seq; check that your handlers have had it",
+            event.eventId(),
+            event.seq(),
+            flow);
+      }
+    });
+  }
+
+  public static long countSince(Snapshot view, Instant time) {
+    return view.one(COUNT, row -> row.integer(1), time.toEpochMilli(), InboxTotals.COUNTED_UP_TO);
+  }
+}
