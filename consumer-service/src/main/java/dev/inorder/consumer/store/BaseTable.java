@@ -30,15 +30,23 @@ public final class BaseTable {
       """;
 
   /**
-   * The time of applying is an upper bound for an event that came without its commit time, as a
-   * base does.
+   * The latest commit time up to a seq. An event that waited for its flow's lock can be older than
+   * its predecessor. The time of applying is an upper bound for an event that came without its
+   * commit time, as a base does.
    */
   private static final String COMMITTED_AT =
       """
-      coalesce(
-        (SELECT committed_at FROM inbox WHERE flow_id = projection.flow_id AND seq = %1$s),
-        (SELECT committed_at FROM typed_archive WHERE flow_id = projection.flow_id AND seq = %1$s),
-        (SELECT at FROM effect WHERE flow_id = projection.flow_id AND seq = %1$s), 0)\
+      (SELECT max(at) FROM (
+        SELECT coalesce(
+          (SELECT committed_at FROM inbox WHERE flow_id = projection.flow_id AND seq = %1$s),
+          (SELECT committed_at FROM typed_archive WHERE flow_id = projection.flow_id AND seq = %1$s),
+          (SELECT at FROM effect WHERE flow_id = projection.flow_id AND seq = %1$s), 0) AS at
+        UNION ALL SELECT committed_at FROM inbox
+          WHERE flow_id = projection.flow_id AND seq > coalesce(projection.base_seq, 0) AND seq < %1$s
+        UNION ALL SELECT committed_at FROM typed_archive
+          WHERE flow_id = projection.flow_id AND seq > coalesce(projection.base_seq, 0) AND seq < %1$s
+        UNION ALL SELECT projection.base_committed_at WHERE projection.base_seq IS NOT NULL
+      ) AS deleted)\
       """;
 
   /**

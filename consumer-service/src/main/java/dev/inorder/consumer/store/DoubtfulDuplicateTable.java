@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 public final class DoubtfulDuplicateTable {
   private static final Logger LOG = LoggerFactory.getLogger(DoubtfulDuplicateTable.class);
 
-  /** A commit time is taken before the flow is locked, so an earlier seq can be slightly newer. */
-  private static final Duration DISORDER = Duration.ofSeconds(1);
+  /** A deleted event's time may come from the consumer's clock. */
+  private static final Duration CLOCK_MARGIN = Duration.ofSeconds(1);
 
   private static final String BASE_TIMES =
       "SELECT flow_id, coalesce(base_committed_at, 0) FROM projection WHERE flow_id IN (?)";
@@ -48,12 +48,12 @@ public final class DoubtfulDuplicateTable {
             dropped.keySet().stream().map(event -> event.flowId().value()).distinct().toList());
     dropped.forEach((event, committedAt) -> {
       var flow = event.flowId();
-      var time = committedAt.minus(DISORDER);
+      var time = committedAt.minus(CLOCK_MARGIN);
       if (time.toEpochMilli() > baseTimes.getOrDefault(flow.value(), 0L)
           && BaseTable.wasCommittedBefore(tx, flow, event.seq(), time)) {
         tx.defer(PUT, flow.value(), event.seq(), now.toEpochMilli());
         LOG.warn(
-            "dropped {}, seq {} of flow {} as a doubtful duplicate: it is newer than the deleted event at that seq; check that your handlers have had it",
+            "dropped {}, seq {} of flow {} as a doubtful duplicate: it is newer than all deleted events of that flow; check that your handlers have had it",
             event.eventId(),
             event.seq(),
             flow);

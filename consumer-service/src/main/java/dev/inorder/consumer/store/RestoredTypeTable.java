@@ -98,7 +98,7 @@ public final class RestoredTypeTable {
   }
 
   public static long countRollbacksSince(Snapshot view, Instant time) {
-    return view.one(ROLLBACKS, row -> row.integer(1), ROLLBACK + "%", time.toEpochMilli());
+    return view.one(ROLLBACKS, row -> row.integer(1), "%" + ROLLBACK + "%", time.toEpochMilli());
   }
 
   /** Whether the database was restored from a backup that had a flow type. */

@@ -187,7 +187,7 @@ public final class FeedPuller implements AutoCloseable {
     }
     var page = fetched.get();
     reporter.served(request, page);
-    page.bookmark().ifPresent(bookmark -> into.replica().check(bookmark, stored));
+    into.replica().check(page, stored);
     var state = request.state();
     if (state.source().isEmpty()) {
       into.requireOnly(page.source());
@@ -201,10 +201,8 @@ public final class FeedPuller implements AutoCloseable {
         !page.cursor().equals(state.cursor())
             || !request.flows().isEmpty()
             || !state.actions().isEmpty();
-    boolean isIdle = !isBusy && !page.isRewound() && page.entries().isEmpty();
-    boolean isStored = isIdle || keep(into, request, page);
-    if (isStored && page.coversStoredTypes()) {
-      into.replica().confirmStoredTypes();
+    if (isBusy || page.isRewound() || page.coversStoredTypes() || !page.entries().isEmpty()) {
+      keep(into, request, page);
     }
     boolean isNews = contact.at().isEmpty() || contact.failure().isPresent();
     contact = new LeaseStore.Contact(Optional.of(clock.instant()), page.lag(), Optional.empty());
@@ -241,9 +239,7 @@ public final class FeedPuller implements AutoCloseable {
     return request.waiting(isUrgent ? Duration.ZERO : isBehind ? BEHIND_WAIT : longest);
   }
 
-  /** Stores a page, or returns false if the inbox has changed since the request. */
-  private boolean keep(Target into, Feed.Fetch request, Feed.Page page)
-      throws InterruptedException {
+  private void keep(Target into, Feed.Fetch request, Feed.Page page) throws InterruptedException {
     var kept = into.inbox().keep(request, page, upstream.from());
     if (kept.isPresent()) {
       version++;
@@ -253,7 +249,6 @@ public final class FeedPuller implements AutoCloseable {
       kept.get().parked().forEach(flow -> events.accept(new UpstreamEvent.FlowParked(flow)));
       into.apply(kept.get());
     }
-    return kept.isPresent();
   }
 
   /** The events of a type that is refused are stored and blocked, so the other types go on. */

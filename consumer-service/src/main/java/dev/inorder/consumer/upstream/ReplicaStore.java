@@ -22,11 +22,11 @@ public final class ReplicaStore {
   /** No subscription can have this name. */
   private static final String KEY = "@types";
 
-  private static final String MAY_LACK_ERASURES =
-      "SELECT 1 FROM upstream WHERE gets_all_erasures = 0";
-  private static final String GETS_ALL_ERASURES = "UPDATE upstream SET gets_all_erasures = 1";
   private static final String STORED_TYPES =
       "SELECT type FROM flow_type WHERE (SELECT 1 FROM projection WHERE type = flow_type.type ORDER BY flow_id LIMIT 1) = 1";
+
+  /** Old and new producer replicas that take turns must not cause one reread after another. */
+  private static final Duration REREAD_PAUSE = Duration.ofMinutes(5);
 
   private static final Duration RENEWAL = Duration.ofSeconds(30);
   private static final Duration TRUSTED = Duration.ofMillis(250);
@@ -44,7 +44,9 @@ public final class ReplicaStore {
 
   private String checkedInstance = "";
   private List<String> otherTypes = List.of();
-  private List<String> storedTypes = List.of();
+  private boolean isProducerCurrent;
+  private boolean hasReread;
+  private long rereadAt = System.nanoTime();
   private boolean hasJoined;
   private long renewAt = System.nanoTime();
   private long readAt = System.nanoTime();
@@ -113,36 +115,25 @@ public final class ReplicaStore {
         checkedInstance.equals(instance)
             ? Optional.of(bookmarks.of(state.version(), state.kindChange()))
             : Optional.empty(),
-        checkedInstance.equals(instance) ? storedTypes : List.of());
+        storedTypes(state));
   }
 
-  /** Records a rollback if the bookmark that the producer has returned reveals one. */
-  void check(String bookmark, UpstreamStore.State state) {
-    bookmarks.check(bookmark, state.version(), state.kindChange());
-    if (!checkedInstance.equals(instance)) {
-      findStoredTypes();
+  private List<String> storedTypes(UpstreamStore.State state) {
+    return state.mayLackErasures() && isProducerCurrent && System.nanoTime() - rereadAt >= 0
+        ? database.poll(view -> view.list(STORED_TYPES, row -> row.text(1)), ignored -> false)
+        : List.of();
+  }
+
+  /** Notes which release has served a page, and records a rollback if its bookmark reveals one. */
+  void check(Feed.Page page, UpstreamStore.State state) {
+    isProducerCurrent = page.bookmark().isPresent();
+    hasReread |= page.coversStoredTypes() && page.isRewound();
+    if (isProducerCurrent) {
+      bookmarks.check(page.bookmark().orElseThrow(), state.version(), state.kindChange());
+      checkedInstance = instance;
+    } else if (hasReread) {
+      rereadAt = System.nanoTime() + REREAD_PAUSE.toNanos();
     }
-    checkedInstance = instance;
-  }
-
-  /**
-   * Finds the types that this reader may have dropped under release 5c62a616, which sent no
-   * erasures for them.
-   */
-  private void findStoredTypes() {
-    storedTypes = List.of();
-    if (database.read(view -> view.exists(MAY_LACK_ERASURES))) {
-      storedTypes = database.read(view -> view.list(STORED_TYPES, row -> row.text(1)));
-      if (storedTypes.isEmpty()) {
-        confirmStoredTypes();
-      }
-    }
-  }
-
-  /** Notes that the stored cursor leads to the erasures of all stored types. */
-  void confirmStoredTypes() {
-    database.writeReadCommitted(tx -> tx.change(GETS_ALL_ERASURES));
-    storedTypes = List.of();
   }
 
   void leave() {

@@ -45,7 +45,8 @@ public final class UpstreamStore {
   private static final String STATE =
       """
       SELECT (SELECT source FROM source WHERE one = 1), from_now, cursor, version, reported,
-        (SELECT max(position) FROM act WHERE event_id IS NOT NULL), (SELECT min(flow_id) FROM parked), (%s)
+        (SELECT max(position) FROM act WHERE event_id IS NOT NULL), (SELECT min(flow_id) FROM parked), (%s),
+        CASE WHEN erasure_cursor = cursor THEN 0 ELSE 1 END
       FROM upstream\
       """
           .formatted(KindChangeTable.LATEST);
@@ -53,7 +54,8 @@ public final class UpstreamStore {
   private static final String MOVE =
       """
       UPDATE upstream SET cursor = ?1, version = version + 1, from_now = coalesce(from_now, ?2), lag = ?3,
-        reported = CASE WHEN ?4 < 0 THEN reported ELSE ?4 END
+        reported = CASE WHEN ?4 < 0 THEN reported ELSE ?4 END,
+        erasure_cursor = CASE WHEN ?7 = 1 OR (?8 = 1 AND erasure_cursor = cursor) THEN ?1 ELSE '' END
       WHERE cursor = ?5 AND version = ?6\
       """;
 
@@ -107,7 +109,8 @@ public final class UpstreamStore {
       long reported,
       long lastAction,
       boolean hasParked,
-      long kindChange) {
+      long kindChange,
+      boolean mayLackErasures) {
     static Stored read(Row row) {
       return new Stored(
           row.optionalText(1).map(SourceId::new),
@@ -117,7 +120,8 @@ public final class UpstreamStore {
           row.integer(5),
           row.integer(6),
           row.optionalText(7).isPresent(),
-          row.integer(8));
+          row.integer(8),
+          row.flag(9));
     }
   }
 
@@ -150,6 +154,7 @@ public final class UpstreamStore {
           own.cursor,
           own.version,
           own.kindChange,
+          own.mayLackErasures,
           SqlReport.of(view, scope, parked, notHandled),
           own.lastAction > own.reported
               ? OperatorActionTable.onEvents(view, own.reported + 1, FeedLimits.DECISIONS)
@@ -200,7 +205,8 @@ public final class UpstreamStore {
     intake.ifPresent(stored -> chains.remember(state.version() + 1, stored.links()));
     next =
         intake
-            .filter(stored -> stored.isAllApplied(page) && !page.hasForgotten())
+            .filter(stored ->
+                stored.isAllApplied(page) && !page.hasForgotten() && !page.coversStoredTypes())
             .flatMap(ignored -> state.movedTo(page.cursor()));
     return intake.map(SqlPageIntake::kept);
   }
@@ -212,6 +218,8 @@ public final class UpstreamStore {
         page.hasForgotten()
             ? 0
             : state.actions().isEmpty() ? -1 : state.actions().getLast().position();
+    // A page without a bookmark is from release 5c62a616, which knows no past types.
+    boolean keepsPastTypes = page.bookmark().isPresent() && !page.hasForgotten();
     return tx.change(
             MOVE,
             page.cursor(),
@@ -219,7 +227,9 @@ public final class UpstreamStore {
             page.lag(),
             reported,
             state.cursor(),
-            state.version())
+            state.version(),
+            page.coversStoredTypes(),
+            keepsPastTypes)
         == 1;
   }
 
@@ -230,6 +240,7 @@ public final class UpstreamStore {
    * @param place its schema or file
    * @param from empty until the first page is stored
    * @param kindChange see {@link KindChangeTable#LATEST}
+   * @param mayLackErasures whether the cursor may have passed those of a dropped type
    * @param actions the operator actions that the producer has yet to hear of
    * @param due the parked flows whose backoff is over
    */
@@ -241,12 +252,23 @@ public final class UpstreamStore {
       String cursor,
       long version,
       long kindChange,
+      boolean mayLackErasures,
       Report report,
       List<OperatorAction> actions,
       List<ParkedFlow> due) {
     State with(List<OperatorAction> fewer) {
       return new State(
-          consumer, place, source, from, cursor, version, kindChange, report, fewer, due);
+          consumer,
+          place,
+          source,
+          from,
+          cursor,
+          version,
+          kindChange,
+          mayLackErasures,
+          report,
+          fewer,
+          due);
     }
 
     /** The state after a page that was wholly applied; empty if it could differ in more. */
@@ -263,6 +285,7 @@ public final class UpstreamStore {
                   next,
                   version + 1,
                   kindChange,
+                  mayLackErasures,
                   report,
                   actions,
                   due))

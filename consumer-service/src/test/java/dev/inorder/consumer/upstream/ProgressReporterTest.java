@@ -34,7 +34,17 @@ class ProgressReporterTest {
         new UpstreamStore.Report(Optional.empty(), Optional.empty(), failing, Map.of(), 500);
     var state =
         new UpstreamStore.State(
-            "c", "", Optional.empty(), Optional.empty(), "", 0, 0, report, List.of(), List.of());
+            "c",
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            "",
+            0,
+            0,
+            false,
+            report,
+            List.of(),
+            List.of());
 
     var request =
         new ProgressReporter()
@@ -58,7 +68,17 @@ class ProgressReporterTest {
             Optional.of(new FlowId("Z")), Optional.empty(), List.of(), Map.of(), 500);
     var state =
         new UpstreamStore.State(
-            "c", "", Optional.empty(), Optional.empty(), "", 0, 0, rest, List.of(), List.of());
+            "c",
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            "",
+            0,
+            0,
+            false,
+            rest,
+            List.of(),
+            List.of());
 
     var request =
         new ProgressReporter().request(state, List.of(), List.of(), ignored -> FetchJson.spare(-1));

@@ -251,7 +251,7 @@ class ReaderTokenTest extends Network {
     shop.stop();
     orders.stop();
     orders.inOutbox("UPDATE reader SET past_types = NULL, types = 'order'");
-    shop.inSource("orders", "UPDATE upstream SET gets_all_erasures = 0");
+    shop.inSource("orders", "UPDATE upstream SET erasure_cursor = ''");
     orders.start(tokens(orders, "shop:order"));
     orders.producer("POST", "/flows/R/erase", SIGNED);
     awaitErased(orders, "R");
@@ -265,7 +265,7 @@ class ReaderTokenTest extends Network {
     orders.start(tokens(orders, "shop"));
     eventually(() -> assertThat(shop.consumer("GET", "/inbox/R-1", "").status()).isEqualTo(404));
     eventually(() ->
-        assertThat(shop.inSource("orders", "SELECT gets_all_erasures FROM upstream"))
+        assertThat(shop.inSource("orders", "SELECT 1 FROM upstream WHERE erasure_cursor = cursor"))
             .containsExactly("1"));
     awaitMetric(orders, "inorder_reader_narrowed\\{.*} 0");
     assertThat(shop.handled("orders", "A")).containsExactly("A-1", "A-2");

@@ -48,6 +48,27 @@ class TypeChangeTest extends Network {
     at(mail, "check --source=orders --producer-db=" + producerDb(orders)).ok();
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void droppedTypeThatTheProducerHasForgottenIsErased(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    orders.append("refund.noted", "R", 1);
+    eventually(() -> assertThat(mail.webhooks()).hasSize(1));
+    mail.start(upstreams(orders.asUpstream(ONLY_ORDERS)));
+    orders.append("order.noted", "A", 1);
+    eventually(() -> assertThat(mail.handled("orders", "A")).hasSize(1));
+    mail.stop();
+    at(orders.restart(), "readers delete mail --reason=r").ok();
+    orders.producer("POST", "/flows/R/erase", SIGNED);
+    awaitErased(orders, "R");
+
+    mail.restart();
+
+    eventually(() ->
+        assertThat(mail.consumer("/projection/R").path("erasure").asText()).isEqualTo("erased"));
+  }
+
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void oldReplicaFetchesTheTypesOfANewOneThatIsRestarting() throws Exception {

@@ -26,8 +26,7 @@ import java.util.stream.Stream;
  * @param definitions the digests of the definitions that the reader has got
  * @param requestsAllTypes whether only its token limits the filter
  * @param allowed the types that its token permits
- * @param storedTypes the types that it has flows of, if it may have dropped some under release
- *     5c62a616
+ * @param storedTypes the types that it has flows of, if it may lack some of their erasures
  */
 record Fetch(
     Caller caller,

@@ -4,7 +4,7 @@ ALTER TABLE subscription_feed
 ALTER TABLE subscription ADD COLUMN created_at bigint;
 ALTER TABLE subscription ALTER COLUMN created_at SET DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
 ALTER TABLE subscription_event ADD COLUMN replayed_at bigint;
-ALTER TABLE upstream ADD COLUMN gets_all_erasures smallint NOT NULL DEFAULT 0;
+ALTER TABLE upstream ADD COLUMN erasure_cursor text NOT NULL DEFAULT '';
 
 -- The default fills the existing rows without rewriting them.
 ALTER TABLE projection ADD COLUMN base_committed_at bigint DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);

@@ -75,7 +75,7 @@ CREATE TABLE known_source (
   identity TEXT NOT NULL
 ) STRICT, WITHOUT ROWID;
 
--- When the flow's last deleted event was committed. For an older base, this migration's time is an upper bound.
+-- The latest commit time of the flow's deleted events. For an older base, this migration's time is an upper bound.
 ALTER TABLE projection ADD COLUMN base_committed_at INTEGER;
 UPDATE projection SET base_committed_at = unixepoch() * 1000 WHERE base_seq IS NOT NULL;
 
@@ -86,8 +86,9 @@ CREATE TABLE doubtful_duplicate (
   at      INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
 
--- This is 0 until the producer is known to send the erasures of every type that is stored here.
-ALTER TABLE upstream ADD COLUMN gets_all_erasures INTEGER NOT NULL DEFAULT 0;
+-- This equals cursor while the producer is known to send the erasures of every type that is stored here. Release
+-- 5c62a616 moves only cursor.
+ALTER TABLE upstream ADD COLUMN erasure_cursor TEXT NOT NULL DEFAULT '';
 
 -- A subscription that has a queue, but is neither defined nor listed here, was lost in a restore of the first database.
 CREATE TABLE deleted_subscription (id INTEGER PRIMARY KEY) STRICT;

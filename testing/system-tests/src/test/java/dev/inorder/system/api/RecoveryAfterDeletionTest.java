@@ -196,12 +196,29 @@ class RecoveryAfterDeletionTest extends CommandStack {
     awaitText(consumer, "/metrics", "inorder_flows_doubtful 1");
   }
 
+  @Test
+  void lateCopyIsNotDoubtfulAlthoughItsSuccessorWaitedForTheLock() throws Exception {
+    var committedAt = loseOldEvent();
+    assertThat(deliver("waited", 2, "closed", committedAt.minusSeconds(5))).startsWith("202");
+    awaitJson(consumer, "/projection/D", "'last_seq':2");
+    advance("L", "L3", "log.noted", "");
+    awaitJson(consumer, "/projection/D", "'base':{'seq':2");
+
+    assertThat(deliver("lost", committedAt)).contains("duplicate");
+
+    assertThat(get(consumer, "/metrics")).contains("inorder_flows_doubtful 0");
+  }
+
   private String deliver(String event, Instant committedAt) {
+    return deliver(event, 1, "opened", committedAt);
+  }
+
+  private String deliver(String event, int seq, String kind, Instant committedAt) {
     return postJson(
         consumer,
         "/inbox?committed_at=" + Timestamp.of(committedAt),
-        "{'flow_id':'D','event_id':'%s','seq':1,'schema':1,'kind':'door.opened','payload':{}}"
-            .formatted(event));
+        "{'flow_id':'D','event_id':'%s','seq':%d,'schema':1,'kind':'door.%s','payload':{}}"
+            .formatted(event, seq, kind));
   }
 
   /**
