@@ -23,16 +23,16 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now)
       ) AS unfinished\
       """;
 
+  private static final String DEFINED = "SELECT id FROM subscription";
   private static final String IS_DELETED = "SELECT 1 FROM deleted_subscription WHERE id = ?";
   private static final String HAS_RUN_SINCE_UPGRADE =
       "SELECT 1 FROM subscription_feed WHERE subscription = ? AND kinds IS NOT NULL";
 
-  /**
-   * Records those that nobody has deleted, among subscriptions that have rows but no definition.
-   */
-  public void record(List<Long> undefined) {
-    for (long id : undefined) {
-      if (isLost(id) && record(id)) {
+  /** Records those that are neither defined nor deleted, among subscriptions that have rows. */
+  public void record(List<Long> ids) {
+    var defined = first.read(view -> view.list(DEFINED, row -> row.integer(1)));
+    for (long id : ids) {
+      if (!defined.contains(id) && isLost(id) && record(id)) {
         LOG.warn(
             "the first database has lost a subscription, so a source that has its queue counts as restored; create it again to see what it has missed");
       }

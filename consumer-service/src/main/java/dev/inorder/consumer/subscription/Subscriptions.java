@@ -178,7 +178,12 @@ public record Subscriptions(
   private void recordKinds(Subscription subscription) {
     sources.each(
         sources.discoverQueues(),
-        queue -> queue.advance(subscription, List.of(), () -> store.definition(subscription)));
+        queue ->
+            queue.advance(
+                subscription,
+                List.of(),
+                () -> store.definition(subscription),
+                sources.queues().getFirst()));
   }
 
   private void check(Definition wanted, List<Subscription> known) {

@@ -119,6 +119,11 @@ public final class SqlPageIntake {
       long next = lastSeqs.getOrDefault(flow.flow(), flow.seq() - 1) + 1;
       if (next <= page.ends().getOrDefault(flow.flow(), 0L)) {
         park(flow.flow(), next, Optional.empty(), Reason.MISSING);
+      } else if (flow.reason() == Reason.SEQUENCE_CONFLICT
+          && next == flow.seq()
+          && page.lag() > 0) {
+        // A reread has yet to reach the event, which the feed might then pass off as a duplicate.
+        park(flow.flow(), next, flow.event(), flow.reason());
       }
       if (stopped.computeIfPresent(flow.flow(), (ignored, again) -> again.after(flow, now))
           == null) {

@@ -50,7 +50,7 @@ class ReusedSeqTest extends Network {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  void conflictOutlastsARecommitOfTheNewEvent() throws Exception {
+  void conflictOutlastsARereadAndARecommitOfTheNewEvent() throws Exception {
     loseDeletedEvent(Engine.POSTGRES).call();
     resume();
     orders.append("order.noted", "A", "new");
@@ -60,10 +60,11 @@ class ReusedSeqTest extends Network {
     mail.stop();
     orders.inOutbox(
         "UPDATE outbox_log SET committed_at = (SELECT max(restored_at) + 1 FROM epoch) WHERE event_id = 'A-new'");
-    mail.inSource("orders", "UPDATE parked SET tries = 0");
+    mail.inSource("orders", "UPDATE parked SET tries = 0, retry_at = 0");
+    mail.inSource("orders", "UPDATE upstream SET cursor = ''");
     mail.restart();
     eventually(() ->
-        assertThat(mail.rows("SELECT reason FROM inbox_orders.parked WHERE tries > 0"))
+        assertThat(mail.rows("SELECT reason FROM inbox_orders.parked WHERE tries > 1"))
             .containsExactly("sequence_conflict"));
   }
 

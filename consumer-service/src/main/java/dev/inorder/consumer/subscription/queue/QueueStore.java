@@ -87,9 +87,13 @@ public final class QueueStore {
    *
    * @param stored reads the subscription's definition, unless it was deleted. It is called after
    *     the page's events were applied, so it has every change that was confirmed before them.
+   * @param first the queues of the database that defines the subscriptions
    */
   public Feed advance(
-      Subscription subscription, List<Attempt> attempts, Supplier<Optional<Definition>> stored) {
+      Subscription subscription,
+      List<Attempt> attempts,
+      Supplier<Optional<Definition>> stored,
+      QueueStore first) {
     long id = subscription.id();
     var seen = SubscriptionFeedTable.peek(database, id);
     boolean isCaughtUp =
@@ -99,6 +103,10 @@ public final class QueueStore {
     }
     long end = seen.map(SubscriptionFeedTable.Feed::end).orElseGet(this::position);
     var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
+    if (seen.filter(feed -> !feed.kinds().isEmpty()).isEmpty()) {
+      // A new subscription may be a lost one, and must then begin with what that one has missed.
+      recordLost(subscriptionIds(), first);
+    }
     definition.ifPresent(current -> noteKinds(subscription, seen, current));
     var filled =
         database.writeReadCommitted(tx -> {
@@ -254,10 +262,12 @@ public final class QueueStore {
     return database.read(SubscriptionFeedTable::ids);
   }
 
-  /** Prepares to {@link #purge} subscriptions that the first source's database does not define. */
-  List<Long> retire(List<Long> ids, QueueStore first) {
+  /**
+   * Records those that a restore of the first database has removed. It must precede their {@link
+   * #purge}.
+   */
+  void recordLost(List<Long> ids, QueueStore first) {
     new SqlLostSubscriptions(first.database, database, clock.instant()).record(ids);
-    return ids;
   }
 
   /**

@@ -278,7 +278,9 @@ public final class SubscriptionRunner implements AutoCloseable {
       outdated.remove(queue);
     }
     var attempts = sender.map(webhook -> webhook.finished(queue)).orElse(List.of());
-    var feed = queue.advance(subscription, attempts, this::storedDefinition);
+    var feed =
+        queue.advance(
+            subscription, attempts, this::storedDefinition, context.sources.queues().getFirst());
     sender.ifPresent(webhook -> webhook.recorded(queue, attempts));
     if (feed == Feed.REWOUND) {
       // What SQL workers wrote is in the same database, and was restored with it.

@@ -99,22 +99,21 @@ public final class SubscriptionRunners implements AutoCloseable {
         return Duration.ZERO;
       }
     }
-    // This comes first, because a new runner may belong to a lost subscription's successor.
-    var retired = new HashMap<QueueStore, List<Long>>();
-    for (var source : used) {
-      var undefined = source.getValue().stream().filter(id -> !ids.contains(id)).toList();
-      sources
-          .attempt(source.getKey(), queue -> queue.retire(undefined, sources.queues().getFirst()))
-          .ifPresent(each -> retired.put(source.getKey(), each));
-    }
     stored.forEach(each ->
         runners.computeIfAbsent(each.id(), ignored -> new SubscriptionRunner(each, context)));
     context.events().accept(new SubscriptionEvent.Loaded(stored));
-    var wait = retired.size() < used.size() ? AWAIT_WORKER : IDLE;
-    for (var source : retired.entrySet()) {
-      for (long id : source.getValue()) {
+    var wait = IDLE;
+    for (var source : used) {
+      for (long id : source.getValue().stream().filter(each -> !ids.contains(each)).toList()) {
         boolean hasPurged =
-            sources.attempt(source.getKey(), queue -> queue.purge(id)).orElse(false);
+            sources
+                .attempt(
+                    source.getKey(),
+                    queue -> {
+                      queue.recordLost(List.of(id), sources.queues().getFirst());
+                      return queue.purge(id);
+                    })
+                .orElse(false);
         wait = hasPurged || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
       }
     }

@@ -246,6 +246,21 @@ class KindChangeTest extends SubscriptionFixture {
   }
 
   @Test
+  void subscriptionThatReturnsBeforeTheRunningConsumerNoticesItsLossMissesItsQueue() {
+    var second = addSecondSource();
+    kinds("log.*");
+    act("s/pause", "");
+    applyTo(second, logged("A", 1));
+    // The trigger must not list the real ID as deleted.
+    consumer.tables().change("UPDATE subscription SET id = id + 1");
+    consumer.tables().change("DELETE FROM subscription");
+
+    kinds("log.*");
+
+    awaitStatus("s", "/missed", 1);
+  }
+
+  @Test
   void subscriptionThatAReleasedReplicaDeletesAfterARestoreIsNotLost() {
     var second = addSecondSource();
     kinds("log.*");

@@ -27,14 +27,6 @@ final class Operator {
       SELECT ?, source, flow_id, seq, concat_ws(' ', event_id, kind, schema, payload) FROM inbox.take(?, 1000)\
       """;
 
-  private static final String LOSE =
-      """
-      DO $$ DECLARE lost bigint; BEGIN
-        DELETE FROM inbox.subscription WHERE name = '%s' RETURNING id INTO STRICT lost;
-        DELETE FROM inbox.deleted_subscription WHERE id = lost;
-      END $$\
-      """;
-
   private final Stage stage;
 
   /** By the inbox's name. A void also counts for later subscriptions. */
@@ -84,7 +76,14 @@ final class Operator {
           return inbox.tables().cursor(lost.name(), flow) == 1;
         });
     inbox.origin().book(flow, kind);
-    database.run(LOSE.formatted(lost.name()));
+    database.run(
+        """
+        DO $$ DECLARE lost bigint; BEGIN
+          DELETE FROM inbox.subscription WHERE name = '%s' RETURNING id INTO STRICT lost;
+          DELETE FROM inbox.deleted_subscription WHERE id = lost;
+        END $$\
+        """
+            .formatted(lost.name()));
     inbox.origin().book(flow, kind);
     stage.awaitReached(inbox, Map.of(flow, 3L));
     stage.put(inbox.consumer().get(), path, "{\"from\":\"now\"}");
