@@ -32,19 +32,7 @@ class ProgressReporterTest {
         IntStream.range(0, 500).mapToObj(i -> failing("😀".repeat(idLength) + i)).toList();
     var report =
         new UpstreamStore.Report(Optional.empty(), Optional.empty(), failing, Map.of(), 500);
-    var state =
-        new UpstreamStore.State(
-            "c",
-            "",
-            Optional.empty(),
-            Optional.empty(),
-            "",
-            0,
-            0,
-            false,
-            report,
-            List.of(),
-            List.of());
+    var state = state(report);
 
     var request =
         new ProgressReporter()
@@ -66,25 +54,18 @@ class ProgressReporterTest {
     var rest =
         new UpstreamStore.Report(
             Optional.of(new FlowId("Z")), Optional.empty(), List.of(), Map.of(), 500);
-    var state =
-        new UpstreamStore.State(
-            "c",
-            "",
-            Optional.empty(),
-            Optional.empty(),
-            "",
-            0,
-            0,
-            false,
-            rest,
-            List.of(),
-            List.of());
+    var state = state(rest);
 
     var request =
         new ProgressReporter().request(state, List.of(), List.of(), ignored -> FetchJson.spare(-1));
 
     assertThat(request.canShrink()).isFalse();
     assertThat(request.report().isComplete()).isFalse();
+  }
+
+  private static UpstreamStore.State state(UpstreamStore.Report report) {
+    return new UpstreamStore.State(
+        "c", "", Optional.empty(), Optional.empty(), "", 0, 0, false, report, List.of(), List.of());
   }
 
   private static int bytes(Feed.Fetch request) {

@@ -140,8 +140,7 @@ public record FeedStore(Database database) {
       var digests = digests(view);
       var nearby = FeedRunTable.slotsLater(view, after, after + request.limit());
       var events =
-          new SqlFeedEvents(
-              view, request, reader.name(), place.pastTypes(reader).union(request.knownTypes()));
+          new SqlFeedEvents(view, request, reader.name(), place.pastTypes(reader, request));
       var state = State.find(view);
       var slots = nearby.get();
       FeedRunTable.require(view, place.anchor(), slots);
@@ -233,11 +232,12 @@ public record FeedStore(Database database) {
      * Every type that the reader has read. After a restore of the producer, its cursor may know
      * more than its row.
      */
-    TypeFilter pastTypes(Reader stored) {
+    TypeFilter pastTypes(Reader stored, Fetch request) {
       return cursor
           .map(FeedCursor::filter)
           .map(stored.pastTypes()::union)
-          .orElse(stored.pastTypes());
+          .orElse(stored.pastTypes())
+          .union(request.knownTypes());
     }
 
     /**

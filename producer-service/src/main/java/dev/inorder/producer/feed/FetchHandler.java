@@ -141,7 +141,7 @@ public record FetchHandler(
   private FetchOutcome serve(
       Fetch request, FeedStore.ReaderPosition place, Reader reader, long seen)
       throws InterruptedException {
-    var pastTypes = place.pastTypes(reader).union(request.knownTypes());
+    var pastTypes = place.pastTypes(reader, request);
     var stored = request.storedTypes();
     boolean lacksErasures = !stored.stream().allMatch(pastTypes::matches);
     boolean coversStored = !stored.isEmpty() && !lacksErasures;
