@@ -549,7 +549,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: orders}
             exp_annotations:
-              summary: "A refused consumer has taken over. If that is a mistake, start the first one's relay within 30 minutes."
+              summary: "Another consumer has taken over. If that is a mistake, stop its relay and start the first one's within 30 minutes."
               scope: "Not on a node without a relay. There, InorderReaderDisplaced takes its place."
               runbook: docs/operate/alerts.md#inorderconsumerdisplaced
       - {alertname: InorderConsumerDisplaced, eval_time: 6m, exp_alerts: []}

@@ -101,7 +101,7 @@ groups:
         expr: max by (service) (inorder_consumer_displaced) == 1
         labels: {severity: critical}
         annotations:
-          summary: "A refused consumer has taken over. If that is a mistake, start the first one's relay within 30 minutes."
+          summary: "Another consumer has taken over. If that is a mistake, stop its relay and start the first one's within 30 minutes."
           scope: "Not on a node without a relay. There, InorderReaderDisplaced takes its place."
           runbook: docs/operate/alerts.md#inorderconsumerdisplaced
       - alert: InorderFlowsTruncated

@@ -259,7 +259,7 @@ final class ProducerTelemetry {
       new Gauges<>(registry, pairings::awaitsDisplaced)
           .show(
               "inorder.consumer.displaced",
-              "1 if a refused consumer has recently taken over",
+              "1 if another consumer has recently taken over",
               isDisplaced -> isDisplaced ? 1 : 0);
     }
 

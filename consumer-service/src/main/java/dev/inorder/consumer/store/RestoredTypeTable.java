@@ -36,11 +36,11 @@ public final class RestoredTypeTable {
   private static final String POSITION =
       "SELECT position FROM restored_type WHERE type = '@built-in' AND incarnation = ?";
   private static final String FIRST_POSITION =
-      "SELECT position FROM restored_type WHERE type = '@built-in' AND at BETWEEN ? AND ? ORDER BY position LIMIT 1";
+      "SELECT position FROM restored_type WHERE type IN ('@built-in', ?) AND at BETWEEN ? AND ? ORDER BY position LIMIT 1";
 
   private static final Sql ADD_POSITION =
       Sql.on(
-          "INSERT INTO restored_type (type, incarnation, position, at) VALUES ('@built-in', ?, ?, %s) ON CONFLICT DO NOTHING",
+          "INSERT INTO restored_type (type, incarnation, position, at) VALUES (?, ?, ?, %s) ON CONFLICT DO NOTHING",
           "unixepoch() * 1000", "subscription_now()");
 
   /**
@@ -48,6 +48,10 @@ public final class RestoredTypeTable {
    */
   private static final String ROLLBACK = "rollback ";
 
+  private static final String BUILT_IN = "@built-in";
+  private static final String LOST = "@lost ";
+  private static final String RETURNED = "@returned ";
+  private static final String ADOPT = "UPDATE restored_type SET type = ?, at = ? WHERE type = ?";
   private static final String ROLLBACKS =
       "SELECT count(*) FROM restored_type WHERE type = '@built-in' AND incarnation LIKE ? AND at > ?";
 
@@ -93,8 +97,22 @@ public final class RestoredTypeTable {
    * Records that a restore of the first database has removed a subscription that had finished this
    * source up to a position. It returns false if that is known.
    */
-  static boolean addLostSubscription(Transaction tx, long id, long position) {
-    return tx.change(ADD_POSITION.in(tx), ROLLBACK + "subscription " + id, position) > 0;
+  static boolean addLostSubscription(
+      Transaction tx, long id, Optional<String> name, long position) {
+    var key = ROLLBACK + "subscription " + id;
+    boolean isNew = tx.change(ADD_POSITION.in(tx), BUILT_IN, key, position) > 0;
+    if (isNew && name.isPresent()) {
+      tx.change(ADD_POSITION.in(tx), LOST + name.get(), key, position);
+    }
+    return isNew;
+  }
+
+  /**
+   * Makes the loss of a subscription count as a recent restore for the next one of that name,
+   * however late it comes.
+   */
+  public static void adoptLost(Transaction tx, String name, long id, Instant createdAt) {
+    tx.change(ADOPT, RETURNED + id, Math.max(1, createdAt.toEpochMilli()), LOST + name);
   }
 
   public static long countRollbacksSince(Snapshot view, Instant time) {
@@ -103,12 +121,12 @@ public final class RestoredTypeTable {
 
   /** Whether the database was restored from a backup that had a flow type. */
   public static boolean has(Snapshot view, Optional<String> type) {
-    return view.exists(HAS, type.orElse("@built-in"));
+    return view.exists(HAS, type.orElse(BUILT_IN));
   }
 
   /** The last effect position of the earliest backup that may have lacked a subscription. */
-  public static Optional<Long> subscriptionLostAfter(Snapshot view, Instant createdAt) {
-    return firstPosition(view, createdAt, createdAt.plus(SUSPICION).toEpochMilli());
+  public static Optional<Long> subscriptionLostAfter(Snapshot view, long id, Instant createdAt) {
+    return firstPosition(view, id, createdAt, createdAt.plus(SUSPICION).toEpochMilli());
   }
 
   /**
@@ -116,14 +134,15 @@ public final class RestoredTypeTable {
    *
    * @param settledAt the time of its latest acknowledged miss, or else of its creation
    */
-  public static Optional<Long> kindLostAfter(Snapshot view, Instant settledAt) {
-    return firstPosition(view, settledAt, Long.MAX_VALUE);
+  public static Optional<Long> kindLostAfter(Snapshot view, long id, Instant settledAt) {
+    return firstPosition(view, id, settledAt, Long.MAX_VALUE);
   }
 
-  private static Optional<Long> firstPosition(Snapshot view, Instant since, long latest) {
+  private static Optional<Long> firstPosition(Snapshot view, long id, Instant since, long latest) {
     return view.find(
         FIRST_POSITION,
         row -> row.integer(1),
+        RETURNED + id,
         Math.max(1, since.minus(SUSPICION).toEpochMilli()),
         latest);
   }

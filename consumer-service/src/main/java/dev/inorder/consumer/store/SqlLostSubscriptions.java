@@ -3,6 +3,7 @@ package dev.inorder.consumer.store;
 import dev.inorder.storage.Database;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,37 +24,37 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now)
       ) AS unfinished\
       """;
 
-  private static final String DEFINED = "SELECT id FROM subscription";
-  private static final String IS_DELETED = "SELECT 1 FROM deleted_subscription WHERE id = ?";
-  private static final String HAS_RUN_SINCE_UPGRADE =
-      "SELECT 1 FROM subscription_feed WHERE subscription = ? AND kinds IS NOT NULL";
+  private static final String IS_KNOWN =
+      "SELECT 1 FROM subscription WHERE id = ?1 UNION ALL SELECT 1 FROM deleted_subscription WHERE id = ?1";
+  private static final String NAME =
+      "SELECT subscription_name FROM subscription_feed WHERE subscription = ? AND subscription_name IS NOT NULL";
 
   /** Records those that are neither defined nor deleted, among subscriptions that have rows. */
   public void record(List<Long> ids) {
-    var defined = first.read(view -> view.list(DEFINED, row -> row.integer(1)));
     for (long id : ids) {
-      if (!defined.contains(id) && isLost(id) && record(id)) {
+      if (first.read(view -> view.exists(IS_KNOWN, id))) {
+        continue;
+      }
+      var stored = source.read(view -> view.find(NAME, row -> row.text(1), id));
+      var name = stored.filter(text -> !text.isEmpty());
+      // A queue whose name is null is from before the upgrade, when a deletion left no record.
+      if ((stored.isPresent() || isFirstRestored(id)) && record(id, name)) {
         LOG.warn(
-            "the first database has lost a subscription, so a source that has its queue counts as restored; create it again to see what it has missed");
+            "the first database has lost {}, so a source that has its queue counts as restored; create it again to see what it has missed",
+            name.map("subscription "::concat).orElse("a subscription"));
       }
     }
   }
 
-  private boolean record(long id) {
+  private boolean record(long id, Optional<String> name) {
     return source.writeReadCommitted(tx ->
         tx.one(FINISHED, row -> row.optionalText(1), id)
-            .map(
-                position -> RestoredTypeTable.addLostSubscription(tx, id, Long.parseLong(position)))
+            .map(position ->
+                RestoredTypeTable.addLostSubscription(tx, id, name, Long.parseLong(position)))
             .orElse(false));
   }
 
-  /**
-   * A deletion before the upgrade left no record, so such an old queue counts only after a known
-   * restore.
-   */
-  private boolean isLost(long id) {
-    return !first.read(view -> view.exists(IS_DELETED, id))
-        && (source.read(view -> view.exists(HAS_RUN_SINCE_UPGRADE, id))
-            || first.read(view -> RestoredTypeTable.subscriptionLostAfter(view, now)).isPresent());
+  private boolean isFirstRestored(long id) {
+    return first.read(view -> RestoredTypeTable.subscriptionLostAfter(view, id, now)).isPresent();
   }
 }

@@ -11,6 +11,7 @@ import dev.inorder.consumer.model.ParkedFlow.Reason;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
@@ -46,6 +47,9 @@ import java.util.stream.IntStream;
 public final class SqlPageIntake {
   private static final int FOLDED_AT_ONCE = 500;
 
+  /** An event with this conflict time conflicts with a deleted one, whatever the clocks said. */
+  private static final Instant ALWAYS = Instant.ofEpochMilli(Long.MAX_VALUE);
+
   private static final String ACKNOWLEDGED =
       "SELECT flow_id, max(seq) FROM act WHERE flow_id IN (?) AND act = 'acknowledge' GROUP BY flow_id";
 
@@ -67,6 +71,7 @@ public final class SqlPageIntake {
   private final Map<Event, Signature> voided = new LinkedHashMap<>();
   private List<ReceiveOutcome> outcomes = List.of();
   private Map<FlowId, Projection> projections = Map.of();
+  private Map<FlowId, Base> bases = Map.of();
   private Set<FlowId> unapplied = Set.of();
   private Optional<Supplier<UpstreamStore.AppliedOnArrival>> applied = Optional.empty();
 
@@ -95,7 +100,7 @@ public final class SqlPageIntake {
     requested.stream()
         .filter(flow -> flow.reason() == Reason.SEQUENCE_CONFLICT)
         .flatMap(flow -> flow.event().stream())
-        .forEach(event -> conflictTimes.put(event, now));
+        .forEach(event -> conflictTimes.put(event, ALWAYS));
     if (!events.isEmpty()) {
       var origin = new Provenance(Optional.empty(), Optional.empty(), voided, conflictTimes);
       var arrivals = shortcut.map(each -> each.applier().arrivals(tx, projections));
@@ -178,6 +183,14 @@ public final class SqlPageIntake {
     var parked = Set.copyOf(parkedFlows.get());
     var acknowledged =
         actions.get().stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+    var repeated =
+        entries.stream()
+            .filter(this::isApplied)
+            .map(Feed.Entry::flow)
+            .filter(flow -> !acknowledged.containsKey(flow))
+            .distinct()
+            .toList();
+    bases = repeated.isEmpty() ? Map.of() : BaseTable.findAll(tx, repeated);
     for (var entry : entries) {
       var flow = entry.flow();
       long kept = acknowledged.getOrDefault(flow, 0L);
@@ -229,8 +242,25 @@ public final class SqlPageIntake {
       events.add(event);
       contexts.put(event.eventId(), entry.context());
       entry.conflictsBefore().ifPresent(time -> conflictTimes.put(event.eventId(), time));
+      if (differ(historyAt(entry, link), entry.history())) {
+        conflictTimes.put(event.eventId(), ALWAYS);
+      }
       entry.voided().ifPresent(by -> voided.put(event, by));
     }
+  }
+
+  private boolean isApplied(Feed.Entry entry) {
+    var projection = projections.get(entry.flow());
+    return projection != null && entry.seq() <= projection.lastSeq();
+  }
+
+  /** Of the histories at seqs that it has passed, the inbox knows the last one and the base's. */
+  private History historyAt(Feed.Entry entry, Link last) {
+    var base = bases.get(entry.flow());
+    if (base != null && base.seq() == entry.seq()) {
+      return base.history();
+    }
+    return last.seq() == entry.seq() ? last.history() : History.UNKNOWN;
   }
 
   private static boolean differ(History own, History producers) {

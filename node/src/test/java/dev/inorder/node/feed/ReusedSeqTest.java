@@ -34,6 +34,22 @@ class ReusedSeqTest extends Network {
     acknowledge();
   }
 
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void historyRevealsTheNewEventWhenAClockWasWrong(Engine engine) throws Exception {
+    loseDeletedEvent(engine).call();
+    resume();
+    mail.stop();
+    mail.inSource(
+        "orders", "UPDATE projection SET base_committed_at = base_committed_at + 86400000");
+    orders.append("order.noted", "A", "new");
+    mail.restart();
+
+    awaitConflict();
+    orders.append("order.noted", "A", 3);
+    acknowledge();
+  }
+
   @Test
   void newEventDuringAnUnnoticedRollbackParksTheFlow() throws Exception {
     var restore = loseDeletedEvent(Engine.SQLITE);

@@ -30,6 +30,12 @@ public record Pairing(List<Candidate> candidates) {
   /** Of the time between two offers. The rest may have been this producer's own downtime. */
   private static final Duration LONGEST_COUNTED = Duration.ofSeconds(2);
 
+  /**
+   * This suffix of an ID records a takeover that the old consumer cannot undo by returning. No
+   * relay can offer such an ID, and the previous release keeps the row.
+   */
+  private static final String REPLACED = "~";
+
   /** Where a consumer stands. */
   public enum Status implements Word {
     PAIRED,
@@ -37,7 +43,7 @@ public record Pairing(List<Candidate> candidates) {
     WAITING,
     /** It has run beside the paired consumer, so it is no replacement for a lost one. */
     REFUSED,
-    /** It lost its place to a refused one while its relays were away. Never shown to a relay. */
+    /** It lost its place to a refused one, or to one at another address. Never shown to a relay. */
     DISPLACED
   }
 
@@ -95,17 +101,23 @@ public record Pairing(List<Candidate> candidates) {
             RIVAL_TIMEOUT.toSeconds());
   }
 
-  /** The state after an offer. It is unchanged if only the paired consumer is being offered. */
+  /**
+   * The state after an offer. It is unchanged while relays only repeat their offers of the paired
+   * consumer.
+   */
   public Pairing after(Offer offer, Instant now) {
     if (offer.consumer.isEmpty()) {
       return paired().filter(paired -> isFor(paired, offer)).isPresent() ? held() : this;
     }
     var id = offer.consumer.get();
+    var promoted = new Candidate(id, offer.address, Status.PAIRED, Duration.ZERO, now);
     if (paired().filter(paired -> paired.id.equals(id)).isPresent()) {
-      return confirmed();
+      // A relay that has just started may have been given another URL for the same consumer.
+      boolean hasMoved = !isFor(paired().orElseThrow(), offer);
+      return (hasMoved ? with(promoted) : this).confirmed();
     }
     var candidate = find(id).orElseGet(() -> newcomer(id, offer, now));
-    var promoted = new Candidate(id, offer.address, Status.PAIRED, Duration.ZERO, now);
+
     if (candidate.status == Status.DISPLACED) {
       return now.isBefore(candidate.seen.plus(RETURN_PERIOD))
           ? with(promoted).confirmed()
@@ -114,15 +126,24 @@ public record Pairing(List<Candidate> candidates) {
     long passed = Duration.between(candidate.seen, now).toMillis();
     var silence = candidate.silence.plusMillis(Math.clamp(passed, 0, LONGEST_COUNTED.toMillis()));
     var timeout = candidate.status == Status.REFUSED ? RIVAL_TIMEOUT : TIMEOUT;
-    if (paired().isPresent() && silence.compareTo(timeout) < 0) {
-      return with(new Candidate(id, offer.address, candidate.status, silence, now));
+    if (paired().isEmpty()) {
+      return with(promoted).confirmed();
+    }
+    var old = paired().orElseThrow();
+    // A successor waits under the old address, because only a relay's first offer names the old ID.
+    boolean isSuccessor =
+        candidate.status == Status.WAITING
+            && (isFor(old, offer) || candidate.address.equals(old.address));
+    if (silence.compareTo(timeout) < 0) {
+      return with(
+          new Candidate(
+              id, isSuccessor ? old.address : offer.address, candidate.status, silence, now));
     }
     var taken = with(promoted).confirmed();
-    return paired()
-        .filter(ignored -> candidate.status == Status.REFUSED)
-        .map(old ->
-            taken.with(new Candidate(old.id, old.address, Status.DISPLACED, Duration.ZERO, now)))
-        .orElse(taken);
+    var oldId = candidate.status == Status.REFUSED ? old.id : old.id + REPLACED;
+    return isSuccessor
+        ? taken
+        : taken.with(new Candidate(oldId, old.address, Status.DISPLACED, Duration.ZERO, now));
   }
 
   private static boolean isFor(Candidate consumer, Offer offer) {

@@ -29,7 +29,7 @@ public record PairingStore(Database database, InstantSource clock) {
   }
 
   /**
-   * Whether a refused consumer has taken over so recently that a long deployment may be the cause.
+   * Whether another consumer has taken over so recently that a long deployment may be the cause.
    */
   public boolean awaitsDisplaced() {
     return current()
@@ -61,7 +61,7 @@ public record PairingStore(Database database, InstantSource clock) {
                     "displace_consumer",
                     "consumer at " + old.address(),
                     "producer",
-                    "the refused consumer at " + offer.address() + " took over")));
+                    "the consumer at " + offer.address() + " took over")));
     tx.defer(CLEAR);
     for (var each : after.candidates()) {
       tx.defer(

@@ -103,7 +103,14 @@ public record ProgressStore(Database database) {
     if (isResendingProgress && !changes.hasMore()) {
       ConsumerPositionTable.endRetelling(tx);
     }
-    apply(tx, changes.lastApplied(), now);
+    var ahead = apply(tx, changes.lastApplied(), now);
+    changes
+        .applied()
+        .forEach((flow, applied) -> {
+          if (ahead.contains(flow)) {
+            AheadTable.keepHistory(tx, flow, applied);
+          }
+        });
     var diverged = DivergedTable.compare(tx, changes.applied(), now);
     var refill = new SqlRefill(tx);
     changes
@@ -136,10 +143,15 @@ public record ProgressStore(Database database) {
     }
   }
 
-  /** Notes up to which step flows are applied; what they stood still at before is over. */
-  private static void apply(Transaction tx, Map<FlowId, Long> last, Instant now) {
-    FlowTable.apply(tx, last, now).forEach((flow, seq) -> AheadTable.keep(tx, flow, seq));
+  /**
+   * Notes how far flows are applied, ends their earlier stalls, and returns those that may be
+   * ahead.
+   */
+  private static Set<FlowId> apply(Transaction tx, Map<FlowId, Long> last, Instant now) {
+    var ahead = FlowTable.apply(tx, last, now);
+    ahead.forEach((flow, seq) -> AheadTable.keep(tx, flow, seq));
     StallTable.end(tx, last);
+    return ahead.keySet();
   }
 
   /**

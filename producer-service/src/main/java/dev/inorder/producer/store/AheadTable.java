@@ -1,8 +1,14 @@
 package dev.inorder.producer.store;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The table {@code ahead} lists flows of which the consumer has applied more than is committed
@@ -19,6 +25,13 @@ public final class AheadTable {
       WHERE excluded.applied > ahead.applied\
       """;
 
+  private static final String SET_HISTORY =
+      "UPDATE ahead SET history = ?3, history_seq = ?2 WHERE flow_id = ?1 AND applied = ?2";
+  private static final String HISTORIES =
+      "SELECT flow_id, history_seq, history FROM ahead WHERE flow_id IN (?) AND history IS NOT NULL";
+  private static final String FORGET_HISTORY =
+      "UPDATE ahead SET history = NULL, history_seq = NULL WHERE flow_id = ?";
+
   private AheadTable() {}
 
   /** Up to which step a flow is applied, where that is or was more than is committed; else 0. */
@@ -29,5 +42,30 @@ public final class AheadTable {
   /** Notes up to which step a flow is applied, where that is more than is committed. */
   public static void keep(Transaction tx, FlowId flow, long applied) {
     tx.change(KEEP, flow.value(), applied);
+  }
+
+  /** Keeps the history of a flow that is listed, because nothing can be compared with it yet. */
+  public static void keepHistory(Transaction tx, FlowId flow, AppliedPrefix applied) {
+    applied
+        .history()
+        .digest()
+        .ifPresent(digest -> tx.defer(SET_HISTORY, flow.value(), applied.seq(), digest));
+  }
+
+  /** Reads the kept histories of some flows in the round trip of the next statement. */
+  public static Supplier<List<Map.Entry<FlowId, AppliedPrefix>>> histories(
+      Transaction tx, Set<FlowId> flows) {
+    return tx.listLater(
+        HISTORIES,
+        row ->
+            Map.entry(
+                new FlowId(row.text(1)),
+                new AppliedPrefix(row.integer(2), new History(row.text(3)))),
+        flows.stream().map(FlowId::value).toList());
+  }
+
+  /** A history must not outlast its flow's erasure, because it would confirm a guessed payload. */
+  public static void forgetHistory(Transaction tx, FlowId flow) {
+    tx.defer(FORGET_HISTORY, flow.value());
   }
 }

@@ -87,6 +87,7 @@ public final class DivergedTable {
   private record Compared(FlowId id, long seq, boolean differs) {}
 
   public static void remove(Transaction tx, FlowId flow) {
+    AheadTable.forgetHistory(tx, flow);
     tx.change(REMOVE, flow.value());
   }
 }

@@ -50,12 +50,25 @@ class PairingTest {
     everySecond(100, () -> offer("A"), () -> offer("B"));
     assertThat(pairing.statusOf("A")).isEqualTo(REFUSED);
     assertThat(pairing.statusOf("B")).isEqualTo(PAIRED);
+    assertThat(pairing.displaced().map(Pairing.Candidate::address)).containsExactly("http://A/");
+  }
+
+  @Test
+  void successorAtTheLatestAddressDisplacesNothingWhicheverRelayPromotesIt() {
+    startRelay("https://moved/", "A");
+    offer("B");
+    startRelay("https://moved/", "B");
+    everySecond(6, () -> offer("B"));
+
+    assertThat(pairing.statusOf("B")).isEqualTo(PAIRED);
+    assertThat(pairing.displaced()).isEmpty();
   }
 
   @Test
   void successorAtTheSameRelayTakesTwoSeconds() {
     everySecond(2, () -> assertThat(offer("B", "A")).isEqualTo(WAITING));
     assertThat(offer("B", "B")).isEqualTo(PAIRED);
+    assertThat(pairing.displaced()).isEmpty();
   }
 
   @Test
@@ -115,6 +128,10 @@ class PairingTest {
     everySecond(50, () -> offer("B" + now.getEpochSecond()));
     assertThat(pairing.candidates()).hasSize(20);
     assertThat(pairing.paired().orElseThrow().id()).isEqualTo("A");
+  }
+
+  private void startRelay(String address, String id) {
+    pairing = pairing.after(new Pairing.Offer(address, Optional.of(id), Optional.empty()), now);
   }
 
   private void refuse(String id) {

@@ -155,6 +155,25 @@ class TypedOutboxTest {
   }
 
   @Test
+  void consumerThatWasAheadIsComparedOnceItsLastSeqIsAccepted() {
+    for (var flow : List.of(new FlowId("recommitted"), FLOW)) {
+      var lost = events(flow, 2, "{}");
+      reportApplied(flow, 2, History.START.then(lost.getFirst()).then(lost.getLast()));
+      for (var event : flow.equals(FLOW) ? events(flow, 2, EXACT) : lost) {
+        flows.advance(List.of(append(event)), 1);
+        accept(List.of(event));
+      }
+    }
+
+    assertThat(flowsIn("diverged")).containsExactly(FLOW.value());
+    assertThat(flowsIn("ahead WHERE history IS NULL")).hasSize(2);
+  }
+
+  private List<String> flowsIn(String rows) {
+    return database.read(view -> view.list("SELECT flow_id FROM " + rows, row -> row.text(1)));
+  }
+
+  @Test
   void divergenceIsDetectedAtAnEventThatCameBackFromTheArchive() {
     deliver(events(FLOW, 3, EXACT), 3);
     assertThat(archive(1)).isEqualTo(2);
@@ -202,10 +221,11 @@ class TypedOutboxTest {
     assertThat(flows.advance(events.stream().map(TypedOutboxTest::append).toList(), events.size()))
         .hasOnlyElementsOfType(Committed.class);
     accept(events);
-    var progress =
-        Map.of(
-            events.getFirst().flowId(),
-            new ConsumerChanges.AppliedPrefix(applied, History.UNKNOWN));
+    reportApplied(events.getFirst().flowId(), applied, History.UNKNOWN);
+  }
+
+  private void reportApplied(FlowId flow, long seq, History history) {
+    var progress = Map.of(flow, new ConsumerChanges.AppliedPrefix(seq, history));
     report(
         new ConsumerChanges(
             progress,

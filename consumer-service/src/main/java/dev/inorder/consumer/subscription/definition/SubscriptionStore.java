@@ -35,7 +35,7 @@ public final class SubscriptionStore {
       SELECT name, id, definition, declared, starts, paused_at, paused_reason, down_at, down_reason, created_at
       FROM subscription WHERE ?1 IN ('', name) ORDER BY name\
       """;
-  private static final String DEFINITION = "SELECT definition FROM subscription WHERE id = ?";
+  private static final String DEFINITION = "SELECT definition, name FROM subscription WHERE id = ?";
 
   /** What {@code subscribe} has created stays open to it, unless a file takes it over. */
   private static final String PUT =
@@ -118,9 +118,8 @@ public final class SubscriptionStore {
 
   /** Its definition as it is now, or nothing if it was deleted. */
   public Optional<Definition> definition(Subscription subscription) {
-    var name = subscription.name();
     return database.peek(
-        DEFINITION, row -> DefinitionReader.read(name, row.text(1)), subscription.id());
+        DEFINITION, row -> DefinitionReader.read(row.text(2), row.text(1)), subscription.id());
   }
 
   /**

@@ -50,9 +50,11 @@ record SqlQueueFiller(
                 feed.end(),
                 RestoredTypeTable.kindLostAfter(
                     tx,
+                    subscription.id(),
                     SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
                         .orElse(subscription.createdAt()))));
-    SubscriptionFeedTable.setKinds(tx, subscription.id(), definition);
+    SubscriptionFeedTable.setKinds(
+        tx, subscription.id(), definition, isCertainlyNew() ? "" : definition.name());
     if (!subscription.isTemporary()) {
       KindChangeTable.add(tx, now);
     }
@@ -60,6 +62,10 @@ record SqlQueueFiller(
   }
 
   private KindHistory firstHistory(List<String> kinds) {
+    if (!isCertainlyNew()) {
+      RestoredTypeTable.adoptLost(
+          tx, subscription.name(), subscription.id(), subscription.createdAt());
+    }
     return lostAfter()
         .map(position ->
             KindHistory.since(Math.min(start, feed.end()), kinds).rolledBackTo(position))
@@ -148,7 +154,7 @@ record SqlQueueFiller(
   private Optional<Long> lostAfter() {
     return isCertainlyNew()
         ? Optional.empty()
-        : RestoredTypeTable.subscriptionLostAfter(tx, subscription.createdAt());
+        : RestoredTypeTable.subscriptionLostAfter(tx, subscription.id(), subscription.createdAt());
   }
 
   /**

@@ -43,7 +43,7 @@ final class SubscriptionFeedTable {
   private static final String MOVE =
       "UPDATE subscription_feed SET position = ? WHERE subscription = ?";
   private static final String SET_KINDS =
-      "UPDATE subscription_feed SET kinds = ?, has_work = 1 WHERE subscription = ?";
+      "UPDATE subscription_feed SET kinds = ?, subscription_name = ?, has_work = 1 WHERE subscription = ?";
   private static final String SET_HAS_WORK =
       "UPDATE subscription_feed SET has_work = ? WHERE subscription = ?";
   private static final String SET_ACKNOWLEDGED =
@@ -146,8 +146,11 @@ final class SubscriptionFeedTable {
     tx.defer(MOVE, position, id);
   }
 
-  static void setKinds(Transaction tx, long id, Definition definition) {
-    tx.defer(SET_KINDS, digest(definition), id);
+  /**
+   * Records a definition, and the name by which to recognise it after a loss, which may be empty.
+   */
+  static void setKinds(Transaction tx, long id, Definition definition, String name) {
+    tx.defer(SET_KINDS, digest(definition), name, id);
   }
 
   static void setHasWork(Transaction tx, long id, boolean hasWork) {
@@ -211,7 +214,8 @@ final class SubscriptionFeedTable {
     tx.defer(DELETE.in(tx), id);
   }
 
+  /** The name is included so that a handover, which keeps the row, is recorded like new kinds. */
   private static String digest(Definition definition) {
-    return Digest.of(String.join(" ", definition.kinds())).value();
+    return Digest.of(definition.name() + " " + String.join(" ", definition.kinds())).value();
   }
 }

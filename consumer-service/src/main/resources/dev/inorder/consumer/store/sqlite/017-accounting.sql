@@ -1,10 +1,14 @@
--- kinds is a digest of the kinds that subscription_kind has as current. has_work is 1 while the next events cannot
--- simply be compared with them, as during a replay.
+-- kinds is a digest of the name and of the kinds that subscription_kind has as current. has_work is 1 while the next
+-- events cannot simply be compared with them, as during a replay.
 ALTER TABLE subscription_feed ADD COLUMN kinds TEXT;
 ALTER TABLE subscription_feed ADD COLUMN has_work INTEGER NOT NULL DEFAULT 0;
 
 -- acknowledged_to is the time of the latest miss that an operator has acknowledged.
 ALTER TABLE subscription_feed ADD COLUMN acknowledged_to INTEGER;
+
+-- The name identifies a subscription after a restore has removed it from the first database. It is empty for a
+-- temporary one, and for the old name that a handover leaves behind.
+ALTER TABLE subscription_feed ADD COLUMN subscription_name TEXT;
 
 -- NULL in a row of an earlier release.
 ALTER TABLE subscription ADD COLUMN created_at INTEGER;
@@ -56,7 +60,8 @@ CREATE TABLE erased_range (
 ) STRICT, WITHOUT ROWID;
 
 -- For each restore of this database, the flow types that the backup had and its last effect position. The built-in
--- flow is called @built-in. at is when the consumer noticed the restore.
+-- flow is called @built-in. at is when the consumer noticed the restore. The type "@lost NAME" has the position of a
+-- subscription that the restore removed, and becomes "@returned ID" once that is created again.
 CREATE TABLE restored_type (
   type        TEXT    NOT NULL,
   incarnation TEXT    NOT NULL,

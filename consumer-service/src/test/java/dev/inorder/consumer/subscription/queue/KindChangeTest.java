@@ -227,10 +227,7 @@ class KindChangeTest extends SubscriptionFixture {
     awaitHandled("s");
     act("s/pause", "");
     applyTo(second, logged("A", 2));
-    consumer.close();
-    consumer.tables().change("DELETE FROM subscription");
-    consumer.tables().change("DELETE FROM deleted_subscription");
-    consumer.tables().change("DELETE FROM subscription_feed");
+    stopAndLoseSubscriptions();
     if (isNoticed) {
       markFirstDatabaseRestored();
     }
@@ -243,6 +240,35 @@ class KindChangeTest extends SubscriptionFixture {
     assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
         .containsExactly("2", "3");
     await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 1.0"));
+  }
+
+  @Test
+  void subscriptionThatReturnsLongAfterItsLossIsRecognisedOnceByItsLatestName() {
+    var second = addSecondSource();
+    var tables = consumer.tables().beside(OTHER_SOURCE);
+    subscribe("other", receiver.webhook(""));
+    applyTo(second, logged("A", 1));
+    awaitHandled("other");
+    subscribe("s", "\"from\":{\"subscription\":\"other\"}," + receiver.webhook(""));
+    awaitHandled("s");
+    stopAndLoseSubscriptions();
+    start(InstantSource.system());
+    applyTo(second, logged("A", 2), event("A", 3, "log.b", "{}"));
+    eventually(() -> assertThat(tables.rows("SELECT 1 FROM subscription_feed")).isEmpty());
+    tables.change("UPDATE restored_type SET at = at - 20 * 86400000");
+    await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0"));
+
+    subscribe("other", receiver.webhook(""));
+    kinds("log.noted");
+    awaitStatus("s", "/missed", 1);
+    kinds("log.*");
+    awaitStatus("s", "/missed", 2);
+
+    consumer.delete("/subscriptions/s");
+    kinds("log.*");
+    applyTo(second, logged("A", 4));
+    Stream.of("s", "other").forEach(this::awaitHandled);
+    assertThat(consumer.get("/missed").body().path("items")).isEmpty();
   }
 
   @Test
@@ -278,6 +304,12 @@ class KindChangeTest extends SubscriptionFixture {
 
     assertThat(status("s").path("missed").asInt(-1)).isZero();
     assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0");
+  }
+
+  private void stopAndLoseSubscriptions() {
+    consumer.close();
+    Stream.of("subscription", "deleted_subscription", "subscription_feed")
+        .forEach(table -> consumer.tables().change("DELETE FROM " + table));
   }
 
   private void markFirstDatabaseRestored() {

@@ -4,3 +4,4 @@ ALTER TABLE reader
   ADD COLUMN instance text, ADD COLUMN instance_since bigint, ADD COLUMN bookmark text NOT NULL DEFAULT 'none',
   ADD COLUMN held_since bigint NOT NULL DEFAULT 0;
 ALTER TABLE consumer_position ADD COLUMN bookmark text NOT NULL DEFAULT 'none';
+ALTER TABLE ahead ADD COLUMN history text, ADD COLUMN history_seq bigint;

@@ -14,3 +14,8 @@ ALTER TABLE reader ADD COLUMN held_since INTEGER NOT NULL DEFAULT 0;
 
 -- The relay's consumer has a bookmark too.
 ALTER TABLE consumer_position ADD COLUMN bookmark TEXT NOT NULL DEFAULT 'none';
+
+-- The consumer's history digest at history_seq, until the producer has come as far and compared it. Release 5c62a616
+-- moves only applied.
+ALTER TABLE ahead ADD COLUMN history TEXT;
+ALTER TABLE ahead ADD COLUMN history_seq INTEGER;

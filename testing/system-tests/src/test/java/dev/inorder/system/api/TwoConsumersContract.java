@@ -60,6 +60,7 @@ abstract class TwoConsumersContract extends InProcessStack {
     commitAndAwait("B", second);
 
     assertThat(flows(consumer, "/inbox")).containsOnly("A");
+    awaitText(producer, "/metrics", "inorder_consumer_displaced 1");
   }
 
   @Test
@@ -72,6 +73,7 @@ abstract class TwoConsumersContract extends InProcessStack {
     awaitText(consumer, "/projection/A", "\"last_seq\":1");
     // A relay whose delivery failed is ready again after two empty claims at the latest.
     await().atMost(Duration.ofSeconds(90)).until(() -> relays.stream().allMatch(this::isReady));
+    assertThat(get(producer, "/metrics")).contains("inorder_consumer_displaced 0");
   }
 
   @Test
