@@ -15,6 +15,7 @@ import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.ApiRoutes;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
+import dev.inorder.kit.service.Loop;
 import dev.inorder.producer.ProducerTelemetry.ProducerGauges;
 import dev.inorder.producer.ProducerTelemetry.TracedFlows;
 import dev.inorder.producer.append.AdvanceRoutes;
@@ -82,6 +83,7 @@ public final class ProducerService implements AutoCloseable {
   private final TimeoutWiring timeouts;
   private final HttpServer server;
   private final Optional<Archiving> archiving;
+  private final Optional<Loop> comparisons;
   private final Optional<ReplicaPoller> others;
 
   /**
@@ -177,6 +179,14 @@ public final class ProducerService implements AutoCloseable {
         settings
             .age()
             .map(age -> new Archiving(database, SqlOutboxArchive.ARCHIVE, age, clock, kit::on));
+    comparisons =
+        Optional.of(new ProgressStore(database))
+            .filter(ignored -> hasRelay)
+            .map(progress ->
+                Loop.start(
+                    "history comparison",
+                    () -> progress.compareReached(clock.instant(), telemetry::diverged),
+                    telemetry::comparisonFailed));
     others =
         engine
             .activity()
@@ -311,6 +321,7 @@ public final class ProducerService implements AutoCloseable {
     archiving.ifPresent(Archiving::close);
     deletion.loop().close();
     others.ifPresent(ReplicaPoller::close);
+    comparisons.ifPresent(Loop::close);
     database.close();
   }
 }

@@ -3,8 +3,10 @@ package dev.inorder.producer;
 import dev.inorder.event.AdvanceWord;
 import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
+import dev.inorder.event.FlowId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.TraceParent;
+import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
@@ -35,6 +37,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 
 /** Turns what happens in the producer into log lines, metrics and the timeline. */
@@ -88,6 +91,13 @@ final class ProducerTelemetry {
     timeline.add(reported.kept().refused(), TimelineEntry::refused);
   }
 
+  void diverged(Set<FlowId> flows) {
+    for (var flow : flows) {
+      LogMembers.of(log.atError(), flow.value())
+          .log("diverged: the applied events of flow {} differ from the committed ones", flow);
+    }
+  }
+
   void on(ProgressStore.StoredProgress kept) {
     lost.increment(kept.lostEvents());
     if (kept.lostEvents() > 0) {
@@ -99,10 +109,7 @@ final class ProducerTelemetry {
               kept.lost().size(),
               one);
     }
-    for (var flow : kept.diverged()) {
-      LogMembers.of(log.atError(), flow.value())
-          .log("diverged: the applied events of flow {} differ from the committed ones", flow);
-    }
+    diverged(kept.diverged());
     if (!kept.isResendingProgress()) {
       timeline.add(kept.changes().interventions(), TimelineEntry::intervened);
       timeline.add(List.copyOf(kept.changes().applied().entrySet()), TimelineEntry::applied);
@@ -119,6 +126,13 @@ final class ProducerTelemetry {
   /** What other processes did was not seen this time. */
   void failed(Throwable cause) {
     log.warn("failed to poll for changes from other instances", cause);
+  }
+
+  /** The readiness check already reports an unavailable database. */
+  void comparisonFailed(Throwable cause) {
+    if (!(cause instanceof StorageUnavailable)) {
+      log.error("failed to compare histories with the consumer's; will retry", cause);
+    }
   }
 
   void numberingFailed(Throwable cause) {

@@ -109,10 +109,10 @@ public final class RestoredTypeTable {
 
   /**
    * Makes the loss of a subscription count as a recent restore for the next one of that name,
-   * however late it comes.
+   * however late it comes. It returns whether there was such a loss.
    */
-  public static void adoptLost(Transaction tx, String name, long id, Instant createdAt) {
-    tx.change(ADOPT, RETURNED + id, Math.max(1, createdAt.toEpochMilli()), LOST + name);
+  public static boolean adoptLost(Transaction tx, String name, long id, Instant createdAt) {
+    return tx.change(ADOPT, RETURNED + id, Math.max(1, createdAt.toEpochMilli()), LOST + name) > 0;
   }
 
   public static long countRollbacksSince(Snapshot view, Instant time) {

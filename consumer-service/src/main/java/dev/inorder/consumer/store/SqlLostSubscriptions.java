@@ -26,6 +26,7 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now)
 
   private static final String IS_KNOWN =
       "SELECT 1 FROM subscription WHERE id = ?1 UNION ALL SELECT 1 FROM deleted_subscription WHERE id = ?1";
+  private static final String HAS_NAME = "SELECT 1 FROM subscription WHERE name = ?";
   private static final String NAME =
       "SELECT subscription_name FROM subscription_feed WHERE subscription = ? AND subscription_name IS NOT NULL";
 
@@ -38,7 +39,7 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now)
       var stored = source.read(view -> view.find(NAME, row -> row.text(1), id));
       var name = stored.filter(text -> !text.isEmpty());
       // A queue whose name is null is from before the upgrade, when a deletion left no record.
-      if ((stored.isPresent() || isFirstRestored(id)) && record(id, name)) {
+      if ((stored.isPresent() || isFirstRestored(id)) && record(id, name.filter(this::isAwaited))) {
         LOG.warn(
             "the first database has lost {}, so a source that has its queue counts as restored; create it again to see what it has missed",
             name.map("subscription "::concat).orElse("a subscription"));
@@ -52,6 +53,11 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now)
             .map(position ->
                 RestoredTypeTable.addLostSubscription(tx, id, name, Long.parseLong(position)))
             .orElse(false));
+  }
+
+  /** A name that is defined was in the backup, or has already returned. */
+  private boolean isAwaited(String name) {
+    return !first.read(view -> view.exists(HAS_NAME, name));
   }
 
   private boolean isFirstRestored(long id) {

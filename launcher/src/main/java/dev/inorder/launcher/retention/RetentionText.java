@@ -122,7 +122,7 @@ record RetentionText(Servers servers, Terminal terminal, Optional<Duration> prev
     return switch (hold.path("by").asText()) {
       case "relay" ->
           advise(
-              "It has not applied them. Start the relay, or resolve what stalls their flows:",
+              "Its consumer has not applied them, or has taken over from another one within 30 minutes. Start the relay, or resolve what stalls their flows:",
               Hint.command("explain", flow, options));
       case "reader" ->
           Stream.of(

@@ -77,6 +77,10 @@ public record Pairing(List<Candidate> candidates) {
     return candidates.stream().filter(each -> each.status == Status.DISPLACED);
   }
 
+  Stream<Candidate> displacedSince(Pairing before) {
+    return displaced().filter(old -> !before.candidates.contains(old));
+  }
+
   /** Any consumer will do while none is paired. */
   public Status statusOf(String id) {
     return paired().isEmpty()

@@ -11,9 +11,12 @@ import dev.inorder.storage.service.AuditTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The table {@code consumer_pairing}. All replicas must go by the same clock. */
 public record PairingStore(Database database, InstantSource clock) {
+  private static final Logger LOG = LoggerFactory.getLogger(PairingStore.class);
   private static final String LIST =
       "SELECT consumer, address, status, silence_ms, seen_at FROM consumer_pairing";
   private static final String CLEAR = "DELETE FROM consumer_pairing";
@@ -41,9 +44,19 @@ public record PairingStore(Database database, InstantSource clock) {
   public Pairing offer(Pairing.Offer offer) {
     var now = clock.instant();
     var before = current();
-    return before.after(offer, now).equals(before)
-        ? before
-        : database.writeReadCommitted(tx -> offer(tx, offer, now));
+    if (before.after(offer, now).equals(before)) {
+      return before;
+    }
+    var after = database.writeReadCommitted(tx -> offer(tx, offer, now));
+    after
+        .displacedSince(before)
+        .forEach(old ->
+            LOG.warn(
+                "the consumer at {} has taken over from the one at {}; nothing is deleted for {} minutes, in case that one returns",
+                after.paired().orElseThrow().address(),
+                old.address(),
+                Reader.RETURN_PERIOD.toMinutes()));
+    return after;
   }
 
   private static Pairing offer(Transaction tx, Pairing.Offer offer, Instant now) {
@@ -51,8 +64,7 @@ public record PairingStore(Database database, InstantSource clock) {
     var before = read(tx);
     var after = before.after(offer, now);
     after
-        .displaced()
-        .filter(old -> !before.candidates().contains(old))
+        .displacedSince(before)
         .forEach(old ->
             AuditTable.add(
                 tx,

@@ -17,13 +17,18 @@ import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Stores the progress that relays bring back from the consumer. */
 public record ProgressStore(Database database) {
+  private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(5);
+
   /**
    * Takes back all that the consumer ever told. Voids stay, in doubt: a restored consumer may apply
    * an event before its void is redelivered.
@@ -81,6 +86,28 @@ public record ProgressStore(Database database) {
           : new StoredProgress(
               position, ConsumerChanges.none(position.text()), Set.of(), 0, Set.of(), false, false);
     });
+  }
+
+  /**
+   * Compares some flows in which the producer has caught up with a consumer that was ahead. The
+   * consumer reports no progress for their events, and may have dropped them as duplicates of
+   * deleted ones.
+   *
+   * @return how long to wait before the next call
+   */
+  public Duration compareReached(Instant now, Consumer<Set<FlowId>> diverged) {
+    if (database.poll(AheadTable::reached, ignored -> false).isEmpty()) {
+      return COMPARISON_INTERVAL;
+    }
+    diverged.accept(
+        database.write(tx -> {
+          var reached = new HashMap<>(AheadTable.reached(tx));
+          reached.keySet().forEach(flow -> AheadTable.forgetHistory(tx, flow));
+          // A match at this seq must not clear a divergence at a later one.
+          reached.keySet().removeIf(flow -> DivergedTable.find(tx, flow).isPresent());
+          return DivergedTable.compare(tx, reached, now);
+        }));
+    return Duration.ZERO;
   }
 
   private static Position position(Snapshot view) {

@@ -1,7 +1,6 @@
 package dev.inorder.producer.relay;
 
 import static dev.inorder.producer.store.OutboxTable.INLINE_BYTES;
-import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -13,8 +12,6 @@ import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
 import dev.inorder.producer.relay.Outbox.StoredReceipts;
 import dev.inorder.producer.store.AcknowledgedTable;
-import dev.inorder.producer.store.AheadTable;
-import dev.inorder.producer.store.DivergedTable;
 import dev.inorder.producer.store.OutboxTable;
 import dev.inorder.producer.store.QuarantineTable;
 import dev.inorder.producer.store.RedeliveryTable;
@@ -26,7 +23,6 @@ import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -168,32 +164,9 @@ public record SqlOutbox(Database database) implements Outbox {
       }
     }
     QuarantineTable.remove(tx, delivered.stream().map(OutboxEntry::eventId).toList());
-    int accepted = accept(tx, delivered, now);
+    int accepted = OutboxTable.accept(tx, delivered, now);
     return new StoredReceipts(
         leftOut, accepted, delivered, refused, List.copyOf(committed.values()));
-  }
-
-  /**
-   * A consumer that was ahead reports no progress for these events, so its history is compared
-   * here. It may have dropped them as duplicates of deleted ones.
-   */
-  private static int accept(Transaction tx, List<OutboxEntry> delivered, Instant now) {
-    var lastSeqs =
-        delivered.stream().collect(toMap(OutboxEntry::flowId, OutboxEntry::seq, Math::max));
-    if (lastSeqs.isEmpty()) {
-      return 0;
-    }
-    var histories = AheadTable.histories(tx, lastSeqs.keySet());
-    int accepted = OutboxTable.accept(tx, delivered, now);
-    var reached =
-        histories.get().stream()
-            .filter(flow -> flow.getValue().seq() <= lastSeqs.getOrDefault(flow.getKey(), 0L))
-            .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
-    if (!reached.isEmpty()) {
-      reached.keySet().forEach(flow -> AheadTable.forgetHistory(tx, flow));
-      DivergedTable.compare(tx, reached, now);
-    }
-    return accepted;
   }
 
   /** Locks first, so that a concurrent acknowledgement is either seen or has to run again. */

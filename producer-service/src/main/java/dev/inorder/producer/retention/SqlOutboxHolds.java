@@ -28,10 +28,12 @@ import java.util.function.ToLongFunction;
  *     longer known
  */
 public record SqlOutboxHolds(boolean hasRelay, boolean isRestored, boolean isConsumerDisplaced) {
+  /** A consumer that was ahead may have applied other events, until its history is compared. */
   private static final String FLOWS =
       """
       SELECT flow_id, seq, state, amount, history, type, applied,
-        (SELECT applied FROM ahead WHERE flow_id = flow.flow_id),
+        (SELECT applied FROM ahead WHERE flow_id = flow.flow_id
+          AND (ahead.history IS NULL OR (SELECT seq FROM erasure WHERE flow_id = flow.flow_id) > 0)),
         (SELECT seq FROM unsent WHERE flow_id = flow.flow_id ORDER BY seq LIMIT 1),
         (SELECT seq FROM diverged WHERE flow_id = flow.flow_id),
         (SELECT seq FROM erasure WHERE flow_id = flow.flow_id)

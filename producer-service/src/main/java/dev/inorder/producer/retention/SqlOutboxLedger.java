@@ -108,6 +108,7 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   private static final List<String> CLEAR =
       List.of(
           "UPDATE flow_base SET history = NULL WHERE flow_id = ?",
+          "UPDATE ahead SET history = NULL, history_seq = NULL WHERE flow_id = ?",
           "DELETE FROM voided WHERE flow_id = ?",
           "UPDATE unhandled SET reason = NULL WHERE flow_id = ?",
           "UPDATE reader_flow SET detail = NULL WHERE flow_id = ? AND cause = 'unhandled'",

@@ -5,10 +5,7 @@ import dev.inorder.event.History;
 import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The table {@code ahead} lists flows of which the consumer has applied more than is committed
@@ -27,8 +24,13 @@ public final class AheadTable {
 
   private static final String SET_HISTORY =
       "UPDATE ahead SET history = ?3, history_seq = ?2 WHERE flow_id = ?1 AND applied = ?2";
-  private static final String HISTORIES =
-      "SELECT flow_id, history_seq, history FROM ahead WHERE flow_id IN (?) AND history IS NOT NULL";
+  private static final String REACHED =
+      """
+      SELECT flow_id, history_seq, history FROM ahead
+      WHERE history IS NOT NULL AND history_seq <= (SELECT seq FROM flow WHERE flow_id = ahead.flow_id)
+        AND history_seq < coalesce((SELECT seq FROM unsent WHERE flow_id = ahead.flow_id ORDER BY seq LIMIT 1), history_seq + 1)
+      LIMIT 500\
+      """;
   private static final String FORGET_HISTORY =
       "UPDATE ahead SET history = NULL, history_seq = NULL WHERE flow_id = ?";
 
@@ -52,19 +54,15 @@ public final class AheadTable {
         .ifPresent(digest -> tx.defer(SET_HISTORY, flow.value(), applied.seq(), digest));
   }
 
-  /** Reads the kept histories of some flows in the round trip of the next statement. */
-  public static Supplier<List<Map.Entry<FlowId, AppliedPrefix>>> histories(
-      Transaction tx, Set<FlowId> flows) {
-    return tx.listLater(
-        HISTORIES,
-        row ->
-            Map.entry(
-                new FlowId(row.text(1)),
-                new AppliedPrefix(row.integer(2), new History(row.text(3)))),
-        flows.stream().map(FlowId::value).toList());
+  /** Returns some kept histories whose flows are now committed and accepted as far. */
+  public static Map<FlowId, AppliedPrefix> reached(Snapshot view) {
+    return view.map(
+        REACHED,
+        row -> new FlowId(row.text(1)),
+        row -> new AppliedPrefix(row.integer(2), new History(row.text(3))));
   }
 
-  /** A history must not outlast its flow's erasure, because it would confirm a guessed payload. */
+  /** Ends the wait for a comparison, during which retention holds the flow's events. */
   public static void forgetHistory(Transaction tx, FlowId flow) {
     tx.defer(FORGET_HISTORY, flow.value());
   }

@@ -161,6 +161,9 @@ class ThreeLedgersTest {
     await()
         .untilAsserted(() ->
             assertThat(producer.get("/metrics").body()).contains("inorder_flows_diverged 1.0"));
+    producer.post("/flows/C/advance", RunningProducer.step("C", 2));
+    deliver("C-2 duplicate");
+    await().untilAsserted(() -> assertThat(explain("C")).contains("Diverged at seq 2"));
     producer.post("/progress?after=" + position, told("anew", true, "", false));
     assertThat(explain("B")).doesNotContain("Diverged");
   }

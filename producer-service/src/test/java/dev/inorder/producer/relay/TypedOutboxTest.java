@@ -156,15 +156,18 @@ class TypedOutboxTest {
 
   @Test
   void consumerThatWasAheadIsComparedOnceItsLastSeqIsAccepted() {
+    List<FlowId> diverged = new ArrayList<>();
     for (var flow : List.of(new FlowId("recommitted"), FLOW)) {
       var lost = events(flow, 2, "{}");
       reportApplied(flow, 2, History.START.then(lost.getFirst()).then(lost.getLast()));
       for (var event : flow.equals(FLOW) ? events(flow, 2, EXACT) : lost) {
         flows.advance(List.of(append(event)), 1);
         accept(List.of(event));
+        new ProgressStore(database).compareReached(CLOCK.instant(), diverged::addAll);
       }
     }
 
+    assertThat(diverged).containsExactly(FLOW);
     assertThat(flowsIn("diverged")).containsExactly(FLOW.value());
     assertThat(flowsIn("ahead WHERE history IS NULL")).hasSize(2);
   }

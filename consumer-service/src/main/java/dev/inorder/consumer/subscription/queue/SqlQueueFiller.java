@@ -39,9 +39,11 @@ record SqlQueueFiller(
   List<String> changeKinds(Definition definition) {
     var history = KindHistoryTable.find(tx, subscription.id());
     var kinds = definition.kinds();
-    KindHistoryTable.put(
-        tx,
-        subscription.id(),
+    boolean hasReturned =
+        !isCertainlyNew()
+            && RestoredTypeTable.adoptLost(
+                tx, definition.name(), subscription.id(), subscription.createdAt());
+    var changed =
         history.ever().isEmpty()
             ? firstHistory(kinds)
             : history.changedTo(
@@ -52,9 +54,13 @@ record SqlQueueFiller(
                     tx,
                     subscription.id(),
                     SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
-                        .orElse(subscription.createdAt()))));
+                        .orElse(subscription.createdAt())));
+    KindHistoryTable.put(
+        tx,
+        subscription.id(),
+        hasReturned ? lostAfter().map(changed::rolledBackTo).orElse(changed) : changed);
     SubscriptionFeedTable.setKinds(
-        tx, subscription.id(), definition, isCertainlyNew() ? "" : definition.name());
+        tx, subscription.id(), definition, subscription.isTemporary() ? "" : definition.name());
     if (!subscription.isTemporary()) {
       KindChangeTable.add(tx, now);
     }
@@ -62,10 +68,7 @@ record SqlQueueFiller(
   }
 
   private KindHistory firstHistory(List<String> kinds) {
-    if (!isCertainlyNew()) {
-      RestoredTypeTable.adoptLost(
-          tx, subscription.name(), subscription.id(), subscription.createdAt());
-    }
+
     return lostAfter()
         .map(position ->
             KindHistory.since(Math.min(start, feed.end()), kinds).rolledBackTo(position))

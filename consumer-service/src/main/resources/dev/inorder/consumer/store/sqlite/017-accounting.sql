@@ -7,7 +7,7 @@ ALTER TABLE subscription_feed ADD COLUMN has_work INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE subscription_feed ADD COLUMN acknowledged_to INTEGER;
 
 -- The name identifies a subscription after a restore has removed it from the first database. It is empty for a
--- temporary one, and for the old name that a handover leaves behind.
+-- temporary one.
 ALTER TABLE subscription_feed ADD COLUMN subscription_name TEXT;
 
 -- NULL in a row of an earlier release.

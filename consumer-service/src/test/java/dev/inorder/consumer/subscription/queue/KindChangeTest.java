@@ -258,7 +258,7 @@ class KindChangeTest extends SubscriptionFixture {
     tables.change("UPDATE restored_type SET at = at - 20 * 86400000");
     await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0"));
 
-    subscribe("other", receiver.webhook(""));
+    subscribe("fresh", receiver.webhook(""));
     kinds("log.noted");
     awaitStatus("s", "/missed", 1);
     kinds("log.*");
@@ -267,7 +267,7 @@ class KindChangeTest extends SubscriptionFixture {
     consumer.delete("/subscriptions/s");
     kinds("log.*");
     applyTo(second, logged("A", 4));
-    Stream.of("s", "other").forEach(this::awaitHandled);
+    Stream.of("s", "fresh").forEach(this::awaitHandled);
     assertThat(consumer.get("/missed").body().path("items")).isEmpty();
   }
 
