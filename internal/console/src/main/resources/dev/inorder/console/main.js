@@ -68,15 +68,16 @@ function ofProducer() {
   };
 }
 
+/** Follow-up requests name the source, because the address may have changed by then. */
 function ofSource() {
   const { source, flow } = read();
   const producer = get('api/producer/overview?limit=1').then(timed);
   if (!upstreamNamed(source)) return { producer };
   const asked = { producer, consumer: get('api/consumer/overview'), types: flowTypes('consumer') };
-  if (flow) return { ...asked, flow: sourceFlow(flow) };
+  if (flow) return { ...asked, flow: sourceFlow(source, flow) };
   const handlers = subscriptions();
   const flows = Promise.all([asked.consumer, handlers]).then(([totals, { items }]) =>
-    sourceFlows(totals, items),
+    sourceFlows(source, totals, items),
   );
   return { ...asked, subscriptions: handlers, flows };
 }

@@ -13,26 +13,26 @@ import { evictions, ownSteps } from './steps.js';
 import { subscriptionProgress } from './subscriptions.js';
 import { ageOf } from './words.js';
 
-export async function sourceFlow(id) {
+export async function sourceFlow(source, id) {
   if (!isId(id))
     return { flow: { flow_id: id, last_seq: 0 }, from: 1, inbox: [], acts: [], evicted: [] };
-  const [projection, parked] = await Promise.all([projectionOf(id), parking(id)]);
+  const [projection, parked] = await Promise.all([projectionOf(source, id), parking(source, id)]);
   const { last_seq: applied, progress } = projection;
   const isWaiting = progress && progress !== 'idle';
   const from = firstShown({ ledgers: { applied, committed: isWaiting ? Infinity : applied } });
   const [inbox, acts, evicted] = await Promise.all([
     // One more than a page tells whether later events wait.
-    items('consumer/inbox', eventsFrom(id, from), PAGE + 1),
-    items('consumer/acts', { flow_id: id }, MOST_ACTS),
-    items('consumer/evicted', { flow_id: id }, MAX_EVICTIONS),
+    items('consumer/inbox', { source, ...eventsFrom(id, from) }, PAGE + 1),
+    items('consumer/acts', { source, flow_id: id }, MOST_ACTS),
+    items('consumer/evicted', { source, flow_id: id }, MAX_EVICTIONS),
   ]);
   return { flow: { ...projection, parked }, from, inbox, acts, evicted, isWaiting };
 }
 
-async function parking(id) {
-  const first = await parkedFlows();
+async function parking(source, id) {
+  const first = await parkedFlows(source);
   if (first.length < SEARCHED) return first.find(flow => flow.flow_id === id);
-  return find(`api/consumer/parked/${encodeURIComponent(id)}`);
+  return find(`api/consumer/parked/${encodeURIComponent(id)}?${new URLSearchParams({ source })}`);
 }
 
 /** `all` is missing if the consumer has not responded for this flow yet. */

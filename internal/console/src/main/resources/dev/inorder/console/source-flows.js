@@ -26,38 +26,34 @@ const projections = (filter, limit) =>
   items('consumer/projection', { ...filter, with: 'subscriptions' }, limit);
 
 /** A parked flow may have no accepted event, and so no projection. */
-export const projectionOf = async id =>
-  (await projections({ flow_id: id }, 1))[0] ?? { flow_id: id, last_seq: 0 };
+export const projectionOf = async (source, id) =>
+  (await projections({ source, flow_id: id }, 1))[0] ?? { flow_id: id, last_seq: 0 };
 
-export const parkedFlows = async () =>
-  upstreamNamed(read().source)?.parked_flows > 0 ? items('consumer/parked', {}, SEARCHED) : [];
+export const parkedFlows = async source =>
+  upstreamNamed(source)?.parked_flows > 0 ? items('consumer/parked', { source }, SEARCHED) : [];
 
-async function failingFlows(subscriptions) {
+async function failingFlows(source, subscriptions) {
   const lists = subscriptions
     .filter(({ failing_flows: failing }) => failing > 0)
     .map(({ name }) =>
-      items(
-        `consumer/subscriptions/${encodeURIComponent(name)}/flows`,
-        { source: read().source },
-        SEARCHED,
-      ),
+      items(`consumer/subscriptions/${encodeURIComponent(name)}/flows`, { source }, SEARCHED),
     );
   return (await Promise.all(lists)).flat();
 }
 
 /** `{items, more}` for the address. */
-export async function sourceFlows(totals, subscriptions) {
+export async function sourceFlows(source, totals, subscriptions) {
   const { starts_with: prefix = '', type } = read();
   if ((prefix && !isId(prefix)) || (type && !TYPE_NAME.test(type))) return { items: [] };
   const show = chosen();
   const limit = listLimit();
   const wants = name => [name, 'all', 'attention'].includes(show);
-  const filter = { ...(prefix && { starts_with: prefix }), ...(type && { type }) };
+  const filter = { source, ...(prefix && { starts_with: prefix }), ...(type && { type }) };
   const listed = (isWanted, more) =>
     isWanted ? projections({ ...filter, ...more }, limit + 1) : [];
   const [parked, failing, ...lists] = await Promise.all([
-    parkedFlows(),
-    wants('attention') ? failingFlows(subscriptions) : [],
+    parkedFlows(source),
+    wants('attention') ? failingFlows(source, subscriptions) : [],
     listed(wants('blocked') && totals.flows.blocked > 0, { progress: 'blocked' }),
     listed(wants('gap') && totals.flows.gap > 0, { progress: 'gap' }),
     listed(show === 'to_apply', { progress: 'ready' }),
@@ -70,7 +66,7 @@ export async function sourceFlows(totals, subscriptions) {
   const withId = (flows, id) => flows.find(flow => flow.flow_id === id);
   const flows = await Promise.all(
     ids.slice(0, limit).map(async id => ({
-      ...(withId(lists.flat(), id) ?? (await projectionOf(id))),
+      ...(withId(lists.flat(), id) ?? (await projectionOf(source, id))),
       parked: withId(parked, id),
       data: undefined,
     })),

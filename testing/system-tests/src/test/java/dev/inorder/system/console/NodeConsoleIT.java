@@ -80,7 +80,7 @@ class NodeConsoleIT extends NetworkPageTest {
     open(payments, "#source=orders&flow=A");
     awaitText("#flow", "the other service", "2 order.paid");
     assertThat(browser.text("#flow")).doesNotContain("\"this service\"");
-    open(payments, "#flow=A");
+    leaveDuringRefresh("#flow=A");
     awaitText("#flow", "\"this service\"", "payments", "accepted 1, applied 1 of 1");
     assertThat(browser.text("#flow")).doesNotContain("the other service", "2 order.paid", "inbox");
     open(payments, "#source=payments");
@@ -90,6 +90,24 @@ class NodeConsoleIT extends NetworkPageTest {
     awaitText("#peer", "There is no upstream named " + MARKUP);
     assertThat(browser.text("main")).doesNotContain("All accepted events");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  /** Changes the address between the first request for a flow and those that depend on it. */
+  private void leaveDuringRefresh(String address) {
+    browser.number(
+        """
+        (original => {
+          window.fetch = (path, options) => {
+            if (path.includes('consumer/projection')) {
+              window.fetch = original;
+              location.hash = '%s';
+            }
+            return original(path, options);
+          };
+          return 0;
+        })(window.fetch)\
+        """
+            .formatted(address));
   }
 
   @Test
