@@ -125,6 +125,7 @@ final class Commands {
               "--show=FILE",
               "--against=FOLDER",
               "--contenders=PATTERN",
+              "--rounds=NUMBER",
               "--scale=FACTOR",
               "--profile");
       case "load" ->

@@ -73,6 +73,12 @@ public final class BenchCommand {
               description =
                   "With peers, run only those that contain a match of this regex: embedded, node, relay, namastack-tuned, namastack-recommended, eager-namastack, gruelbox and debezium.")
           Optional<Pattern> contenders,
+      @Option(
+              names = "--rounds",
+              paramLabel = "NUMBER",
+              description =
+                  "With peers, the number of throughput turns at 64 callers, from 1 to 1000.")
+          Optional<Integer> rounds,
       @Option(names = "--json", paramLabel = "FILE", description = "Save all results as JSON.")
           Optional<Path> json,
       @Option(
@@ -106,6 +112,12 @@ public final class BenchCommand {
     if (contenders.isPresent() && !suite.equals(Optional.of("peers"))) {
       throw wrongUse("--contenders applies only to peers");
     }
+    if (rounds.isPresent() && !suite.equals(Optional.of("peers"))) {
+      throw wrongUse("--rounds applies only to peers");
+    }
+    if (rounds.filter(count -> count < 1 || count > 1000).isPresent()) {
+      throw wrongUse("--rounds must be from 1 to 1000, but is " + rounds.orElseThrow());
+    }
     if (suite.isPresent()) {
       if (json.isPresent() || isProfiled) {
         throw wrongUse("--json and --profile do not apply to " + suite.get());
@@ -118,7 +130,7 @@ public final class BenchCommand {
         case "retention" -> RetentionCosts.run(checkout, scale, isSelected, System.out);
         case "timeouts" -> new TimeoutCosts(checkout, scale, System.out).run(isSelected);
         case "peers" ->
-            new PeerComparison(PeerBuild.of(home, baseline), scale, System.out)
+            new PeerComparison(PeerBuild.of(home, baseline), scale, rounds, System.out)
                 .run(isSelected, contenders.map(Pattern::asPredicate).orElse(ignored -> true));
         default ->
             throw wrongUse(

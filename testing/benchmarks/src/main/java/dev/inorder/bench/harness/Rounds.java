@@ -53,12 +53,28 @@ public final class Rounds<T> {
     var ratios = ratios(numerator, denominator);
     return String.format(
         Locale.ROOT,
-        "%s / %s: median %.2f, range %.2f to %.2f",
+        "%s / %s: median %.2f, range %.2f to %.2f%s",
         numerator,
         denominator,
         median(ratios),
         ratios[0],
-        ratios[ratios.length - 1]);
+        ratios[ratios.length - 1],
+        interval(ratios));
+  }
+
+  /**
+   * The 95 % confidence interval of the median, if there are enough values. The number of values
+   * below the true median is binomial, which gives the ranks of its ends.
+   */
+  private static String interval(double[] sorted) {
+    int rank = (int) ((sorted.length + 1 - 1.96 * Math.sqrt(sorted.length)) / 2);
+    return rank < 1
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            ", 95 %% interval of the median %.3f to %.3f",
+            sorted[rank - 1],
+            sorted[sorted.length - rank]);
   }
 
   private double[] ratios(T numerator, T denominator) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,6 +62,7 @@ public final class PeerComparison {
 
   private final List<PeerBuild> builds;
   private final double scale;
+  private final int throughputRounds;
   private final PrintStream out;
   private final Summary summary;
   private final Map<Entrant, Double> pacedP50 = new HashMap<>();
@@ -82,9 +84,12 @@ public final class PeerComparison {
               "embedded|node|namastack.*",
               all -> throughput("fan-out, 64 callers", all, 64, FEW_ROUNDS)));
 
-  public PeerComparison(List<PeerBuild> builds, double scale, PrintStream out) {
+  public PeerComparison(
+      List<PeerBuild> builds, double scale, Optional<Integer> rounds, PrintStream out) {
     this.builds = builds;
     this.scale = scale;
+    this.throughputRounds =
+        rounds.orElse(builds.size() > 1 ? BASELINE_ROUNDS : Turns.rounds(scale));
     this.out = out;
     this.summary = new Summary(out);
   }
@@ -155,11 +160,7 @@ public final class PeerComparison {
 
   private void throughput(List<Entrant> all) {
     throughput("throughput, 4 callers", all, 4, FEW_ROUNDS);
-    throughput(
-        "throughput, 64 callers",
-        all,
-        64,
-        builds.size() > 1 ? BASELINE_ROUNDS : Turns.rounds(scale));
+    throughput("throughput, 64 callers", all, 64, throughputRounds);
   }
 
   private void throughput(String title, List<Entrant> all, int callers, int count) {
