@@ -127,12 +127,16 @@ public record Pairing(List<Candidate> candidates) {
           ? with(promoted).confirmed()
           : with(new Candidate(id, offer.address, Status.REFUSED, Duration.ZERO, now));
     }
+    return paired().isEmpty() ? with(promoted).confirmed() : contested(candidate, offer, now);
+  }
+
+  /**
+   * Counts the paired consumer's silence for another one, which takes over when it is long enough.
+   */
+  private Pairing contested(Candidate candidate, Offer offer, Instant now) {
     long passed = Duration.between(candidate.seen, now).toMillis();
     var silence = candidate.silence.plusMillis(Math.clamp(passed, 0, LONGEST_COUNTED.toMillis()));
     var timeout = candidate.status == Status.REFUSED ? RIVAL_TIMEOUT : TIMEOUT;
-    if (paired().isEmpty()) {
-      return with(promoted).confirmed();
-    }
     var old = paired().orElseThrow();
     // A successor waits under the old address, because only a relay's first offer names the old ID.
     boolean isSuccessor =
@@ -141,9 +145,15 @@ public record Pairing(List<Candidate> candidates) {
     if (silence.compareTo(timeout) < 0) {
       return with(
           new Candidate(
-              id, isSuccessor ? old.address : offer.address, candidate.status, silence, now));
+              candidate.id,
+              isSuccessor ? old.address : offer.address,
+              candidate.status,
+              silence,
+              now));
     }
-    var taken = with(promoted).confirmed();
+    var taken =
+        with(new Candidate(candidate.id, offer.address, Status.PAIRED, Duration.ZERO, now))
+            .confirmed();
     var oldId = candidate.status == Status.REFUSED ? old.id : old.id + REPLACED;
     return isSuccessor
         ? taken

@@ -9,6 +9,7 @@ import dev.inorder.flowtypes.retention.DeletionStore.SqlLedger;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.flowtypes.retention.SqlCuts;
 import dev.inorder.producer.feed.postgres.SharedNumbering;
+import dev.inorder.producer.store.AheadTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
@@ -108,7 +109,6 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   private static final List<String> CLEAR =
       List.of(
           "UPDATE flow_base SET history = NULL WHERE flow_id = ?",
-          "UPDATE ahead SET history = NULL, history_seq = NULL WHERE flow_id = ?",
           "DELETE FROM voided WHERE flow_id = ?",
           "UPDATE unhandled SET reason = NULL WHERE flow_id = ?",
           "UPDATE reader_flow SET detail = NULL WHERE flow_id = ? AND cause = 'unhandled'",
@@ -187,6 +187,7 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   @Override
   public void clear(Transaction tx, FlowId flow) {
     CLEAR.forEach(sql -> tx.defer(sql, flow.value()));
+    AheadTable.forgetHistory(tx, flow);
   }
 
   @Override

@@ -14,6 +14,8 @@ import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.flowtypes.SqlFlowTypes;
+import dev.inorder.flowtypes.retention.Cut.Hold;
+import dev.inorder.flowtypes.retention.Cut.StoredStep;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.producer.StoreFolder;
 import dev.inorder.producer.append.Flows;
@@ -25,6 +27,8 @@ import dev.inorder.producer.model.AdvanceOutcome.Existing;
 import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.retention.SqlOutboxHolds;
+import dev.inorder.producer.retention.SqlOutboxLedger;
 import dev.inorder.producer.store.SqlOutboxArchive;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archive;
@@ -163,13 +167,25 @@ class TypedOutboxTest {
       for (var event : flow.equals(FLOW) ? events(flow, 2, EXACT) : lost) {
         flows.advance(List.of(append(event)), 1);
         accept(List.of(event));
+        assertThat(holdOfFirstEvent(flow)).contains(Hold.By.RELAY);
         new ProgressStore(database).compareReached(CLOCK.instant(), diverged::addAll);
       }
     }
 
+    assertThat(holdOfFirstEvent(new FlowId("recommitted"))).isEmpty();
+    assertThat(holdOfFirstEvent(FLOW)).contains(Hold.By.DIVERGED);
+
     assertThat(diverged).containsExactly(FLOW);
     assertThat(flowsIn("diverged")).containsExactly(FLOW.value());
     assertThat(flowsIn("ahead WHERE history IS NULL")).hasSize(2);
+  }
+
+  private Optional<Hold.By> holdOfFirstEvent(FlowId flow) {
+    var ledger = new SqlOutboxLedger(database, CLOCK, new SqlOutboxHolds(true, false, false));
+    var numbered = new StoredStep(1, 1, 1, flow, 1, CLOCK.instant(), 0);
+    return database
+        .read(view -> ledger.prefixes(view, List.of(flow)).get(flow).hold().apply(numbered))
+        .map(Hold::by);
   }
 
   private List<String> flowsIn(String rows) {
