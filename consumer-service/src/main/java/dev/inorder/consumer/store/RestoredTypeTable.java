@@ -1,11 +1,13 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.store.SqlLostSubscriptions.Loss;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -32,7 +34,11 @@ public final class RestoredTypeTable {
           """,
           "unixepoch() * 1000", "subscription_now()");
 
-  private static final String HAS = "SELECT 1 FROM restored_type WHERE type = ?";
+  private static final String POSITION_AT =
+      "SELECT position FROM effect WHERE coalesce(at, 0) <= ? ORDER BY position DESC LIMIT 1";
+
+  private static final String HAS =
+      "SELECT 1 FROM restored_type WHERE type = ? AND incarnation NOT LIKE ?";
   private static final String POSITION =
       "SELECT position FROM restored_type WHERE type = '@built-in' AND incarnation = ?";
   private static final String FIRST_POSITION =
@@ -48,9 +54,17 @@ public final class RestoredTypeTable {
    */
   private static final String ROLLBACK = "rollback ";
 
+  private static final String LOSS = ROLLBACK + "subscription ";
   private static final String BUILT_IN = "@built-in";
   private static final String LOST = "@lost ";
   private static final String RETURNED = "@returned ";
+
+  /** Until its subscription returns, a name's row has the time at which it existed. */
+  private static final String ADD_NAME =
+      "INSERT INTO restored_type (type, incarnation, position, at) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING";
+
+  private static final String NAMES =
+      "SELECT incarnation, type, at FROM restored_type WHERE type LIKE ?";
   private static final String ADOPT = "UPDATE restored_type SET type = ?, at = ? WHERE type = ?";
   private static final String ROLLBACKS =
       "SELECT count(*) FROM restored_type WHERE type = '@built-in' AND incarnation LIKE ? AND at > ?";
@@ -97,14 +111,33 @@ public final class RestoredTypeTable {
    * Records that a restore of the first database has removed a subscription that had finished this
    * source up to a position. It returns false if that is known.
    */
-  static boolean addLostSubscription(
-      Transaction tx, long id, Optional<String> name, long position) {
-    var key = ROLLBACK + "subscription " + id;
-    boolean isNew = tx.change(ADD_POSITION.in(tx), BUILT_IN, key, position) > 0;
-    if (isNew && name.isPresent()) {
-      tx.change(ADD_POSITION.in(tx), LOST + name.get(), key, position);
-    }
-    return isNew;
+  static boolean addLostSubscription(Transaction tx, long id, long position) {
+    return tx.change(ADD_POSITION.in(tx), BUILT_IN, LOSS + id, position) > 0;
+  }
+
+  /** Keeps a lost subscription's name until {@link #adoptLost}. */
+  static void addLostName(Transaction tx, Loss loss, long position) {
+    tx.change(ADD_NAME, LOST + loss.name(), LOSS + loss.id(), position, loss.existedAt());
+  }
+
+  static List<Loss> lostNames(Snapshot view) {
+    return view.list(
+        NAMES,
+        row ->
+            new Loss(
+                Long.parseLong(row.text(1).substring(LOSS.length())),
+                row.text(2).substring(LOST.length()),
+                row.integer(3)),
+        LOST + "%");
+  }
+
+  static boolean hasLostSubscription(Snapshot view, long id) {
+    return view.exists(POSITION, LOSS + id);
+  }
+
+  /** The position of the last effect that is not newer than a time, or 0. */
+  static long positionAt(Snapshot view, long millis) {
+    return view.find(POSITION_AT, row -> row.integer(1), millis).orElse(0L);
   }
 
   /**
@@ -121,7 +154,7 @@ public final class RestoredTypeTable {
 
   /** Whether the database was restored from a backup that had a flow type. */
   public static boolean has(Snapshot view, Optional<String> type) {
-    return view.exists(HAS, type.orElse(BUILT_IN));
+    return view.exists(HAS, type.orElse(BUILT_IN), LOSS + "%");
   }
 
   /** The last effect position of the earliest backup that may have lacked a subscription. */

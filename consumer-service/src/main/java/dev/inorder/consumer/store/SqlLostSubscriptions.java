@@ -1,18 +1,32 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers how far a subscription had come in a source when a restore of the first database alone
- * removed it. If it is created again, it misses the events from there on.
+ * Finds the subscriptions that a restore of the first database has removed while another source
+ * kept their queues. If one is created again, it misses the events that it had not handled.
  */
-public record SqlLostSubscriptions(Database first, Database source, Instant now) {
+public record SqlLostSubscriptions(Database first, Database source, Instant now, LateReturn late) {
   private static final Logger LOG = LoggerFactory.getLogger(SqlLostSubscriptions.class);
+
+  private static final String QUEUES =
+      "SELECT subscription, coalesce(subscription_name, ''), named_at FROM subscription_feed";
+
+  private static final String DEFINED = "SELECT id FROM subscription";
+  private static final String IS_DELETED = "SELECT 1 FROM deleted_subscription WHERE id = ?";
+
+  private static final String HAS_NAME = "SELECT 1 FROM subscription WHERE name = ?";
+
+  private static final String RETURNED =
+      "SELECT id FROM subscription WHERE name = ? AND created_at >= ?";
 
   private static final String FINISHED =
       """
@@ -24,43 +38,87 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now)
       ) AS unfinished\
       """;
 
-  private static final String IS_KNOWN =
-      "SELECT 1 FROM subscription WHERE id = ?1 UNION ALL SELECT 1 FROM deleted_subscription WHERE id = ?1";
-  private static final String HAS_NAME = "SELECT 1 FROM subscription WHERE name = ?";
-  private static final String NAME =
-      "SELECT subscription_name FROM subscription_feed WHERE subscription = ? AND subscription_name IS NOT NULL";
+  /**
+   * A subscription that is neither defined nor deleted.
+   *
+   * @param name empty for a temporary one, and for a queue from before the upgrade
+   * @param existedAt a time between the backup and its restore, in milliseconds; 0 for a queue from
+   *     before the upgrade
+   */
+  public record Loss(long id, String name, long existedAt) {}
 
-  /** Records those that are neither defined nor deleted, among subscriptions that have rows. */
-  public void record(List<Long> ids) {
-    for (long id : ids) {
-      if (first.read(view -> view.exists(IS_KNOWN, id))) {
-        continue;
-      }
-      var stored = source.read(view -> view.find(NAME, row -> row.text(1), id));
-      var name = stored.filter(text -> !text.isEmpty());
-      // A queue whose name is null is from before the upgrade, when a deletion left no record.
-      if ((stored.isPresent() || isFirstRestored(id)) && record(id, name.filter(this::isAwaited))) {
-        LOG.warn(
-            "the first database has lost {}, so a source that has its queue counts as restored; create it again to see what it has missed",
-            name.map("subscription "::concat).orElse("a subscription"));
-      }
+  /**
+   * Makes a subscription that has already begun miss the events between a position and its start.
+   */
+  public interface LateReturn {
+    void missSince(Transaction tx, long id, long position);
+  }
+
+  /**
+   * Returns the losses whose queues this source has. It adds those whose names have just returned,
+   * because a repeated restore makes other sources forget them.
+   */
+  public List<Loss> find() {
+    var queues =
+        source.read(view ->
+            view.list(QUEUES, row -> new Loss(row.integer(1), row.text(2), row.integer(3))));
+    var names = source.read(RestoredTypeTable::lostNames);
+    return first.read(view -> {
+      var defined = view.list(DEFINED, row -> row.integer(1));
+      return Stream.concat(
+              queues.stream().filter(queue -> !defined.contains(queue.id) && isLost(view, queue)),
+              names.stream().filter(loss -> returnedAs(view, loss).isPresent()))
+          .toList();
+    });
+  }
+
+  /**
+   * Makes this source count as restored to where the subscription had come, and returns false if it
+   * already does. A source without the queue may have gone back together with the first database.
+   */
+  public boolean record(Loss loss) {
+    if (source.read(view -> RestoredTypeTable.hasLostSubscription(view, loss.id))) {
+      return false;
     }
+    // A name that is defined was in the backup, or has already returned.
+    boolean isAwaited =
+        !loss.name.isEmpty() && !first.read(view -> view.exists(HAS_NAME, loss.name));
+    var returned = first.read(view -> returnedAs(view, loss));
+    return source.writeReadCommitted(tx -> {
+      var position = position(tx, loss);
+      if (position.isEmpty()
+          || !RestoredTypeTable.addLostSubscription(tx, loss.id, position.get())) {
+        return false;
+      }
+      if (isAwaited) {
+        RestoredTypeTable.addLostName(tx, loss, position.get());
+      }
+      returned.ifPresent(id -> late.missSince(tx, id, position.get()));
+      LOG.warn(
+          "the first database has lost {}, so {} counts as restored; create the subscription again to see what it has missed",
+          loss.name.isEmpty() ? "a subscription" : "subscription " + loss.name,
+          SourceTable.label(tx).map("source "::concat).orElse("its inbox"));
+      return true;
+    });
   }
 
-  private boolean record(long id, Optional<String> name) {
-    return source.writeReadCommitted(tx ->
-        tx.one(FINISHED, row -> row.optionalText(1), id)
-            .map(position ->
-                RestoredTypeTable.addLostSubscription(tx, id, name, Long.parseLong(position)))
-            .orElse(false));
+  /**
+   * Before the upgrade, a deletion left no record, so only a noticed restore explains such a queue.
+   */
+  private boolean isLost(Snapshot view, Loss queue) {
+    return !view.exists(IS_DELETED, queue.id)
+        && (queue.existedAt > 0
+            || RestoredTypeTable.subscriptionLostAfter(view, queue.id, now).isPresent());
   }
 
-  /** A name that is defined was in the backup, or has already returned. */
-  private boolean isAwaited(String name) {
-    return !first.read(view -> view.exists(HAS_NAME, name));
+  private static Optional<Long> returnedAs(Snapshot first, Loss loss) {
+    return first.find(RETURNED, row -> row.integer(1), loss.name, loss.existedAt);
   }
 
-  private boolean isFirstRestored(long id) {
-    return first.read(view -> RestoredTypeTable.subscriptionLostAfter(view, id, now)).isPresent();
+  private static Optional<Long> position(Snapshot source, Loss loss) {
+    var finished = source.one(FINISHED, row -> row.optionalText(1).map(Long::valueOf), loss.id);
+    return finished.isPresent() || loss.existedAt == 0
+        ? finished
+        : Optional.of(RestoredTypeTable.positionAt(source, loss.existedAt));
   }
 }

@@ -179,11 +179,7 @@ public record Subscriptions(
     sources.each(
         sources.discoverQueues(),
         queue ->
-            queue.advance(
-                subscription,
-                List.of(),
-                () -> store.definition(subscription),
-                sources.queues().getFirst()));
+            queue.advance(subscription, List.of(), () -> store.definition(subscription), sources));
   }
 
   private void check(Definition wanted, List<Subscription> known) {

@@ -26,9 +26,13 @@ public final class KindHistoryTable {
   /** Accounts for the kinds that were added between a rollback and its discovery. */
   public static void rollBackTo(Transaction tx, long position) {
     for (long id : tx.list(SUBSCRIPTIONS, row -> row.integer(1))) {
-      SubscriptionFeedTable.setHasWork(tx, id, true);
-      put(tx, id, find(tx, id).rolledBackTo(position));
+      rollBackTo(tx, id, position);
     }
+  }
+
+  static void rollBackTo(Transaction tx, long id, long position) {
+    SubscriptionFeedTable.setHasWork(tx, id, true);
+    put(tx, id, find(tx, id).rolledBackTo(position));
   }
 
   static KindHistory find(Snapshot view, long id) {

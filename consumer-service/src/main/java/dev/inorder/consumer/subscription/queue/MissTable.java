@@ -68,8 +68,9 @@ final class MissTable {
     if (!misses.isEmpty() && !subscription.isTemporary()) {
       if (!tx.exists(ANY, id)) {
         LOG.warn(
-            "subscription {} has missed events ({}); inorder subscriptions show lists them",
+            "subscription {} has missed events{} ({}); inorder subscriptions show lists them",
             subscription.name(),
+            SourceTable.label(tx).map(" from "::concat).orElse(""),
             misses.getFirst().cause().word());
       }
       tx.changeEach(

@@ -87,13 +87,12 @@ public final class QueueStore {
    *
    * @param stored reads the subscription's definition, unless it was deleted. It is called after
    *     the page's events were applied, so it has every change that was confirmed before them.
-   * @param first the queues of the database that defines the subscriptions
    */
   public Feed advance(
       Subscription subscription,
       List<Attempt> attempts,
       Supplier<Optional<Definition>> stored,
-      QueueStore first) {
+      SubscriptionRunners.Sources sources) {
     long id = subscription.id();
     var seen = SubscriptionFeedTable.peek(database, id);
     boolean isCaughtUp =
@@ -105,7 +104,10 @@ public final class QueueStore {
     var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
     if (seen.filter(feed -> !feed.kinds().isEmpty()).isEmpty()) {
       // A new subscription may be a lost one, and must then begin with what that one has missed.
-      recordLost(subscriptionIds(), first);
+      sources.recordLost(this);
+      if (equals(sources.queues().getFirst())) {
+        sources.each(sources.queues(), sources::recordLost);
+      }
     }
     definition.ifPresent(current -> noteKinds(subscription, seen, current));
     var filled =
@@ -262,12 +264,9 @@ public final class QueueStore {
     return database.read(SubscriptionFeedTable::ids);
   }
 
-  /**
-   * Records those that a restore of the first database has removed. It must precede their {@link
-   * #purge}.
-   */
-  void recordLost(List<Long> ids, QueueStore first) {
-    new SqlLostSubscriptions(first.database, database, clock.instant()).record(ids);
+  SqlLostSubscriptions lostFrom(QueueStore first) {
+    return new SqlLostSubscriptions(
+        first.database, database, clock.instant(), KindHistoryTable::rollBackTo);
   }
 
   /**

@@ -60,7 +60,11 @@ record SqlQueueFiller(
         subscription.id(),
         hasReturned ? lostAfter().map(changed::rolledBackTo).orElse(changed) : changed);
     SubscriptionFeedTable.setKinds(
-        tx, subscription.id(), definition, subscription.isTemporary() ? "" : definition.name());
+        tx,
+        subscription.id(),
+        definition,
+        subscription.isTemporary() ? "" : definition.name(),
+        now);
     if (!subscription.isTemporary()) {
       KindChangeTable.add(tx, now);
     }
@@ -68,7 +72,6 @@ record SqlQueueFiller(
   }
 
   private KindHistory firstHistory(List<String> kinds) {
-
     return lostAfter()
         .map(position ->
             KindHistory.since(Math.min(start, feed.end()), kinds).rolledBackTo(position))

@@ -43,7 +43,7 @@ final class SubscriptionFeedTable {
   private static final String MOVE =
       "UPDATE subscription_feed SET position = ? WHERE subscription = ?";
   private static final String SET_KINDS =
-      "UPDATE subscription_feed SET kinds = ?, subscription_name = ?, has_work = 1 WHERE subscription = ?";
+      "UPDATE subscription_feed SET kinds = ?, subscription_name = ?, named_at = coalesce(named_at, ?), has_work = 1 WHERE subscription = ?";
   private static final String SET_HAS_WORK =
       "UPDATE subscription_feed SET has_work = ? WHERE subscription = ?";
   private static final String SET_ACKNOWLEDGED =
@@ -149,8 +149,8 @@ final class SubscriptionFeedTable {
   /**
    * Records a definition, and the name by which to recognise it after a loss, which may be empty.
    */
-  static void setKinds(Transaction tx, long id, Definition definition, String name) {
-    tx.defer(SET_KINDS, digest(definition), name, id);
+  static void setKinds(Transaction tx, long id, Definition definition, String name, Instant now) {
+    tx.defer(SET_KINDS, digest(definition), name, now.toEpochMilli(), id);
   }
 
   static void setHasWork(Transaction tx, long id, boolean hasWork) {

@@ -278,9 +278,7 @@ public final class SubscriptionRunner implements AutoCloseable {
       outdated.remove(queue);
     }
     var attempts = sender.map(webhook -> webhook.finished(queue)).orElse(List.of());
-    var feed =
-        queue.advance(
-            subscription, attempts, this::storedDefinition, context.sources.queues().getFirst());
+    var feed = queue.advance(subscription, attempts, this::storedDefinition, context.sources);
     sender.ifPresent(webhook -> webhook.recorded(queue, attempts));
     if (feed == Feed.REWOUND) {
       // What SQL workers wrote is in the same database, and was restored with it.

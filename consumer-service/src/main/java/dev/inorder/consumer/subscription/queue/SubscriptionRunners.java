@@ -107,12 +107,7 @@ public final class SubscriptionRunners implements AutoCloseable {
       for (long id : source.getValue().stream().filter(each -> !ids.contains(each)).toList()) {
         boolean hasPurged =
             sources
-                .attempt(
-                    source.getKey(),
-                    queue -> {
-                      queue.recordLost(List.of(id), sources.queues().getFirst());
-                      return queue.purge(id);
-                    })
+                .attempt(source.getKey(), queue -> sources.recordLost(queue) && queue.purge(id))
                 .orElse(false);
         wait = hasPurged || wait.isZero() ? Duration.ZERO : AWAIT_WORKER;
       }
@@ -140,6 +135,24 @@ public final class SubscriptionRunners implements AutoCloseable {
     /** The results of {@link #attempt} for these queues. */
     default <T> List<T> each(List<QueueStore> queues, Function<QueueStore, T> work) {
       return queues.stream().flatMap(queue -> attempt(queue, work).stream()).toList();
+    }
+
+    /**
+     * Tells every source of the subscriptions that a restore has removed and that one source
+     * remembers. It returns whether all of them were reached, which a purge must wait for.
+     */
+    default boolean recordLost(QueueStore witness) {
+      var first = queues().getFirst();
+      var own = witness.lostFrom(first);
+      boolean hasReachedAll = true;
+      for (var loss : own.find()) {
+        own.record(loss);
+        var all = discoverQueues();
+        hasReachedAll &=
+            each(all, queue -> queue.lostFrom(first).record(loss)).size() == all.size()
+                && unusable().isEmpty();
+      }
+      return hasReachedAll;
     }
   }
 

@@ -1,7 +1,7 @@
 -- sqlite/017-accounting.sql describes these columns and tables, unless they have a comment here.
 ALTER TABLE subscription_feed
   ADD COLUMN kinds text, ADD COLUMN has_work smallint NOT NULL DEFAULT 0, ADD COLUMN acknowledged_to bigint,
-  ADD COLUMN subscription_name text;
+  ADD COLUMN subscription_name text, ADD COLUMN named_at bigint;
 ALTER TABLE subscription ADD COLUMN created_at bigint;
 ALTER TABLE subscription ALTER COLUMN created_at SET DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
 ALTER TABLE subscription_event ADD COLUMN replayed_at bigint;

@@ -10,6 +10,9 @@ ALTER TABLE subscription_feed ADD COLUMN acknowledged_to INTEGER;
 -- temporary one.
 ALTER TABLE subscription_feed ADD COLUMN subscription_name TEXT;
 
+-- This is when the row first got a name. A backup that lacks the subscription has no later effect.
+ALTER TABLE subscription_feed ADD COLUMN named_at INTEGER;
+
 -- NULL in a row of an earlier release.
 ALTER TABLE subscription ADD COLUMN created_at INTEGER;
 

@@ -239,13 +239,16 @@ class KindChangeTest extends SubscriptionFixture {
     awaitStatus("s", "/missed", 2);
     assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
         .containsExactly("2", "3");
-    await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 1.0"));
+    await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 2.0"));
   }
 
-  @Test
-  void subscriptionThatReturnsLongAfterItsLossIsRecognisedOnceByItsLatestName() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void subscriptionThatReturnsLongAfterItsLossIsRecognisedOnceByItsLatestName(
+      boolean isRestoredTwice) {
     var second = addSecondSource();
     var tables = consumer.tables().beside(OTHER_SOURCE);
+    apply(logged("B", 1));
     subscribe("other", receiver.webhook(""));
     applyTo(second, logged("A", 1));
     awaitHandled("other");
@@ -253,17 +256,25 @@ class KindChangeTest extends SubscriptionFixture {
     awaitHandled("s");
     stopAndLoseSubscriptions();
     start(InstantSource.system());
+    apply(logged("B", 2));
     applyTo(second, logged("A", 2), event("A", 3, "log.b", "{}"));
     eventually(() -> assertThat(tables.rows("SELECT 1 FROM subscription_feed")).isEmpty());
-    tables.change("UPDATE restored_type SET at = at - 20 * 86400000");
+    if (isRestoredTwice) {
+      consumer.tables().change("DELETE FROM restored_type");
+    }
+    ageRestores();
     await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0"));
 
     subscribe("fresh", receiver.webhook(""));
     kinds("log.noted");
-    awaitStatus("s", "/missed", 1);
-    kinds("log.*");
     awaitStatus("s", "/missed", 2);
+    kinds("log.*");
+    awaitStatus("s", "/missed", 3);
+    act("s/replay", ",'missed':true");
+    awaitHandled("s");
+    assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "A3", "B2");
 
+    ageRestores();
     consumer.delete("/subscriptions/s");
     kinds("log.*");
     applyTo(second, logged("A", 4));
@@ -280,10 +291,33 @@ class KindChangeTest extends SubscriptionFixture {
     // The trigger must not list the real ID as deleted.
     consumer.tables().change("UPDATE subscription SET id = id + 1");
     consumer.tables().change("DELETE FROM subscription");
+    consumer.tables().change("DELETE FROM subscription_feed");
+    apply(logged("B", 1));
 
     kinds("log.*");
 
-    awaitStatus("s", "/missed", 1);
+    awaitStatus("s", "/missed", 2);
+  }
+
+  @Test
+  void lossThatIsFoundAfterItsSubscriptionHasReturnedIsMissedInEachSource() {
+    var second = addSecondSource();
+    var tables = consumer.tables().beside(OTHER_SOURCE);
+    kinds("log.*");
+    stopAndLoseSubscriptions();
+    // The hidden row stands for a source that is unusable at first.
+    tables.change("CREATE TABLE hidden AS SELECT * FROM subscription_feed");
+    tables.change("DELETE FROM subscription_feed");
+    start(InstantSource.system());
+    apply(logged("B", 1));
+    applyTo(second, logged("A", 1));
+    kinds("log.*");
+    assertThat(status("s").path("missed").asInt(-1)).isZero();
+
+    tables.change("INSERT INTO subscription_feed SELECT * FROM hidden");
+    restart();
+
+    awaitStatus("s", "/missed", 2);
   }
 
   @Test
@@ -304,6 +338,13 @@ class KindChangeTest extends SubscriptionFixture {
 
     assertThat(status("s").path("missed").asInt(-1)).isZero();
     assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0");
+  }
+
+  private void ageRestores() {
+    Stream.of(consumer.tables(), consumer.tables().beside(OTHER_SOURCE))
+        .forEach(each ->
+            each.change(
+                "UPDATE restored_type SET at = at - 20 * 86400000 WHERE type = '@built-in'"));
   }
 
   private void stopAndLoseSubscriptions() {
