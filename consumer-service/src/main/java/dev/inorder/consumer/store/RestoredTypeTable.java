@@ -59,8 +59,7 @@ public final class RestoredTypeTable {
   private static final String LOST = "@lost ";
   private static final String RETURNED = "@returned ";
 
-  /** Until its subscription returns, a name's row has the time at which it existed. */
-  private static final String ADD_NAME =
+  private static final String ADD_DATED =
       "INSERT INTO restored_type (type, incarnation, position, at) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING";
 
   private static final String NAMES =
@@ -115,9 +114,17 @@ public final class RestoredTypeTable {
     return tx.change(ADD_POSITION.in(tx), BUILT_IN, LOSS + id, position) > 0;
   }
 
-  /** Keeps a lost subscription's name until {@link #adoptLost}. */
+  /** Records an old loss for its returned subscription alone, so that it raises no alert again. */
+  static boolean addReturn(Transaction tx, long lostId, long id, long position) {
+    return tx.change(ADD_DATED, BUILT_IN, LOSS + lostId, position, 0L) > 0
+        && tx.change(ADD_POSITION.in(tx), RETURNED + id, LOSS + lostId, position) > 0;
+  }
+
+  /**
+   * Keeps a lost subscription's name, with a time at which it existed, until {@link #adoptLost}.
+   */
   static void addLostName(Transaction tx, Loss loss, long position) {
-    tx.change(ADD_NAME, LOST + loss.name(), LOSS + loss.id(), position, loss.existedAt());
+    tx.change(ADD_DATED, LOST + loss.name(), LOSS + loss.id(), position, loss.existedAt());
   }
 
   static List<Loss> lostNames(Snapshot view) {
@@ -127,7 +134,8 @@ public final class RestoredTypeTable {
             new Loss(
                 Long.parseLong(row.text(1).substring(LOSS.length())),
                 row.text(2).substring(LOST.length()),
-                row.integer(3)),
+                row.integer(3),
+                true),
         LOST + "%");
   }
 

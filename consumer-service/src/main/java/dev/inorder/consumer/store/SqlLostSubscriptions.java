@@ -44,8 +44,9 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now,
    * @param name empty for a temporary one, and for a queue from before the upgrade
    * @param existedAt a time between the backup and its restore, in milliseconds; 0 for a queue from
    *     before the upgrade
+   * @param isOld whether it was found earlier, and only its name is left
    */
-  public record Loss(long id, String name, long existedAt) {}
+  public record Loss(long id, String name, long existedAt, boolean isOld) {}
 
   /**
    * Makes a subscription that has already begun miss the events between a position and its start.
@@ -61,7 +62,7 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now,
   public List<Loss> find() {
     var queues =
         source.read(view ->
-            view.list(QUEUES, row -> new Loss(row.integer(1), row.text(2), row.integer(3))));
+            view.list(QUEUES, row -> new Loss(row.integer(1), row.text(2), row.integer(3), false)));
     var names = source.read(RestoredTypeTable::lostNames);
     return first.read(view -> {
       var defined = view.list(DEFINED, row -> row.integer(1));
@@ -85,21 +86,29 @@ public record SqlLostSubscriptions(Database first, Database source, Instant now,
         !loss.name.isEmpty() && !first.read(view -> view.exists(HAS_NAME, loss.name));
     var returned = first.read(view -> returnedAs(view, loss));
     return source.writeReadCommitted(tx -> {
-      var position = position(tx, loss);
-      if (position.isEmpty()
-          || !RestoredTypeTable.addLostSubscription(tx, loss.id, position.get())) {
-        return false;
-      }
-      if (isAwaited) {
-        RestoredTypeTable.addLostName(tx, loss, position.get());
-      }
-      returned.ifPresent(id -> late.missSince(tx, id, position.get()));
-      LOG.warn(
-          "the first database has lost {}, so {} counts as restored; create the subscription again to see what it has missed",
-          loss.name.isEmpty() ? "a subscription" : "subscription " + loss.name,
-          SourceTable.label(tx).map("source "::concat).orElse("its inbox"));
-      return true;
+      var added =
+          position(tx, loss)
+              .filter(position ->
+                  loss.isOld && returned.isPresent()
+                      ? RestoredTypeTable.addReturn(tx, loss.id, returned.get(), position)
+                      : add(tx, loss, position, isAwaited));
+      added.ifPresent(position -> returned.ifPresent(id -> late.missSince(tx, id, position)));
+      return added.isPresent();
     });
+  }
+
+  private static boolean add(Transaction tx, Loss loss, long position, boolean isAwaited) {
+    if (!RestoredTypeTable.addLostSubscription(tx, loss.id, position)) {
+      return false;
+    }
+    if (isAwaited) {
+      RestoredTypeTable.addLostName(tx, loss, position);
+    }
+    LOG.warn(
+        "the first database has lost {}, so {} counts as restored; create the subscription again to see what it has missed",
+        loss.name.isEmpty() ? "a subscription" : "subscription " + loss.name,
+        SourceTable.label(tx).map("source "::concat).orElse("its inbox"));
+    return true;
   }
 
   /**

@@ -31,6 +31,7 @@ public final class KindHistoryTable {
   }
 
   static void rollBackTo(Transaction tx, long id, long position) {
+    SubscriptionFeedTable.lockOrReserve(tx, id);
     SubscriptionFeedTable.setHasWork(tx, id, true);
     put(tx, id, find(tx, id).rolledBackTo(position));
   }

@@ -141,6 +141,13 @@ final class SubscriptionFeedTable {
         });
   }
 
+  /** Locks the row, or else keeps {@link #lock} from creating it until the transaction ends. */
+  static void lockOrReserve(Transaction tx, long id) {
+    if (tx.find(LOCK.in(tx), Feed::read, id).isEmpty()) {
+      tx.lock("deletion");
+    }
+  }
+
   /** Moves past effects on which {@link SubscriptionGate} has decided. */
   static void move(Transaction tx, long id, long position) {
     tx.defer(MOVE, position, id);

@@ -274,7 +274,6 @@ class KindChangeTest extends SubscriptionFixture {
     awaitHandled("s");
     assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "A3", "B2");
 
-    ageRestores();
     consumer.delete("/subscriptions/s");
     kinds("log.*");
     applyTo(second, logged("A", 4));
