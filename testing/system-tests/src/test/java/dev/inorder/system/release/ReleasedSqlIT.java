@@ -210,8 +210,11 @@ class ReleasedSqlIT extends StackTest {
     assertThat(Release.rows(app, dryRun)).containsExactly("5");
     assertThat(Release.rows(app, "SELECT outbox.erase('s')")).containsExactly("5");
     awaitLag("forget", 1);
-    assertThat(Release.rows(app, "SELECT flow_id, seq, kind FROM inbox.peek('forget')"))
-        .containsExactly("s 5 log.@erased");
+    // The lag also counts an applied event that is not queued yet.
+    await()
+        .untilAsserted(() ->
+            assertThat(Release.rows(app, "SELECT flow_id, seq, kind FROM inbox.peek('forget')"))
+                .containsExactly("s 5 log.@erased"));
   }
 
   private void runReleasedClient(Release release, String app) throws Exception {
