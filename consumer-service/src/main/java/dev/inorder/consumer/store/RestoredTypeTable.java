@@ -1,6 +1,6 @@
 package dev.inorder.consumer.store;
 
-import dev.inorder.consumer.store.SqlLostSubscriptions.Loss;
+import dev.inorder.consumer.store.LostSubscriptionStore.Loss;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;

@@ -4,9 +4,9 @@ import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.store.LostSubscriptionStore;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.SourceTable;
-import dev.inorder.consumer.store.SqlLostSubscriptions;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
@@ -264,8 +264,8 @@ public final class QueueStore {
     return database.read(SubscriptionFeedTable::ids);
   }
 
-  SqlLostSubscriptions lostFrom(QueueStore first) {
-    return new SqlLostSubscriptions(
+  LostSubscriptionStore lostFrom(QueueStore first) {
+    return new LostSubscriptionStore(
         first.database, database, clock.instant(), KindHistoryTable::rollBackTo);
   }
 

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
  * Finds the subscriptions that a restore of the first database has removed while another source
  * kept their queues. If one is created again, it misses the events that it had not handled.
  */
-public record SqlLostSubscriptions(Database first, Database source, Instant now, LateReturn late) {
-  private static final Logger LOG = LoggerFactory.getLogger(SqlLostSubscriptions.class);
+public record LostSubscriptionStore(Database first, Database source, Instant now, LateReturn late) {
+  private static final Logger LOG = LoggerFactory.getLogger(LostSubscriptionStore.class);
 
   private static final String QUEUES =
       "SELECT subscription, coalesce(subscription_name, ''), named_at FROM subscription_feed";
