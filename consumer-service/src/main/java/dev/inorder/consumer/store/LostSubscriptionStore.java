@@ -89,7 +89,7 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
       var added =
           position(tx, loss)
               .filter(position ->
-                  loss.isOld && returned.isPresent()
+                  (loss.isOld && returned.isPresent())
                       ? RestoredTypeTable.addReturn(tx, loss.id, returned.get(), position)
                       : add(tx, loss, position, isAwaited));
       added.ifPresent(position -> returned.ifPresent(id -> late.missSince(tx, id, position)));
