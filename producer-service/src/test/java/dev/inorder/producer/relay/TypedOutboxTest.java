@@ -41,6 +41,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -183,9 +184,8 @@ class TypedOutboxTest {
   private Optional<Hold.By> holdOfFirstEvent(FlowId flow) {
     var ledger = new SqlOutboxLedger(database, CLOCK, new SqlOutboxHolds(true, false, false));
     var numbered = new StoredStep(1, 1, 1, flow, 1, CLOCK.instant(), 0);
-    return database
-        .read(view -> ledger.prefixes(view, List.of(flow)).get(flow).hold().apply(numbered))
-        .map(Hold::by);
+    var prefixes = database.read(view -> ledger.prefixes(view, List.of(flow)));
+    return Objects.requireNonNull(prefixes.get(flow)).hold().apply(numbered).map(Hold::by);
   }
 
   private List<String> flowsIn(String rows) {
