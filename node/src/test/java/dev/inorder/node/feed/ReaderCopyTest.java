@@ -50,6 +50,31 @@ class ReaderCopyTest extends Network {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
+  void onlyTheSourceThatACopyReadsReportsATakeover(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var stock = node(engine, "stock").define("refund", "").start("");
+    var mail =
+        node(engine, "mail")
+            .start(upstreams(orders.asUpstream(BEGINNING), stock.asUpstream(BEGINNING)));
+    orders.append("order.noted", "A", 1);
+    stock.append("refund.noted", "B", 1);
+    eventually(() -> {
+      assertThat(mail.handled("orders", "A")).hasSize(1);
+      assertThat(mail.handled("stock", "B")).hasSize(1);
+    });
+    copyOf(mail).start(upstreams(stock.asUpstream(BEGINNING)));
+    stock.append("refund.noted", "B", 2);
+
+    var displaced = "inorder_reader_displaced\\{reader=\"mail\"} ";
+    awaitMetric(stock, displaced + 1);
+    awaitMetric(orders, displaced + 0);
+    mail.restart();
+    awaitMetric(stock, displaced + 0);
+    eventually(() -> assertThat(mail.handled("stock", "B")).containsExactly("B-1", "B-2"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
   void onlyADatabaseThatMayReturnIsKeptAndNotForEver(Engine engine) throws Exception {
     var orders = orders(engine);
     var early = fetch(orders, "first.one.here.host", "").json().path("cursor").asText();
