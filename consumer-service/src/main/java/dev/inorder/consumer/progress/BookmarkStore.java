@@ -77,16 +77,19 @@ public final class BookmarkStore {
    */
   public void check(String bookmark, long knownPages, long knownChange) {
     var parts = TEXT.matcher(bookmark);
-    if (!parts.matches()
-        || !parts.group("identity").equals(identity)
-        || hasNoticedRestoreFrom(parts.group("incarnation"))) {
+    if (!parts.matches() || !parts.group("identity").equals(identity)) {
       return;
     }
+    boolean isNoticed = hasNoticedRestoreFrom(parts.group("incarnation"));
     long pages = Long.parseLong(parts.group("pages"));
     long change = Long.parseLong(parts.group("change"));
     if (change != knownChange && database.read(view -> KindChangeTable.lacks(view, change))) {
-      recordLostChange(change);
-    } else if (pages > knownPages && database.read(view -> view.exists(LACKS_PAGE, pages))) {
+      if (!isNoticed || !isRestoreRecordedBefore(change)) {
+        recordLostChange(change);
+      }
+    } else if (!isNoticed
+        && pages > knownPages
+        && database.read(view -> view.exists(LACKS_PAGE, pages))) {
       recordLostPages(bookmark);
     }
   }
@@ -99,6 +102,14 @@ public final class BookmarkStore {
   private boolean hasNoticedRestoreFrom(String earlier) {
     var own = incarnation();
     return !own.equals(earlier) && !own.equals(identity);
+  }
+
+  /**
+   * Release 5c62a616 leaves no mark on what it does to a restored backup from before the upgrade.
+   */
+  private boolean isRestoreRecordedBefore(long change) {
+    var own = database.incarnation();
+    return database.read(view -> RestoredTypeTable.coversEffectsSince(view, own, change));
   }
 
   private void recordLostChange(long change) {

@@ -82,6 +82,7 @@ public final class ConsumerSchema {
               "subscription_create",
               "subscription_claim",
               "subscription_delete",
+              "subscription_purge",
               "subscribe",
               "take",
               "take_with_context",

@@ -27,8 +27,8 @@ public final class EffectTable {
           """,
           """
           WITH changed AS (
-            INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to)
-            SELECT * FROM unnest(
+            INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to, may_follow_restore)
+            SELECT *, NULL FROM unnest(
               ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::bigint[], ?6::bigint[], ?7::text[])
             RETURNING 1
           )\
@@ -57,6 +57,8 @@ public final class EffectTable {
       WHERE flow_id = ?1 AND seq > ?2 ORDER BY seq LIMIT (SELECT ?3)\
       """;
 
+  private static final String POSITION_AT =
+      "SELECT position FROM effect WHERE coalesce(at, 0) <= ? ORDER BY position DESC LIMIT 1";
   private static final String FIND_EVENT = "SELECT event_id FROM effect WHERE position = ?";
 
   private static final String MARK_VOIDED =
@@ -79,6 +81,11 @@ public final class EffectTable {
 
   public static List<Kind> kinds(Snapshot view, FlowId flow) {
     return view.list(KINDS, row -> new Kind(row.text(1)), flow.value());
+  }
+
+  /** The position of the last effect that is not newer than a time, or 0. */
+  static long positionAt(Snapshot view, long millis) {
+    return view.find(POSITION_AT, row -> row.integer(1), millis).orElse(0L);
   }
 
   private static List<?> row(Applied step, Instant now) {

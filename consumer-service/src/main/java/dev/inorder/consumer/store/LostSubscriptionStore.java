@@ -1,6 +1,7 @@
 package dev.inorder.consumer.store;
 
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
@@ -17,8 +18,17 @@ import org.slf4j.LoggerFactory;
 public record LostSubscriptionStore(Database first, Database source, Instant now, LateReturn late) {
   private static final Logger LOG = LoggerFactory.getLogger(LostSubscriptionStore.class);
 
-  private static final String QUEUES =
-      "SELECT subscription, coalesce(subscription_name, ''), named_at FROM subscription_feed";
+  /** On PostgreSQL, a replica of release 5c62a616 may have purged all or part of a queue. */
+  private static final String FEEDS_AND_PURGED =
+      """
+      (SELECT subscription, position, subscription_name, named_at FROM subscription_feed
+      UNION ALL SELECT subscription, position, subscription_name, named_at FROM purged_queue) AS feed\
+      """;
+
+  private static final Sql QUEUES =
+      Sql.on(
+          "SELECT subscription, coalesce(max(subscription_name), ''), min(named_at) FROM %s GROUP BY subscription",
+          "subscription_feed", FEEDS_AND_PURGED);
 
   private static final String DEFINED = "SELECT id FROM subscription";
   private static final String IS_DELETED = "SELECT 1 FROM deleted_subscription WHERE id = ?";
@@ -28,15 +38,17 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   private static final String RETURNED =
       "SELECT id FROM subscription WHERE name = ? AND created_at >= ?";
 
-  private static final String FINISHED =
-      """
-      SELECT min(position) FROM (
-        SELECT position FROM subscription_feed WHERE subscription = ?1
-        UNION ALL SELECT position - 1 FROM subscription_event WHERE subscription = ?1
-        UNION ALL SELECT effect.position - 1 FROM subscription_miss AS miss
-          JOIN effect ON effect.flow_id = miss.flow_id AND effect.seq = miss.last_seq WHERE subscription = ?1
-      ) AS unfinished\
-      """;
+  private static final Sql FINISHED =
+      Sql.on(
+          """
+          SELECT min(position) FROM (
+            SELECT position FROM %s WHERE subscription = ?1
+            UNION ALL SELECT position - 1 FROM subscription_event WHERE subscription = ?1
+            UNION ALL SELECT effect.position - 1 FROM subscription_miss AS miss
+              JOIN effect ON effect.flow_id = miss.flow_id AND effect.seq = miss.last_seq WHERE subscription = ?1
+          ) AS unfinished\
+          """,
+          "subscription_feed", FEEDS_AND_PURGED);
 
   /**
    * A subscription that is neither defined nor deleted.
@@ -62,8 +74,10 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   public List<Loss> find() {
     var queues =
         source.read(view ->
-            view.list(QUEUES, row -> new Loss(row.integer(1), row.text(2), row.integer(3), false)));
-    var names = source.read(RestoredTypeTable::lostNames);
+            view.list(
+                QUEUES.in(view),
+                row -> new Loss(row.integer(1), row.text(2), row.integer(3), false)));
+    var names = source.read(LostSubscriptionTable::awaited);
     return first.read(view -> {
       var defined = view.list(DEFINED, row -> row.integer(1));
       return Stream.concat(
@@ -78,7 +92,7 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
    * already does. A source without the queue may have gone back together with the first database.
    */
   public boolean record(Loss loss) {
-    if (source.read(view -> RestoredTypeTable.hasLostSubscription(view, loss.id))) {
+    if (source.read(view -> LostSubscriptionTable.has(view, loss.id))) {
       return false;
     }
     // A name that is defined was in the backup, or has already returned.
@@ -90,19 +104,16 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
           position(tx, loss)
               .filter(position ->
                   (loss.isOld && returned.isPresent())
-                      ? RestoredTypeTable.addReturn(tx, loss.id, returned.get(), position)
+                      ? LostSubscriptionTable.addReturned(tx, loss, position, returned.get(), now)
                       : add(tx, loss, position, isAwaited));
       added.ifPresent(position -> returned.ifPresent(id -> late.missSince(tx, id, position)));
       return added.isPresent();
     });
   }
 
-  private static boolean add(Transaction tx, Loss loss, long position, boolean isAwaited) {
-    if (!RestoredTypeTable.addLostSubscription(tx, loss.id, position)) {
+  private boolean add(Transaction tx, Loss loss, long position, boolean isAwaited) {
+    if (!LostSubscriptionTable.add(tx, loss, position, isAwaited, now)) {
       return false;
-    }
-    if (isAwaited) {
-      RestoredTypeTable.addLostName(tx, loss, position);
     }
     LOG.warn(
         "the first database has lost {}, so {} counts as restored; create the subscription again to see what it has missed",
@@ -125,9 +136,10 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   }
 
   private static Optional<Long> position(Snapshot source, Loss loss) {
-    var finished = source.one(FINISHED, row -> row.optionalText(1).map(Long::valueOf), loss.id);
+    var finished =
+        source.one(FINISHED.in(source), row -> row.optionalText(1).map(Long::valueOf), loss.id);
     return finished.isPresent() || loss.existedAt == 0
         ? finished
-        : Optional.of(RestoredTypeTable.positionAt(source, loss.existedAt));
+        : Optional.of(EffectTable.positionAt(source, loss.existedAt));
   }
 }

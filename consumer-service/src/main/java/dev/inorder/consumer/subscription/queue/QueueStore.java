@@ -104,9 +104,10 @@ public final class QueueStore {
     var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
     if (seen.filter(feed -> !feed.kinds().isEmpty()).isEmpty()) {
       // A new subscription may be a lost one, and must then begin with what that one has missed.
-      sources.recordLost(this);
       if (equals(sources.queues().getFirst())) {
         sources.each(sources.queues(), sources::recordLost);
+      } else {
+        sources.recordLost(this);
       }
     }
     definition.ifPresent(current -> noteKinds(subscription, seen, current));

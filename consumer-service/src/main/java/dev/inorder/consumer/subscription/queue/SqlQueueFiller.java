@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.store.KindChangeTable;
+import dev.inorder.consumer.store.LostSubscriptionTable;
 import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -41,7 +42,7 @@ record SqlQueueFiller(
     var kinds = definition.kinds();
     boolean hasReturned =
         !isCertainlyNew()
-            && RestoredTypeTable.adoptLost(
+            && LostSubscriptionTable.adopt(
                 tx, definition.name(), subscription.id(), subscription.createdAt());
     var changed =
         history.ever().isEmpty()

@@ -196,7 +196,9 @@ final class SubscriptionEventTable {
     return new Sql(
         "DELETE FROM %s WHERE subscription = ?1 AND (flow_id, seq) IN (SELECT flow_id, seq%s)"
             .formatted(table, first),
-        "DELETE FROM %s WHERE ctid = ANY (ARRAY(SELECT ctid%s FOR UPDATE SKIP LOCKED))"
+        // The alias keeps the trigger subscription_purge from taking this for the released
+        // statement.
+        "DELETE FROM %s AS purged WHERE ctid = ANY (ARRAY(SELECT ctid%s FOR UPDATE SKIP LOCKED))"
             .formatted(table, first));
   }
 

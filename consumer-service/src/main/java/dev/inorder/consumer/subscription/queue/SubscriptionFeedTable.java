@@ -9,6 +9,7 @@ import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
@@ -85,14 +86,16 @@ final class SubscriptionFeedTable {
       """
           .formatted(IS_HANDED_ON);
 
-  private static final String IDS = "SELECT subscription FROM subscription_feed";
-  private static final Sql DELETE =
-      new Sql(
-          "DELETE FROM subscription_feed WHERE subscription = ?1",
-          """
-          WITH bounds AS (DELETE FROM subscription_bound WHERE subscription = ?1)
-          DELETE FROM subscription_feed WHERE subscription = ?1\
-          """);
+  private static final Sql IDS =
+      Sql.on(
+          "SELECT subscription FROM subscription_feed%s",
+          "", " UNION SELECT subscription FROM purged_queue");
+  private static final String DELETE = "DELETE FROM subscription_feed WHERE subscription = ?";
+  private static final String DELETE_ON_POSTGRES =
+      """
+      WITH bounds AS (DELETE FROM subscription_bound WHERE subscription = ?1)
+      DELETE FROM purged_queue WHERE subscription = ?1\
+      """;
 
   private SubscriptionFeedTable() {}
 
@@ -214,11 +217,14 @@ final class SubscriptionFeedTable {
   }
 
   static List<Long> ids(Snapshot view) {
-    return view.list(IDS, row -> row.integer(1));
+    return view.list(IDS.in(view), row -> row.integer(1));
   }
 
   static void delete(Transaction tx, long id) {
-    tx.defer(DELETE.in(tx), id);
+    tx.defer(DELETE, id);
+    if (tx.dialect() == Dialect.POSTGRES) {
+      tx.defer(DELETE_ON_POSTGRES, id);
+    }
   }
 
   /** The name is included so that a handover, which keeps the row, is recorded like new kinds. */

@@ -1,7 +1,8 @@
 -- sqlite/017-accounting.sql describes these columns and tables, unless they have a comment here.
 ALTER TABLE subscription_feed
   ADD COLUMN kinds text, ADD COLUMN has_work smallint NOT NULL DEFAULT 0, ADD COLUMN acknowledged_to bigint,
-  ADD COLUMN subscription_name text, ADD COLUMN named_at bigint;
+  ADD COLUMN subscription_name text, ADD COLUMN named_at bigint, ADD COLUMN upgraded_in text;
+UPDATE subscription_feed SET upgraded_in = incarnation;
 ALTER TABLE subscription ADD COLUMN created_at bigint;
 ALTER TABLE subscription ALTER COLUMN created_at SET DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
 ALTER TABLE subscription_event ADD COLUMN replayed_at bigint;
@@ -10,6 +11,11 @@ ALTER TABLE upstream ADD COLUMN erasure_cursor text NOT NULL DEFAULT '';
 -- The default fills the existing rows without rewriting them.
 ALTER TABLE projection ADD COLUMN base_committed_at bigint DEFAULT CAST(date_part('epoch', now()) * 1000 AS bigint);
 ALTER TABLE projection ALTER COLUMN base_committed_at DROP DEFAULT;
+
+-- Release 5c62a616 applies events without recording a restore first, so its effects may be newer than the backup. They get
+-- this default, while later releases write NULL. The setting marks an import.
+ALTER TABLE effect ADD COLUMN may_follow_restore boolean;
+ALTER TABLE effect ALTER COLUMN may_follow_restore SET DEFAULT (current_setting('inorder.has_position', true) IS DISTINCT FROM 'on');
 
 CREATE TABLE subscription_kind (
   subscription   bigint   NOT NULL,
@@ -55,6 +61,16 @@ CREATE TABLE restored_type (
   PRIMARY KEY (type, incarnation)
 );
 
+CREATE TABLE lost_subscription (
+  id           bigint NOT NULL PRIMARY KEY,
+  position     bigint NOT NULL,
+  existed_at   bigint NOT NULL,
+  noticed_at   bigint NOT NULL,
+  returned_as  bigint,
+  returned_at  bigint,
+  awaited_name text
+);
+
 CREATE TABLE kind_change (
   at bigint NOT NULL PRIMARY KEY
 );
@@ -71,6 +87,21 @@ CREATE TABLE deleted_subscription (
 -- The trigger also sees what a replica of the previous release deletes. Its body is in functions/.
 CREATE FUNCTION subscription_delete() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
 CREATE TRIGGER subscription_delete AFTER DELETE ON subscription FOR EACH ROW EXECUTE FUNCTION subscription_delete();
+
+-- Release 5c62a616 purges a lost subscription's queue like a deleted one's. This table keeps what its row in subscription_feed
+-- said, and the position before its first unhandled event, until a later release has looked at it.
+CREATE TABLE purged_queue (
+  subscription      bigint NOT NULL PRIMARY KEY,
+  position          bigint NOT NULL,
+  named_at          bigint,
+  subscription_name text
+);
+-- Its body is in functions/. Handled events are deleted too, and only that release's statement tells a purge from them.
+CREATE FUNCTION subscription_purge() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
+CREATE TRIGGER subscription_purge BEFORE DELETE ON subscription_feed FOR EACH ROW EXECUTE FUNCTION subscription_purge();
+CREATE TRIGGER subscription_purge AFTER DELETE ON subscription_event FOR EACH ROW
+WHEN (strpos(current_query(), 'DELETE FROM subscription_event WHERE ctid = ANY (ARRAY(SELECT ctid FROM') > 0)
+EXECUTE FUNCTION subscription_purge();
 
 CREATE TABLE known_source (
   source   text COLLATE "C" NOT NULL PRIMARY KEY,
@@ -105,6 +136,8 @@ DO $$ BEGIN
     ' ALTER TABLE restored_type OWNER TO %1$s; ALTER TABLE replica_kinds OWNER TO %1$s;'
     ' ALTER TABLE known_source OWNER TO %1$s; ALTER TABLE kind_change OWNER TO %1$s;'
     ' ALTER TABLE doubtful_duplicate OWNER TO %1$s; ALTER TABLE deleted_subscription OWNER TO %1$s;'
+    ' ALTER TABLE lost_subscription OWNER TO %1$s; ALTER TABLE purged_queue OWNER TO %1$s;'
+    ' ALTER FUNCTION subscription_purge OWNER TO %1$s;'
     ' ALTER FUNCTION subscription_claim OWNER TO %1$s; ALTER FUNCTION subscription_delete OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
 END $$;

@@ -13,6 +13,10 @@ ALTER TABLE subscription_feed ADD COLUMN subscription_name TEXT;
 -- This is when the row first got a name. A backup that lacks the subscription has no later effect.
 ALTER TABLE subscription_feed ADD COLUMN named_at INTEGER;
 
+-- The incarnation in which the subscription ran before this migration. The restore that began it is an old one.
+ALTER TABLE subscription_feed ADD COLUMN upgraded_in TEXT;
+UPDATE subscription_feed SET upgraded_in = incarnation;
+
 -- NULL in a row of an earlier release.
 ALTER TABLE subscription ADD COLUMN created_at INTEGER;
 
@@ -63,8 +67,7 @@ CREATE TABLE erased_range (
 ) STRICT, WITHOUT ROWID;
 
 -- For each restore of this database, the flow types that the backup had and its last effect position. The built-in
--- flow is called @built-in. at is when the consumer noticed the restore. The type "@lost NAME" has the position of a
--- subscription that the restore removed, and becomes "@returned ID" once that is created again.
+-- flow is called @built-in. at is when the consumer noticed the restore, or 0 if it came before the upgrade.
 CREATE TABLE restored_type (
   type        TEXT    NOT NULL,
   incarnation TEXT    NOT NULL,
@@ -72,6 +75,19 @@ CREATE TABLE restored_type (
   at          INTEGER NOT NULL,
   PRIMARY KEY (type, incarnation)
 ) STRICT, WITHOUT ROWID;
+
+-- The subscriptions that a restore of the first database has removed, and the position up to which each had finished this
+-- source. noticed_at is 0 if the loss concerns only the subscription itself. awaited_name is kept until a subscription of
+-- that name is created, whose ID and time then replace it.
+CREATE TABLE lost_subscription (
+  id           INTEGER PRIMARY KEY,
+  position     INTEGER NOT NULL,
+  existed_at   INTEGER NOT NULL,
+  noticed_at   INTEGER NOT NULL,
+  returned_as  INTEGER,
+  returned_at  INTEGER,
+  awaited_name TEXT
+) STRICT;
 
 -- When each subscription was created or its kinds changed. The producer keeps the latest time, so its absence here
 -- reveals a rollback.

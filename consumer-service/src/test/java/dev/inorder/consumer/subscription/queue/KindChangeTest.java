@@ -2,11 +2,8 @@ package dev.inorder.consumer.subscription.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.consumer.RunningConsumer;
-import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.kit.http.server.HttpServer;
 import java.io.IOException;
@@ -16,23 +13,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a subscription gets and misses when its kinds change. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
-class KindChangeTest extends SubscriptionFixture {
-  private final Engine engine;
-
+class KindChangeTest extends KindFixture {
   KindChangeTest(Engine engine) {
-    this.engine = engine;
-  }
-
-  @Override
-  public Engine engine() {
-    return engine;
+    super(engine);
   }
 
   @Test
@@ -149,10 +137,7 @@ class KindChangeTest extends SubscriptionFixture {
     applyTo(second, logged("B", 1));
     consumer.close();
     var sources = List.of(consumer.tables(), consumer.tables().beside(OTHER_SOURCE));
-    sources.forEach(tables ->
-        tables.change(
-            "UPDATE identity SET %s = 'restored'"
-                .formatted(engine == Engine.SQLITE ? "incarnation" : "cluster")));
+    sources.forEach(this::markRestored);
     start(InstantSource.system());
     apply(logged("A", 2), event("A", 3, "log.b", "{}"));
     applyTo(second, logged("B", 2), event("B", 3, "log.c", "{}"), event("B", 4, "log.d", "{}"));
@@ -217,164 +202,9 @@ class KindChangeTest extends SubscriptionFixture {
         .containsExactly("3", "4");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void subscriptionThatARestoreOfTheFirstDatabaseRemovedMissesWhatItHadNotHandledElsewhere(
-      boolean isNoticed) {
-    var second = addSecondSource();
-    kinds("log.*");
-    applyTo(second, logged("A", 1));
-    awaitHandled("s");
-    act("s/pause", "");
-    applyTo(second, logged("A", 2));
-    stopAndLoseSubscriptions();
-    if (isNoticed) {
-      markFirstDatabaseRestored();
-    }
-    start(InstantSource.system());
-    applyTo(second, logged("A", 3));
-
-    kinds("log.*");
-
-    awaitStatus("s", "/missed", 2);
-    assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
-        .containsExactly("2", "3");
-    await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 2.0"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void subscriptionThatReturnsLongAfterItsLossIsRecognisedOnceByItsLatestName(
-      boolean isRestoredTwice) {
-    var second = addSecondSource();
-    var tables = consumer.tables().beside(OTHER_SOURCE);
-    apply(logged("B", 1));
-    subscribe("other", receiver.webhook(""));
-    applyTo(second, logged("A", 1));
-    awaitHandled("other");
-    subscribe("s", "\"from\":{\"subscription\":\"other\"}," + receiver.webhook(""));
-    awaitHandled("s");
-    stopAndLoseSubscriptions();
-    start(InstantSource.system());
-    apply(logged("B", 2));
-    applyTo(second, logged("A", 2), event("A", 3, "log.b", "{}"));
-    eventually(() -> assertThat(tables.rows("SELECT 1 FROM subscription_feed")).isEmpty());
-    if (isRestoredTwice) {
-      consumer.tables().change("DELETE FROM restored_type");
-    }
-    ageRestores();
-    await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0"));
-
-    subscribe("fresh", receiver.webhook(""));
-    kinds("log.noted");
-    awaitStatus("s", "/missed", 2);
-    kinds("log.*");
-    awaitStatus("s", "/missed", 3);
-    act("s/replay", ",'missed':true");
-    awaitHandled("s");
-    assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "A3", "B2");
-
-    consumer.delete("/subscriptions/s");
-    kinds("log.*");
-    applyTo(second, logged("A", 4));
-    Stream.of("s", "fresh").forEach(this::awaitHandled);
-    assertThat(consumer.get("/missed").body().path("items")).isEmpty();
-  }
-
-  @Test
-  void subscriptionThatReturnsBeforeTheRunningConsumerNoticesItsLossMissesItsQueue() {
-    var second = addSecondSource();
-    kinds("log.*");
-    act("s/pause", "");
-    applyTo(second, logged("A", 1));
-    // The trigger must not list the real ID as deleted.
-    consumer.tables().change("UPDATE subscription SET id = id + 1");
-    consumer.tables().change("DELETE FROM subscription");
-    consumer.tables().change("DELETE FROM subscription_feed");
-    apply(logged("B", 1));
-
-    kinds("log.*");
-
-    awaitStatus("s", "/missed", 2);
-  }
-
-  @Test
-  void lossThatIsFoundAfterItsSubscriptionHasReturnedIsMissedInEachSource() {
-    var second = addSecondSource();
-    var tables = consumer.tables().beside(OTHER_SOURCE);
-    kinds("log.*");
-    stopAndLoseSubscriptions();
-    // The hidden row stands for a source that is unusable at first.
-    tables.change("CREATE TABLE hidden AS SELECT * FROM subscription_feed");
-    tables.change("DELETE FROM subscription_feed");
-    start(InstantSource.system());
-    apply(logged("B", 1));
-    applyTo(second, logged("A", 1));
-    kinds("log.*");
-    assertThat(status("s").path("missed").asInt(-1)).isZero();
-
-    tables.change("INSERT INTO subscription_feed SELECT * FROM hidden");
-    restart();
-
-    awaitStatus("s", "/missed", 2);
-  }
-
-  @Test
-  void subscriptionThatAReleasedReplicaDeletesAfterARestoreIsNotLost() {
-    var second = addSecondSource();
-    kinds("log.*");
-    applyTo(second, logged("A", 1));
-    awaitHandled("s");
-    consumer.close();
-    consumer.tables().change("DELETE FROM subscription");
-    markFirstDatabaseRestored();
-    start(InstantSource.system());
-    applyTo(second, logged("A", 2));
-
-    kinds("log.*");
-    applyTo(second, logged("A", 3));
-    awaitHandled("s");
-
-    assertThat(status("s").path("missed").asInt(-1)).isZero();
-    assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0");
-  }
-
-  private void ageRestores() {
-    Stream.of(consumer.tables(), consumer.tables().beside(OTHER_SOURCE))
-        .forEach(each ->
-            each.change(
-                "UPDATE restored_type SET at = at - 20 * 86400000 WHERE type = '@built-in'"));
-  }
-
-  private void stopAndLoseSubscriptions() {
-    consumer.close();
-    Stream.of("subscription", "deleted_subscription", "subscription_feed")
-        .forEach(table -> consumer.tables().change("DELETE FROM " + table));
-  }
-
-  private void markFirstDatabaseRestored() {
-    consumer
-        .tables()
-        .change(
-            "UPDATE identity SET %s = 'restored'"
-                .formatted(engine == Engine.SQLITE ? "incarnation" : "cluster"));
-  }
-
-  private String metrics() {
-    return consumer.send(consumer.request("/metrics").build()).body();
-  }
-
   private String progress(String source, String bookmark) {
     return consumer
         .send(consumer.request("/progress" + source).header("Inorder-Bookmark", bookmark).build())
-        .body();
-  }
-
-  private JsonNode kinds(String... kinds) {
-    return consumer
-        .put(
-            "/subscriptions/s",
-            "{\"kinds\":[\"%s\"],%s}".formatted(String.join("\",\"", kinds), receiver.webhook("")))
         .body();
   }
 

@@ -3,6 +3,7 @@ package dev.inorder.system.release;
 import static dev.inorder.system.StackTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.NodeProcess;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -176,6 +178,69 @@ class MixedVersionsIT {
         Handled.takeOnly(billingUrl, "charge", flow + " 1");
       }
     }
+  }
+
+  /** Only the released replica runs from the restore until it has passed the next event. */
+  @ParameterizedTest
+  @CsvSource({"inbox, CURRENT", "inbox*, CURRENT", "inbox, RELEASED", "inbox*, RELEASED"})
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void subscriptionThatIsLostUnderAReleasedReplicaMissesItsEvents(String schemas, Version ofBackup)
+      throws Exception {
+    var libraryUrl = ReleasedData.newDatabase();
+    var library =
+        startNode(
+            "library", Version.CURRENT, "flows: %s\ndatabase: %s".formatted(FLOWS, libraryUrl));
+    var url = ReleasedData.newDatabase();
+    var keys =
+        "database: %s\nsubscriptions: {charge: {from: beginning}}\n%s"
+            .formatted(url, upstream(library));
+    startNode("billing", Version.RELEASED, keys).awaitStart();
+    library.awaitStart();
+    await().until(() -> library.producer().get("/readers/billing").status() == 200);
+    var server = PostgresServer.shared();
+    var database = "--dbname=" + url.substring("jdbc:".length());
+    Runnable backUp =
+        () ->
+            server.client(
+                "pg_dump", database, "--schema=" + schemas, "--format=custom", "--file=lost");
+    backUp.run();
+    try (var billing = startNode("billing", Version.CURRENT, keys)) {
+      billing.awaitStart();
+      if (ofBackup == Version.CURRENT) {
+        backUp.run();
+      }
+      assertThat(billing.consumer().put("/subscriptions/lost", "{}").status()).isEqualTo(201);
+      append(library.producer(), "loan:a", "opened");
+      Handled.takeOnly(url, "charge", "a 1");
+      var change = Release.rows(url, "SELECT max(at) FROM inbox_library.kind_change").getFirst();
+      await()
+          .until(() ->
+              Release.rows(libraryUrl, "SELECT bookmark FROM outbox.reader")
+                  .getFirst()
+                  .endsWith(change));
+    }
+    execute(url, "ALTER SCHEMA inbox RENAME TO old");
+    boolean isWhole = schemas.endsWith("*");
+    if (isWhole) {
+      execute(url, "ALTER SCHEMA inbox_library RENAME TO old_library");
+    }
+    server.client("pg_restore", database, "--single-transaction", "lost");
+    append(library.producer(), "loan:a", "noted");
+    Handled.takeOnly(url, "charge", isWhole ? "a 1,a 2" : "a 2");
+    await()
+        .until(
+            () -> Release.rows(url, "SELECT 1 FROM inbox_library.subscription_feed").size() == 1);
+
+    var billing = startNode("billing", Version.CURRENT, keys);
+    billing.awaitStart();
+    var consumer = billing.consumer();
+    assertThat(consumer.put("/subscriptions/lost", "{}").status()).isEqualTo(201);
+
+    await().until(() -> consumer.get("/subscriptions/lost").body().path("missed").asInt() == 2);
+    assertThat(consumer.get("/missed").body().findValuesAsText("subscription"))
+        .containsOnly("lost");
+    consumer.post("/subscriptions/lost/replay", WebhookReceiver.OPERATOR);
+    Handled.takeOnly(url, "lost", "a 1,a 2");
   }
 
   private static void execute(String url, String sql) throws SQLException {
