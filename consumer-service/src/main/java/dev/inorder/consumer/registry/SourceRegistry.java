@@ -85,7 +85,7 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
 
   private P remembered(String source, P pipeline) {
     try {
-      known.remember(source, pipeline.queue());
+      known.remember(source, pipeline.database(), pipeline.queue());
       return pipeline;
     } catch (RuntimeException e) {
       pipeline.close();

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public record LostSubscriptionStore(Database first, Database source, Instant now, LateReturn late) {
   private static final Logger LOG = LoggerFactory.getLogger(LostSubscriptionStore.class);
 
-  /** On PostgreSQL, a replica of release 5c62a616 may have purged all or part of a queue. */
+  /** On PostgreSQL, a replica of release 5c62a616 may have purged the queue. */
   private static final String FEEDS_AND_PURGED =
       """
       (SELECT subscription, position, subscription_name, named_at FROM subscription_feed

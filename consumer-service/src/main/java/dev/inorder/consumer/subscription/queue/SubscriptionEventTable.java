@@ -196,9 +196,7 @@ final class SubscriptionEventTable {
     return new Sql(
         "DELETE FROM %s WHERE subscription = ?1 AND (flow_id, seq) IN (SELECT flow_id, seq%s)"
             .formatted(table, first),
-        // The alias keeps the trigger subscription_purge from taking this for the released
-        // statement.
-        "DELETE FROM %s AS purged WHERE ctid = ANY (ARRAY(SELECT ctid%s FOR UPDATE SKIP LOCKED))"
+        "DELETE FROM %s WHERE ctid = ANY (ARRAY(SELECT ctid%s FOR UPDATE SKIP LOCKED))"
             .formatted(table, first));
   }
 

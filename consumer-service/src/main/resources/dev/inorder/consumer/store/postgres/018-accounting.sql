@@ -88,20 +88,22 @@ CREATE TABLE deleted_subscription (
 CREATE FUNCTION subscription_delete() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
 CREATE TRIGGER subscription_delete AFTER DELETE ON subscription FOR EACH ROW EXECUTE FUNCTION subscription_delete();
 
--- Release 5c62a616 purges a lost subscription's queue like a deleted one's. This table keeps what its row in subscription_feed
--- said, and the position before its first unhandled event, until a later release has looked at it.
+-- A running replica of release 5c62a616 needs this statement to go on after a restore into the same database. It must stop
+-- instead, because other sources may be newer than the restored subscriptions. Unlike a trigger, a constraint is restored
+-- with its table, and its name is the message.
+ALTER TABLE identity ADD CONSTRAINT upgrade_this_replica_after_a_restore CHECK (current_query() NOT LIKE '%UPDATE identity SET cluster = $1');
+
+-- A backup from before the upgrade lacks that constraint, so such a replica can still purge a lost subscription's queue. This
+-- table keeps its name and first position until a later release has looked at it.
 CREATE TABLE purged_queue (
   subscription      bigint NOT NULL PRIMARY KEY,
   position          bigint NOT NULL,
   named_at          bigint,
   subscription_name text
 );
--- Its body is in functions/. Handled events are deleted too, and only that release's statement tells a purge from them.
+-- Its body is in functions/.
 CREATE FUNCTION subscription_purge() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
-CREATE TRIGGER subscription_purge BEFORE DELETE ON subscription_feed FOR EACH ROW EXECUTE FUNCTION subscription_purge();
-CREATE TRIGGER subscription_purge AFTER DELETE ON subscription_event FOR EACH ROW
-WHEN (strpos(current_query(), 'DELETE FROM subscription_event WHERE ctid = ANY (ARRAY(SELECT ctid FROM') > 0)
-EXECUTE FUNCTION subscription_purge();
+CREATE TRIGGER subscription_purge AFTER DELETE ON subscription_feed FOR EACH ROW EXECUTE FUNCTION subscription_purge();
 
 CREATE TABLE known_source (
   source   text COLLATE "C" NOT NULL PRIMARY KEY,

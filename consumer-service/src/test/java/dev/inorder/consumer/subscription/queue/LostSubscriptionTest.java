@@ -169,6 +169,21 @@ class LostSubscriptionTest extends KindFixture {
     assertThat(third.rows("SELECT awaited_name FROM lost_subscription")).containsExactly("s");
   }
 
+  @Test
+  void firstDatabaseThatGoesBackToBeforeTheUpgradeIsReported() {
+    addSecondSource();
+    kinds("log.*");
+    consumer.close();
+    consumer.tables().change("DELETE FROM known_source");
+    consumer
+        .tables()
+        .change("UPDATE subscription_feed SET upgraded_in = incarnation, named_at = NULL");
+
+    start(InstantSource.system());
+
+    eventually(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 1.0"));
+  }
+
   private void ageLosses() {
     Stream.of(consumer.tables(), consumer.tables().beside(OTHER_SOURCE))
         .forEach(each ->

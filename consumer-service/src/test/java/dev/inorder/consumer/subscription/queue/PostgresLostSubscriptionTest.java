@@ -12,34 +12,28 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Another replica, which may be of release 5c62a616, acts before a loss is recorded. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 class PostgresLostSubscriptionTest extends KindFixture {
-  private static final String RELEASED_PURGE =
-      "DELETE FROM subscription_event WHERE ctid = ANY (ARRAY(SELECT ctid FROM subscription_event))";
 
   PostgresLostSubscriptionTest() {
     super(Engine.POSTGRES);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "; DELETE FROM subscription_cursor; DELETE FROM subscription_feed"})
-  void purgedEventsAreMissedWhetherOrNotThePurgeHasEnded(String rest) {
+  @Test
+  void purgedQueueIsMissedFromItsBeginning() {
     var second = addSecondSource();
     var tables = consumer.tables().beside(OTHER_SOURCE);
-    kinds("log.*");
     applyTo(second, logged("A", 1));
-    awaitHandled("s");
+    kinds("log.*");
     act("s/pause", "");
     applyTo(second, logged("A", 2), logged("A", 3));
     eventually(() -> assertThat(tables.rows("SELECT seq FROM subscription_event")).hasSize(2));
-    assertThat(tables.rows("SELECT 1 FROM purged_queue")).as("after a handled event").isEmpty();
+
     consumer.close();
     consumer.tables().change("TRUNCATE subscription, subscription_feed CASCADE");
-    tables.change(RELEASED_PURGE + rest);
+    tables.change("DELETE FROM subscription_event; DELETE FROM subscription_feed");
 
     start(InstantSource.system());
     eventually(() ->

@@ -35,7 +35,8 @@ public record Identity(
 
   /** Records a restore into the same cluster, which the cluster's name does not reveal. */
   Identity restoredInPlace(Transaction tx, Stamp stamp) {
-    tx.changeOne("UPDATE identity SET cluster = ?", cluster + "-" + stamp.table());
+    // A consumer's schema refuses the statement of release 5c62a616, which has no WHERE clause.
+    tx.changeOne("UPDATE identity SET cluster = ? WHERE one = 1", cluster + "-" + stamp.table());
     return read(tx);
   }
 

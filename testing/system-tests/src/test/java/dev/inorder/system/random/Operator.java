@@ -59,8 +59,7 @@ final class Operator {
 
   /**
    * The first database loses a subscription as in an unnoticed rollback, and the source keeps its
-   * queue. Sometimes its events are purged as by release 5c62a616. It is then created again from
-   * now. Applications are stopped.
+   * queue. It is then created again from now. Applications are stopped.
    */
   void loseSubscription(Inbox inbox) throws Exception {
     var lost = new Subscriber(stage, inbox, stage.unique("lost_"), Subscriber.WILDCARD);
@@ -77,22 +76,14 @@ final class Operator {
           return inbox.tables().cursor(lost.name(), flow) == 1;
         });
     inbox.origin().book(flow, kind);
-    inbox
-        .tables()
-        .own()
-        .run(
-            """
-            DO $$ DECLARE lost bigint; BEGIN
-              DELETE FROM inbox.subscription WHERE name = '%s' RETURNING id INTO STRICT lost;
-              DELETE FROM inbox.deleted_subscription WHERE id = lost;
-              IF %b THEN
-                SET LOCAL search_path = SCHEMA;
-                PERFORM FROM subscription_feed WHERE subscription = lost FOR UPDATE;
-                DELETE FROM subscription_event WHERE ctid = ANY (ARRAY(SELECT ctid FROM subscription_event WHERE subscription = lost));
-              END IF;
-            END $$\
-            """
-                .formatted(lost.name(), stage.random.nextBoolean()));
+    database.run(
+        """
+        DO $$ DECLARE lost bigint; BEGIN
+          DELETE FROM inbox.subscription WHERE name = '%s' RETURNING id INTO STRICT lost;
+          DELETE FROM inbox.deleted_subscription WHERE id = lost;
+        END $$\
+        """
+            .formatted(lost.name()));
     inbox.origin().book(flow, kind);
     stage.awaitReached(inbox, Map.of(flow, 3L));
     stage.put(inbox.consumer().get(), path, "{\"from\":\"now\"}");

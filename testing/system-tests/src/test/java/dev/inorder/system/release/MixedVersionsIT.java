@@ -180,11 +180,13 @@ class MixedVersionsIT {
     }
   }
 
-  /** Only the released replica runs from the restore until it has passed the next event. */
+  /**
+   * Only the released replica runs from the restore until it has stopped or passed the next event.
+   */
   @ParameterizedTest
-  @CsvSource({"inbox, CURRENT", "inbox*, CURRENT", "inbox, RELEASED", "inbox*, RELEASED"})
+  @CsvSource({"false, CURRENT", "true, CURRENT", "false, RELEASED", "true, RELEASED"})
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  void subscriptionThatIsLostUnderAReleasedReplicaMissesItsEvents(String schemas, Version ofBackup)
+  void subscriptionThatIsLostUnderAReleasedReplicaMissesItsEvents(boolean isWhole, Version ofBackup)
       throws Exception {
     var libraryUrl = ReleasedData.newDatabase();
     var library =
@@ -194,7 +196,8 @@ class MixedVersionsIT {
     var keys =
         "database: %s\nsubscriptions: {charge: {from: beginning}}\n%s"
             .formatted(url, upstream(library));
-    startNode("billing", Version.RELEASED, keys).awaitStart();
+    var released = startNode("billing", Version.RELEASED, keys);
+    released.awaitStart();
     library.awaitStart();
     await().until(() -> library.producer().get("/readers/billing").status() == 200);
     var server = PostgresServer.shared();
@@ -202,7 +205,11 @@ class MixedVersionsIT {
     Runnable backUp =
         () ->
             server.client(
-                "pg_dump", database, "--schema=" + schemas, "--format=custom", "--file=lost");
+                "pg_dump",
+                database,
+                isWhole ? "--schema=inbox*|outbox" : "--schema=inbox",
+                "--format=custom",
+                "--file=lost");
     backUp.run();
     try (var billing = startNode("billing", Version.CURRENT, keys)) {
       billing.awaitStart();
@@ -219,21 +226,32 @@ class MixedVersionsIT {
                   .getFirst()
                   .endsWith(change));
     }
-    execute(url, "ALTER SCHEMA inbox RENAME TO old");
-    boolean isWhole = schemas.endsWith("*");
+
     if (isWhole) {
-      execute(url, "ALTER SCHEMA inbox_library RENAME TO old_library");
+      var name = Release.rows(url, "SELECT current_database()").getFirst();
+      execute(server.url(), "DROP DATABASE " + name + " WITH (FORCE)");
+      execute(server.url(), "CREATE DATABASE " + name);
+    } else {
+      execute(url, "ALTER SCHEMA inbox RENAME TO old");
     }
     server.client("pg_restore", database, "--single-transaction", "lost");
     append(library.producer(), "loan:a", "noted");
-    Handled.takeOnly(url, "charge", isWhole ? "a 1,a 2" : "a 2");
-    await()
-        .until(
-            () -> Release.rows(url, "SELECT 1 FROM inbox_library.subscription_feed").size() == 1);
+    if (!isWhole && ofBackup == Version.CURRENT) {
+      await()
+          .untilAsserted(() ->
+              assertThat(released.consumer().get("/health/ready").body().toString())
+                  .contains("upgrade_this_replica"));
+    } else {
+      Handled.takeOnly(url, "charge", isWhole ? "a 1,a 2" : "a 2");
+      await()
+          .until(
+              () -> Release.rows(url, "SELECT 1 FROM inbox_library.subscription_feed").size() == 1);
+    }
 
     var billing = startNode("billing", Version.CURRENT, keys);
     billing.awaitStart();
     var consumer = billing.consumer();
+    await().untilAsserted(() -> assertFlow(consumer, "loan:a" + SOURCE, "2 open"));
     assertThat(consumer.put("/subscriptions/lost", "{}").status()).isEqualTo(201);
 
     await().until(() -> consumer.get("/subscriptions/lost").body().path("missed").asInt() == 2);
