@@ -33,10 +33,15 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   private static final String DEFINED = "SELECT id FROM subscription";
   private static final String IS_DELETED = "SELECT 1 FROM deleted_subscription WHERE id = ?";
 
-  private static final String HAS_NAME = "SELECT 1 FROM subscription WHERE name = ?";
+  /**
+   * A row without a time may have returned through release 5c62a616, on a backup from before the
+   * upgrade.
+   */
+  private static final String HAS_NAME =
+      "SELECT 1 FROM subscription WHERE name = ? AND created_at IS NOT NULL";
 
   private static final String RETURNED =
-      "SELECT id FROM subscription WHERE name = ? AND created_at >= ?";
+      "SELECT id FROM subscription WHERE name = ? AND (created_at >= ? OR created_at IS NULL)";
 
   private static final Sql FINISHED =
       Sql.on(

@@ -84,8 +84,10 @@ public final class RestoredTypeTable {
    * @return the backup's last effect position; empty if the rollback is known
    */
   public static Optional<Long> addLostChange(Transaction tx, long change) {
-    return Optional.of(EffectTable.positionAt(tx, change))
-        .filter(position -> tx.change(ADD.in(tx), ROLLBACK + "before " + change, position) > 0);
+    long position = EffectTable.positionAt(tx, change);
+    return tx.change(ADD.in(tx), ROLLBACK + "before " + change, position) > 0
+        ? Optional.of(position)
+        : Optional.empty();
   }
 
   /** Whether an incarnation's restore counts for all effects that are newer than a time. */
@@ -117,10 +119,11 @@ public final class RestoredTypeTable {
   }
 
   private static boolean add(Transaction tx, String key) {
-    return !tx.exists(IS_KNOWN, key)
-        && tx.change(
-                ADD.in(tx), key, tx.find(LAST_OF_BACKUP.in(tx), row -> row.integer(1)).orElse(0L))
-            > 0;
+    if (tx.exists(IS_KNOWN, key)) {
+      return false;
+    }
+    long position = tx.find(LAST_OF_BACKUP.in(tx), row -> row.integer(1)).orElse(0L);
+    return tx.change(ADD.in(tx), key, position) > 0;
   }
 
   private static Optional<Long> firstPosition(Snapshot view, long id, Instant since, long latest) {

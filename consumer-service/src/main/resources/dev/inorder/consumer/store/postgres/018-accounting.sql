@@ -90,8 +90,9 @@ CREATE TRIGGER subscription_delete AFTER DELETE ON subscription FOR EACH ROW EXE
 
 -- A running replica of release 5c62a616 needs this statement to go on after a restore into the same database. It must stop
 -- instead, because other sources may be newer than the restored subscriptions. Unlike a trigger, a constraint is restored
--- with its table, and its name is the message.
-ALTER TABLE identity ADD CONSTRAINT upgrade_this_replica_after_a_restore CHECK (current_query() NOT LIKE '%UPDATE identity SET cluster = $1');
+-- with its table, and its name is the message. The driver's simple query mode inlines the parameter.
+ALTER TABLE identity ADD CONSTRAINT upgrade_this_replica_after_a_restore
+CHECK (current_query() !~ 'UPDATE identity SET cluster = ([$]1|[^ ]+-[0-9]+-[^ ]+)$');
 
 -- A backup from before the upgrade lacks that constraint, so such a replica can still purge a lost subscription's queue. This
 -- table keeps its name and first position until a later release has looked at it.

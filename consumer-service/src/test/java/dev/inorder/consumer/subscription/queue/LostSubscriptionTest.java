@@ -184,6 +184,32 @@ class LostSubscriptionTest extends KindFixture {
     eventually(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 1.0"));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void undatedSubscriptionOfTheLostNameMissesOnlyWhatPrecedesItsStart(boolean wasInBackup) {
+    var second = addSecondSource();
+    kinds("log.*");
+    act("s/pause", "");
+    applyTo(second, logged("A", 1));
+    subscribe("other", (wasInBackup ? "\"from\":\"beginning\"," : "") + receiver.webhook(""));
+    awaitHandled("other");
+    consumer.close();
+    // The other subscription becomes one that release 5c62a616 has created under the lost name.
+    var first = consumer.tables();
+    first.change("DELETE FROM subscription WHERE name = 's'");
+    first.change("DELETE FROM deleted_subscription");
+    first.change(
+        "UPDATE subscription SET name = 's', definition = replace(definition, '\"other\"', '\"s\"'), created_at = NULL");
+    first.beside(OTHER_SOURCE).change("DELETE FROM subscription_kind");
+    first.beside(OTHER_SOURCE).change("UPDATE subscription_feed SET kinds = NULL");
+
+    start(InstantSource.system());
+    applyTo(second, logged("A", 2));
+
+    eventually(() -> assertThat(receiver.steps()).contains("A2"));
+    assertThat(status("s").path("missed").asInt(-1)).isEqualTo(wasInBackup ? 0 : 1);
+  }
+
   private void ageLosses() {
     Stream.of(consumer.tables(), consumer.tables().beside(OTHER_SOURCE))
         .forEach(each ->

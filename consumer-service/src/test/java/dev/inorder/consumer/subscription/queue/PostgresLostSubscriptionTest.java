@@ -2,16 +2,21 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.storage.postgres.PostgresDatabase;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Another replica, which may be of release 5c62a616, acts before a loss is recorded. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -44,6 +49,17 @@ class PostgresLostSubscriptionTest extends KindFixture {
     awaitStatus("s", "/missed", 2);
     assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
         .containsExactly("2", "3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"extended", "simple"})
+  void releasedReplicaCannotAdoptARestoreInEitherQueryMode(String mode) throws SQLException {
+    try (var connection =
+            DriverManager.getConnection(settings.get("CONSUMER_DB") + "&preferQueryMode=" + mode);
+        var statement = connection.prepareStatement("UPDATE identity SET cluster = ?")) {
+      statement.setString(1, "7000000000000000001-5-16384");
+      assertThatThrownBy(statement::execute).hasMessageContaining("upgrade_this_replica");
+    }
   }
 
   @Test
