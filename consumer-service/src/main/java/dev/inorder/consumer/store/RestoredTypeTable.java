@@ -8,12 +8,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The table {@code restored_type} remembers what each restored backup had, so that what it lacked
  * is not taken for new.
  */
 public final class RestoredTypeTable {
+  private static final Logger LOG = LoggerFactory.getLogger(RestoredTypeTable.class);
+
   /** A subscription that is created this close to a restore may be one that the backup lacked. */
   private static final Duration SUSPICION = Duration.ofDays(7);
 
@@ -34,6 +38,8 @@ public final class RestoredTypeTable {
   private static final String HAS = "SELECT 1 FROM restored_type WHERE type = ?";
   private static final String IS_KNOWN =
       "SELECT 1 FROM restored_type WHERE type = '@built-in' AND incarnation = ?";
+  private static final String HAS_RUN_SINCE_UPGRADE =
+      "SELECT 1 FROM subscription_feed WHERE incarnation = ?1 AND coalesce(upgraded_in, '') <> ?1";
   private static final String COVERS = IS_KNOWN + " AND at > 0 AND position <= ?";
   private static final String FIRST_POSITION =
       """
@@ -61,11 +67,11 @@ public final class RestoredTypeTable {
     BooleanSupplier isCopy = () -> !database.incarnation().equals(database.identity());
     database.onReconnect(tx -> {
       if (isCopy.getAsBoolean()) {
-        add(tx, database.incarnation());
+        addRestore(tx, database.incarnation());
       }
     });
     if (isCopy.getAsBoolean()) {
-      database.writeReadCommitted(tx -> add(tx, database.incarnation()));
+      database.writeReadCommitted(tx -> addRestore(tx, database.incarnation()));
     }
   }
 
@@ -116,6 +122,20 @@ public final class RestoredTypeTable {
    */
   public static Optional<Long> kindLostAfter(Snapshot view, long id, Instant settledAt) {
     return firstPosition(view, id, settledAt, Long.MAX_VALUE);
+  }
+
+  /**
+   * Only release 5c62a616 runs a subscription before the restore is recorded. What it has passed is
+   * unknown, so that raises the alert.
+   */
+  private static boolean addRestore(Transaction tx, String incarnation) {
+    boolean isNew = add(tx, incarnation);
+    if (isNew && tx.exists(HAS_RUN_SINCE_UPGRADE, incarnation)) {
+      add(tx, ROLLBACK + incarnation);
+      LOG.warn(
+          "a replica of release 5c62a616 has run subscriptions in an inbox that counts as restored; replay any kind that the backup lacked");
+    }
+    return isNew;
   }
 
   private static boolean add(Transaction tx, String key) {

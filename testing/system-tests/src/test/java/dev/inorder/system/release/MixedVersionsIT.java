@@ -257,6 +257,14 @@ class MixedVersionsIT {
     await().until(() -> consumer.get("/subscriptions/lost").body().path("missed").asInt() == 2);
     assertThat(consumer.get("/missed").body().findValuesAsText("subscription"))
         .containsOnly("lost");
+    if (isWhole && ofBackup == Version.CURRENT) {
+      assertThat(
+              Release.rows(
+                  url,
+                  "SELECT 1 FROM inbox_library.restored_type WHERE type = '@built-in' AND incarnation LIKE 'rollback %' AND at > 0"))
+          .as("rollbacks that raise the alert")
+          .hasSize(1);
+    }
     consumer.post("/subscriptions/lost/replay", WebhookReceiver.OPERATOR);
     Handled.takeOnly(url, "lost", "a 1,a 2");
   }
