@@ -922,6 +922,8 @@
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-options,-path,-processing,-serial,-try,-requires-automatic,-classfile</arg>
+            <!-- Linking each concatenation at its first use would slow every start. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms256m</arg>

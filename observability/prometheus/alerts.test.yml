@@ -566,6 +566,22 @@ tests:
               runbook: docs/operate/alerts.md#inorderconsumerdisplaced
       - {alertname: InorderConsumerDisplaced, eval_time: 6m, exp_alerts: []}
 
+  - name: one replica appends to a database that its node does not read
+    interval: 15s
+    input_series:
+      - {series: 'inorder_databases_unread{service="orders",instance="a:8080"}', values: '0x7 1x15'}
+      - {series: 'inorder_databases_unread{service="orders",instance="b:8080"}', values: '0x23'}
+    alert_rule_test:
+      - {alertname: InorderDatabaseUnread, eval_time: 1m45s, exp_alerts: []}
+      - alertname: InorderDatabaseUnread
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: orders}
+            exp_annotations:
+              summary: "The application uses a database that its embedded node does not read. Its log names the database."
+              scope: "Only on an embedded node."
+              runbook: docs/operate/alerts.md#inorderdatabaseunread
+
   - name: a flow's last row is deleted and put back
     interval: 15s
     input_series:

@@ -113,6 +113,13 @@ groups:
         annotations:
           summary: "Flows whose last event is missing from the outbox: {{ $value }}. The producer's log names them."
           runbook: docs/operate/alerts.md#inorderflowstruncated
+      - alert: InorderDatabaseUnread
+        expr: max by (service) (inorder_databases_unread) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The application uses a database that its embedded node does not read. Its log names the database."
+          scope: "Only on an embedded node."
+          runbook: docs/operate/alerts.md#inorderdatabaseunread
 
   # Replicas report the same gauges, so these rules take the maximum.
   - name: inorder-network

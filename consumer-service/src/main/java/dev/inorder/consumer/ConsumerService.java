@@ -56,18 +56,15 @@ public final class ConsumerService implements AutoCloseable {
   private final Optional<ReplicaHeartbeat> heartbeat;
 
   /**
-   * What a node gives to its consumer.
+   * What the process that hosts a service decides.
    *
    * @param workers wakes a subscription's worker in this process, and says whether there is one
    * @param typesChanged runs after a source's flow type was stored, and must return at once
-   * @param firstFetch completes when the consumer is to begin reading its upstreams
    */
-  public record NodeLink(
-      HttpOwnFeed own,
-      Predicate<String> workers,
-      Runnable typesChanged,
-      Listening listening,
-      CompletableFuture<?> firstFetch) {}
+  public record Hosting(Listening listening, Predicate<String> workers, Runnable typesChanged) {
+    /** The hosting of a process that runs no application. */
+    public static final Hosting ALONE = new Hosting(Listening.AT_ONCE, ignored -> false, () -> {});
+  }
 
   private ConsumerService(
       SubscriptionStore store,
@@ -97,19 +94,19 @@ public final class ConsumerService implements AutoCloseable {
         settings,
         clock,
         kit,
-        new NodeLink(
-            (reader, body) -> {
-              throw new IllegalStateException("only a node can read an upstream without a URL");
-            },
-            ignored -> false,
-            () -> {},
-            Listening.AT_ONCE,
-            CompletableFuture.completedFuture(true)));
+        Hosting.ALONE,
+        (reader, body) -> {
+          throw new IllegalStateException("only a node can read an upstream without a URL");
+        });
   }
 
   /** Starts the consumer of a node, which can read its own producer. */
   public static ConsumerService start(
-      ConsumerSettings settings, InstantSource clock, KitTelemetry kit, NodeLink node) {
+      ConsumerSettings settings,
+      InstantSource clock,
+      KitTelemetry kit,
+      Hosting hosting,
+      HttpOwnFeed own) {
     var runners = new SubscriptionRunners();
     var shared =
         new SourcePipeline.Shared(
@@ -120,7 +117,7 @@ public final class ConsumerService implements AutoCloseable {
             runners,
             new DeletionTelemetry(kit),
             new CompletableFuture<>(),
-            node.typesChanged());
+            hosting.typesChanged());
     var first = SourcePipeline.open(settings.database(), shared);
     var store = new SubscriptionStore(first.database(), clock);
     var pipelines = new SourceRegistry<>(first, first::openBeside, store, kit.log());
@@ -128,7 +125,7 @@ public final class ConsumerService implements AutoCloseable {
     try {
       pipelines.openAll(settings.sources(), settings.upstreams().all());
       FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
-      var subscriptions = startSubscriptions(pipelines, store, shared, node.workers());
+      var subscriptions = startSubscriptions(pipelines, store, shared, hosting.workers());
       if (first.isShared() && !settings.subscriptions().isEmpty()) {
         heartbeat =
             Optional.of(
@@ -150,8 +147,8 @@ public final class ConsumerService implements AutoCloseable {
               settings.entrance(),
               () -> routes(pipelines, upstreams, shared),
               kit::on,
-              node.listening());
-      upstreams.start(server.port(), node.own(), node.firstFetch());
+              hosting.listening());
+      upstreams.start(server.port(), own);
       return new ConsumerService(store, pipelines, runners, upstreams, server, heartbeat);
     } catch (RuntimeException e) {
       runners.close();

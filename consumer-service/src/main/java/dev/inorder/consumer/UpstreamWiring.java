@@ -23,7 +23,6 @@ import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The wiring of the upstreams: a puller for each, with its log lines and metrics. */
@@ -47,7 +46,7 @@ final class UpstreamWiring implements AutoCloseable {
   }
 
   /** Starts to read, once it is known where the consumer listens. */
-  void start(int port, HttpOwnFeed own, CompletableFuture<?> begin) {
+  void start(int port, HttpOwnFeed own) {
     var settings = shared.settings();
     for (var upstream : settings.upstreams().all()) {
       var caller =
@@ -64,8 +63,7 @@ final class UpstreamWiring implements AutoCloseable {
               new HttpFeed(caller, own),
               () -> targets.apply(pipelines.of(upstream)),
               shared.clock(),
-              event -> log(upstream.name(), event),
-              begin);
+              event -> log(upstream.name(), event));
       pullers.add(puller);
       show(puller);
     }

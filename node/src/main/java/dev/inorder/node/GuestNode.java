@@ -3,6 +3,7 @@ package dev.inorder.node;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.consumer.ConsumerService.Hosting;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
@@ -10,6 +11,7 @@ import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.server.HttpServer.Listening;
 import dev.inorder.kit.http.server.Router;
 import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.service.Memo;
 import dev.inorder.nodeapi.NodeCall;
 import dev.inorder.nodeapi.NodeHost;
@@ -17,6 +19,7 @@ import dev.inorder.nodeapi.NodeMetric;
 import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.nodeapi.StartedNode;
 import dev.inorder.types.FlowType;
+import io.micrometer.core.instrument.Gauge;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,13 +28,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A running node, as the application that hosts it sees it. */
 final class GuestNode implements StartedNode {
-  private final CompletableFuture<Boolean> firstFetch = new CompletableFuture<>();
+  /** The background work leaves the CPU to the application's start for at most this long. */
+  private static final int POSTPONED_SECONDS = 3;
+
+  private final CompletableFuture<Boolean> started =
+      new CompletableFuture<Boolean>().completeOnTimeout(true, POSTPONED_SECONDS, TimeUnit.SECONDS);
+  private final AtomicInteger unreadDatabases = new AtomicInteger();
   private final Node node;
   private final Listening listening;
   private final KindWarnings warnings;
@@ -41,12 +50,20 @@ final class GuestNode implements StartedNode {
   GuestNode(NodeSettings settings, KitTelemetry kit, NodeHost host, Listening listening) {
     this.listening = listening;
     warnings = new KindWarnings(host.kinds(), kit.log());
+    var hosting = new Hosting(listening, host.workers(), warnings::checkSoon);
     node =
-        new Node(
-            settings,
-            InstantSource.system(),
-            kit,
-            new Node.Hosting(listening, host.workers(), warnings::checkSoon, firstFetch));
+        Loop.postponedUntil(
+            started,
+            () -> {
+              var wired = new Node(settings, InstantSource.system(), kit, hosting);
+              // The first call starts a thread, which must not inherit from one of the
+              // application's.
+              wired.producer.appended();
+              return wired;
+            });
+    Gauge.builder("inorder.databases.unread", unreadDatabases::get)
+        .description("Databases of the application that its embedded node does not read")
+        .register(kit.registry());
     metrics = new GuestMetrics(Map.of("producer", kit, "consumer", node.consumerKit));
     var entrance = settings.console();
     routers =
@@ -58,20 +75,14 @@ final class GuestNode implements StartedNode {
             });
     var own =
         settings.producer().flowTypes().stream().flatMap(file -> file.type().stream()).toList();
-
-    // The first call starts a thread, which must not inherit from one of the application's.
-    appended();
     Supplier<List<FlowType>> types =
         () -> Stream.concat(own.stream(), node.consumer.flowTypes().stream()).toList();
-    var unused =
-        firstFetch
-            .completeOnTimeout(true, 1, TimeUnit.SECONDS)
-            .thenRun(() -> warnings.start(types));
+    var unused = started.thenRun(() -> warnings.start(types));
   }
 
   @Override
   public void applicationStarted() {
-    firstFetch.complete(true);
+    started.complete(true);
   }
 
   /** The application's port may be public, so even the probes and the API's pages need a token. */
@@ -139,6 +150,11 @@ final class GuestNode implements StartedNode {
         .database()
         .peek(PreparedNode.IS_LOCKED, row -> row.flag(1), key)
         .orElseThrow();
+  }
+
+  @Override
+  public void setUnreadDatabases(int count) {
+    unreadDatabases.set(count);
   }
 
   @Override

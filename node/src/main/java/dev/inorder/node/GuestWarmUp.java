@@ -7,6 +7,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.nodeapi.NodeHost;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.postgres.PostgresDatabase;
+import dev.inorder.storage.postgres.schema.Ddl;
 import dev.inorder.storage.postgres.schema.Tuning;
 import java.util.HashSet;
 import java.util.List;
@@ -16,12 +17,20 @@ import java.util.stream.Stream;
 
 /** Does the part of a start that needs no database. The bundle creates it by reflection. */
 public final class GuestWarmUp {
+  /** A start needs few of the classes that have one of these in their name. */
+  private static final List<String> LATER =
+      List.of(
+          "nodeapi", "Jetty", "peer", "webhook", "sqlite", "Routes", "model", "queue", ".event.");
+
   private final Set<Class<?>> linked = new HashSet<>();
 
   public GuestWarmUp(NodeHost host) throws JsonProcessingException, ClassNotFoundException {
     var unused = new GuestSetup(host);
-    Tuning.of(ProducerSchema.POSTGRES);
-    Tuning.of(ConsumerSchema.POSTGRES);
+    for (var schema : List.of(ProducerSchema.POSTGRES, ConsumerSchema.POSTGRES)) {
+      // Both keep what they have found in the migrations.
+      Tuning.of(schema);
+      new Ddl(schema).pinSearchPaths();
+    }
     // The stores convert such values, which loads parts of Jackson and the tables of Unicode.
     var json = new ObjectMapper();
     json.readValue(
@@ -32,10 +41,10 @@ public final class GuestWarmUp {
 
   /** Listing a class's members makes the JVM verify it and load their types, but runs no code. */
   private void link(Class<?> type) {
-    if (type.getName()
-            .matches(
-                "(dev.inorder|com.zaxxer)(?!.*(nodeapi|Jetty|peer|webhook|sqlite|Routes|relay|inspect)).*")
-        && linked.add(type)) {
+    var name = type.getName();
+    if ((name.startsWith("dev.inorder") || name.startsWith("com.zaxxer"))
+        && linked.add(type)
+        && LATER.stream().noneMatch(name::contains)) {
       for (var field : type.getDeclaredFields()) {
         link(field.getType());
       }

@@ -2,6 +2,7 @@ package dev.inorder.node;
 
 import dev.inorder.console.Console;
 import dev.inorder.consumer.ConsumerService;
+import dev.inorder.consumer.ConsumerService.Hosting;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
@@ -15,8 +16,6 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /** The wiring of a node. It leaves signals, the exit and the log's setup to its process. */
 public final class Node implements AutoCloseable {
@@ -31,13 +30,6 @@ public final class Node implements AutoCloseable {
   private final String consumerUrl;
   private final String consoleUrl;
 
-  /** What the node's process decides; see {@link ConsumerService.NodeLink}. */
-  record Hosting(
-      Listening listening,
-      Predicate<String> workers,
-      Runnable typesChanged,
-      CompletableFuture<?> firstFetch) {}
-
   /**
    * Starts to serve. If that fails, nothing stays open.
    *
@@ -47,35 +39,18 @@ public final class Node implements AutoCloseable {
    * @throws HttpServer.CannotListen if something else listens on a port
    */
   public static Node start(NodeSettings settings, InstantSource clock, KitTelemetry kit) {
-    return new Node(
-        settings,
-        clock,
-        kit,
-        new Hosting(
-            Listening.AT_ONCE,
-            ignored -> false,
-            () -> {},
-            CompletableFuture.completedFuture(true)));
+    return new Node(settings, clock, kit, Hosting.ALONE);
   }
 
   Node(NodeSettings settings, InstantSource clock, KitTelemetry kit, Hosting hosting) {
     consumerKit = kit.sibling();
     try {
-      producer = ProducerService.start(settings.producer(), clock, kit, hosting.listening);
+      producer = ProducerService.start(settings.producer(), clock, kit, hosting.listening());
       stops.push(producer::close);
       consumer =
-          ConsumerService.start(
-              settings.consumer(),
-              clock,
-              consumerKit,
-              new ConsumerService.NodeLink(
-                  producer::fetch,
-                  hosting.workers,
-                  hosting.typesChanged,
-                  hosting.listening,
-                  hosting.firstFetch));
+          ConsumerService.start(settings.consumer(), clock, consumerKit, hosting, producer::fetch);
       stops.push(consumer::close);
-      console = startConsole(settings.console(), kit.sibling(), hosting.listening);
+      console = startConsole(settings.console(), kit.sibling(), hosting.listening());
       producerUrl = url(settings.producer().entrance(), producer.port());
       consumerUrl = url(settings.consumer().entrance(), consumer.port());
       consoleUrl = url(settings.console(), console.port());
@@ -84,7 +59,7 @@ public final class Node implements AutoCloseable {
       throw e;
     }
     kit.announce(
-        hosting.listening == Listening.NEVER
+        hosting.listening() == Listening.NEVER
             ? "node %s is ready, and has no port of its own".formatted(settings.name())
             : "node %s is ready: producer %s, consumer %s, console %s/console/"
                 .formatted(settings.name(), producerUrl, consumerUrl, consoleUrl));

@@ -101,7 +101,9 @@ final class AdditionalSources<P extends Pipeline> implements AutoCloseable {
   void configure(String source) {
     try (var held = lock.hold()) {
       configured.add(source);
-      discover();
+      if (!pipelines.containsKey(source)) {
+        discover();
+      }
     }
   }
 

@@ -87,24 +87,19 @@ public final class FeedPuller implements AutoCloseable {
    * Starts to read.
    *
    * @param target throws while the source's database is unusable
-   * @param begin completes when the first fetch is due
    */
   public FeedPuller(
       Upstream upstream,
       Feed feed,
       Supplier<Target> target,
       InstantSource clock,
-      Consumer<UpstreamEvent> events,
-      CompletableFuture<?> begin) {
+      Consumer<UpstreamEvent> events) {
     this.upstream = upstream;
     this.feed = feed;
     this.target = target;
     this.clock = clock;
     this.events = events;
-    this.loop =
-        Loop.start(
-            "upstream " + upstream.name(), () -> begin.isDone() ? step() : STANDBY, this::fail);
-    var unused = begin.thenRun(loop::wake);
+    this.loop = Loop.start("upstream " + upstream.name(), this::step, this::fail);
   }
 
   public Upstream upstream() {

@@ -21,10 +21,7 @@ public interface StartedNode extends AutoCloseable {
   /** The address of a part's port, if the node has ports. */
   Optional<URI> url(Part part);
 
-  /**
-   * Lets the node begin to fetch. It waits up to a second for this, to leave the CPU to the
-   * application's start.
-   */
+  /** Lets the node begin its background work, which waits a few seconds at most for this call. */
   void applicationStarted();
 
   /** Tells the node that events were committed, and returns at once. */
@@ -41,6 +38,9 @@ public interface StartedNode extends AutoCloseable {
 
   /** Runs {@link PreparedNode#IS_LOCKED} on one of the node's pooled connections. */
   boolean isLocked(long key);
+
+  /** Sets the gauge of the application's databases that are not the node's. */
+  void setUnreadDatabases(int count);
 
   /** Serves a request on a thread of the node, and returns at once. */
   void serve(Part part, NodeCall.Head head, NodeCall call);

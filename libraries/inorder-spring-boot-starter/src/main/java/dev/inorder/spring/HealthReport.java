@@ -24,6 +24,10 @@ record HealthReport(boolean isUp, Map<String, String> details) {
             all -> all.forEach(name -> details.replace(name, HandlerWorkers.RUNNING, "paused")));
     node.map(NodeHealth::failingUpstreams)
         .ifPresent(all -> all.forEach((name, cause) -> details.put("upstream " + name, cause)));
+    // Each of these may have a separate node.
+    node.map(NodeHealth::unreadDatabases)
+        .filter(all -> !all.isEmpty())
+        .ifPresent(all -> details.put("unread databases", String.join(", ", all)));
     return new HealthReport(isUp, details);
   }
 }

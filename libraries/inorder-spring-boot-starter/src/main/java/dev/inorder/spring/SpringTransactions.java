@@ -159,10 +159,12 @@ final class SpringTransactions implements Transactions {
     }
     transaction.onCommit(wakeups::committed);
     try {
-      return append.run(
-          outboxDouble == null
-              ? requirePostgres(transaction.connection())
-              : outboxDouble.connection());
+      if (outboxDouble != null) {
+        return append.run(outboxDouble.connection());
+      }
+      long seq = append.run(requirePostgres(transaction.connection()));
+      wakeups.appended(transaction.connection());
+      return seq;
     } catch (SQLException | RuntimeException | Error e) {
       try {
         transaction.preventCommit(outboxDouble);

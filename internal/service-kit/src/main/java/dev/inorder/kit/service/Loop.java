@@ -1,9 +1,12 @@
 package dev.inorder.kit.service;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Repeats a step on a thread of its own until it is closed. Each step says how long to wait before
@@ -12,6 +15,10 @@ import java.util.function.Consumer;
 public final class Loop implements AutoCloseable {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
+  private static final ThreadLocal<CompletableFuture<?>> POSTPONED =
+      ThreadLocal.withInitial(() -> CompletableFuture.completedFuture(true));
+
+  private final CountDownLatch begin = new CountDownLatch(1);
   private final Signal signal = new Signal();
   private final Step step;
   private final Consumer<Throwable> failures;
@@ -37,8 +44,22 @@ public final class Loop implements AutoCloseable {
    */
   public static Loop start(String name, Step step, Consumer<Throwable> failures) {
     var loop = new Loop(name, step, failures);
+    var unused = POSTPONED.get().thenRun(loop.begin::countDown);
     loop.executor.execute(loop::repeat);
     return loop;
+  }
+
+  /**
+   * Runs the wiring of a service. The loops that this thread starts meanwhile take their first step
+   * only when the future has completed.
+   */
+  public static <T> T postponedUntil(CompletableFuture<?> due, Supplier<T> wiring) {
+    POSTPONED.set(due);
+    try {
+      return wiring.get();
+    } finally {
+      POSTPONED.remove();
+    }
   }
 
   /** Ends the wait, or skips the next one. */
@@ -50,12 +71,14 @@ public final class Loop implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    begin.countDown();
     wake();
     executor.close();
   }
 
   private void repeat() {
     try {
+      begin.await();
       for (long seen = signal.last(); !closed; seen = signal.last()) {
         signal.awaitAfter(seen, runStep());
       }

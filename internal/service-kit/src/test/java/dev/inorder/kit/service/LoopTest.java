@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,22 @@ class LoopTest {
       assertThat(steps.availablePermits()).isZero();
     }
     assertThat(steps.availablePermits()).isZero();
+  }
+
+  @Test
+  void postponedLoopBeginsWhenDueAndCanBeClosedBefore() throws Exception {
+    var due = new CompletableFuture<Boolean>();
+    Supplier<Loop> wiring = () -> Loop.start("test", () -> stepThenWait(FOR_EVER), failures::add);
+    try (var waiting = Loop.postponedUntil(due, wiring);
+        var ordinary = wiring.get()) {
+      waiting.wake();
+      steps.acquire();
+      Loop.postponedUntil(due, wiring).close();
+      assertThat(steps.availablePermits()).isZero();
+
+      due.complete(true);
+      steps.acquire();
+    }
   }
 
   @Test

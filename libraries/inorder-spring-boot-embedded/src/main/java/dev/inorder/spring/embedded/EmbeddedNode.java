@@ -1,6 +1,7 @@
 package dev.inorder.spring.embedded;
 
 import dev.inorder.nodeapi.PreparedNode;
+import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.nodeapi.StartedNode;
 import dev.inorder.nodeapi.StartedNode.Part;
 import dev.inorder.spring.internal.ApplicationDatabase;
@@ -9,7 +10,9 @@ import dev.inorder.spring.internal.NodeHealth;
 import dev.inorder.spring.internal.NodeHook;
 import dev.inorder.spring.internal.Wakeups;
 import java.net.URI;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +44,18 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   private volatile boolean hasApplicationStarted;
 
   /** The node between a start and a stop. */
-  record Run(StartedNode node, boolean hasTokens, SameDatabaseCheck check) {}
+  record Run(StartedNode node, boolean hasTokens, SameDatabaseCheck check)
+      implements Wakeups.NodeListener {
+    @Override
+    public void appended(Connection connection) throws SQLException {
+      check.appended(connection);
+    }
+
+    @Override
+    public void committed() {
+      node.appended();
+    }
+  }
 
   EmbeddedNode(
       ApplicationContext context,
@@ -87,6 +101,11 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   }
 
   @Override
+  public List<String> unreadDatabases() {
+    return run().map(current -> current.check.unread()).orElse(List.of());
+  }
+
+  @Override
   public Set<String> pausedSubscriptions() {
     return run().map(current -> current.node.pausedSubscriptions()).orElse(Set.of());
   }
@@ -116,14 +135,14 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
       }
     } catch (ApplicationDatabase.NotPostgres e) {
       if (!configuration.isEmpty() || !declarations.kinds().isEmpty()) {
-        throw new NodeStartException(String.valueOf(e.getMessage()));
+        throw new CannotStart(String.valueOf(e.getMessage()));
       }
       stayOff("the database is not PostgreSQL, and the application has no flow type or handler");
     } catch (SQLException e) {
       throw new IllegalStateException(
           "The embedded Inorder node cannot use the application's database", e);
-    } catch (PreparedNode.CannotStart e) {
-      throw new NodeStartException(configuration.reword(String.valueOf(e.getMessage())));
+    } catch (CannotStart e) {
+      throw new CannotStart(configuration.reword(String.valueOf(e.getMessage())));
     }
   }
 
@@ -132,7 +151,7 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
     declarations.declare();
     var node = prepared.start();
     run = new Run(node, prepared.hasTokens(), new SameDatabaseCheck(source, node));
-    wakeups.setEmbeddedNode(node::appended);
+    wakeups.setEmbeddedNode(run);
     try {
       declarations.declare();
       if (ClassUtils.isPresent(

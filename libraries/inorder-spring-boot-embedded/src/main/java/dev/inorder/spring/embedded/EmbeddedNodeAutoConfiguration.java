@@ -1,6 +1,7 @@
 package dev.inorder.spring.embedded;
 
 import dev.inorder.bundle.IsolatedNode;
+import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.spring.InorderAutoConfiguration;
 import dev.inorder.spring.internal.ApplicationDatabase;
 import dev.inorder.spring.internal.Declarations;
@@ -11,13 +12,13 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.Environment;
 
 /**
@@ -38,7 +39,7 @@ public final class EmbeddedNodeAutoConfiguration {
   }
 
   @Bean
-  ApplicationListener<ContextRefreshedEvent> inorderStartListener(
+  ApplicationListener<ApplicationStartedEvent> inorderStartListener(
       ObjectProvider<EmbeddedNode> node) {
     return event -> node.getObject().applicationStarted();
   }
@@ -71,7 +72,7 @@ public final class EmbeddedNodeAutoConfiguration {
   static class OnWebFlux {
     OnWebFlux(Environment environment) {
       if (!EmbeddedProperties.of(environment).mounts().isEmpty()) {
-        throw new NodeStartException(
+        throw new CannotStart(
             "inorder.embedded.feed-path and admin-path need Spring MVC; with WebFlux, set inorder.ports instead");
       }
     }

@@ -1,5 +1,6 @@
 package dev.inorder.spring.embedded;
 
+import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ record EmbeddedProperties(
   Optional<Mount> admin() {
     var admin = mount("admin", adminPath, adminRole);
     if (admin.isPresent() && admin.map(Mount::path).equals(feed().map(Mount::path))) {
-      throw new NodeStartException(
+      throw new CannotStart(
           "inorder.embedded.feed-path and admin-path are both %s, but must differ"
               .formatted(admin.get().path()));
     }
@@ -53,7 +54,7 @@ record EmbeddedProperties(
     }
     var path = "/" + typed.strip().replaceAll("^/|/[*]{0,2}$", "");
     if (!path.matches("(/[\\w~-][\\w.~-]*){1,20}") || typed.matches("true|false")) {
-      throw new NodeStartException(
+      throw new CannotStart(
           "inorder.embedded.%s-path is %s, but must be a path such as /inorder/%1$s"
               .formatted(name, typed));
     }

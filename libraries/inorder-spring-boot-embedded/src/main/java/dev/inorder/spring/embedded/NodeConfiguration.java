@@ -4,6 +4,7 @@ import dev.inorder.bundle.IsolatedNode;
 import dev.inorder.event.SourceId;
 import dev.inorder.nodeapi.NodeHost;
 import dev.inorder.nodeapi.PreparedNode;
+import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.spring.internal.FlowResources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,7 +44,7 @@ final class NodeConfiguration {
       throw new UncheckedIOException("Cannot read the flow types in " + location, e);
     }
     if (flows.isEmpty() && file.containsKey("flows")) {
-      throw new NodeStartException("inorder.flows is %s, which does not exist".formatted(location));
+      throw new CannotStart("inorder.flows is %s, which does not exist".formatted(location));
     }
     isEmpty = file.isEmpty() && flows.isEmpty();
   }
@@ -78,7 +79,7 @@ final class NodeConfiguration {
 
   private void requireGuard(EmbeddedProperties.Mount mount) {
     if (!String.valueOf(file.get("guarded")).equalsIgnoreCase("elsewhere")) {
-      throw new NodeStartException(
+      throw new CannotStart(
           "inorder.embedded.%s-path would make %s public. Set inorder.tokens, or set inorder.embedded.%1$s-role to a role of the application's own security"
               .formatted(mount.name(), mount.path()));
     }

@@ -1,5 +1,6 @@
 package dev.inorder.spring.embedded;
 
+import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.spring.embedded.EmbeddedProperties.Mount;
 import jakarta.servlet.ServletContext;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ final class NodeServlets implements ServletContextInitializer, SmartLifecycle {
       var registration = context.addServlet("inorder-" + mount.name(), servlet);
       registration.setAsyncSupported(true);
       if (!registration.addMapping(mount.path() + "/*").isEmpty()) {
-        throw new NodeStartException(
+        throw new CannotStart(
             "inorder.embedded.%s-path is %s, which another servlet has"
                 .formatted(mount.name(), mount.path()));
       }

@@ -3,6 +3,7 @@ package dev.inorder.spring.embedded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form.ORIGINAL;
 
+import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -244,8 +245,8 @@ final class PropertyTree {
       }
     }
 
-    private static NodeStartException changed(ConfigurationProperty property) {
-      return new NodeStartException(
+    private static CannotStart changed(ConfigurationProperty property) {
+      return new CannotStart(
           "YAML has read %s as a number or a boolean; put its value in quotes"
               .formatted(property.getName()));
     }

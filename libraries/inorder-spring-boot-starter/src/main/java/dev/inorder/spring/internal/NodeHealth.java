@@ -1,5 +1,6 @@
 package dev.inorder.spring.internal;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,9 @@ public interface NodeHealth {
 
   /** Why fetching fails, by the name of each upstream where it does. */
   Map<String, String> failingUpstreams();
+
+  /** The addresses of the application's databases that the node does not read. */
+  List<String> unreadDatabases();
 
   /** The names of the paused subscriptions. */
   Set<String> pausedSubscriptions();

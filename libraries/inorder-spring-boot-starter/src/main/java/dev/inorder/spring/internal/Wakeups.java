@@ -2,17 +2,28 @@ package dev.inorder.spring.internal;
 
 import dev.inorder.client.Notifications;
 import dev.inorder.client.Worker;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Passes wake-ups between the application and its node, which start and stop independently. */
 public final class Wakeups {
   private volatile Map<String, Worker> workers = Map.of();
-  private volatile @Nullable Runnable embeddedNode;
+  private volatile @Nullable NodeListener embeddedNode;
   private volatile @Nullable Notifications notifications;
 
-  /** Sets what wakes the embedded node; null once that has stopped. */
-  public void setEmbeddedNode(@Nullable Runnable node) {
+  /** What the embedded node learns of the application's appends. */
+  public interface NodeListener {
+    /** An event was written in the open transaction of this connection. */
+    void appended(Connection connection) throws SQLException;
+
+    /** A transaction with new events has committed. */
+    void committed();
+  }
+
+  /** Sets the embedded node's listener; null once that has stopped. */
+  public void setEmbeddedNode(@Nullable NodeListener node) {
     embeddedNode = node;
   }
 
@@ -31,9 +42,17 @@ public final class Wakeups {
     var node = embeddedNode;
     var sender = notifications;
     if (node != null) {
-      node.run();
+      node.committed();
     } else if (sender != null) {
       sender.committed();
+    }
+  }
+
+  /** An event was written in the open transaction of this connection. */
+  public void appended(Connection connection) throws SQLException {
+    var node = embeddedNode;
+    if (node != null) {
+      node.appended(connection);
     }
   }
 
