@@ -2,15 +2,20 @@ package dev.inorder.flowtypes;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.event.Data;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Kind;
 import dev.inorder.flowtypes.FlowFiles.FlowFile;
+import dev.inorder.types.FlowFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +23,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FlowFilesTest {
   @TempDir Path home;
+
+  @Test
+  void folderInMemoryHasTheSameLimitOfFiles() throws IOException {
+    var root = Path.of("flows").toAbsolutePath();
+    Map<Path, byte[]> files = new HashMap<>();
+    IntStream.range(0, 5_000).forEach(i -> files.put(root.resolve(i + ".yaml"), new byte[0]));
+    assertThat(FlowFolder.inMemory(root, files).list(root)).hasSize(5_000);
+
+    files.put(root.resolve("more.yaml"), new byte[0]);
+    assertThatThrownBy(() -> FlowFolder.inMemory(root, files).list(root))
+        .hasMessageContaining("more than 5000");
+  }
 
   @Test
   void everyVisibleFileInAndBelowTheFolderIsRead() throws IOException {

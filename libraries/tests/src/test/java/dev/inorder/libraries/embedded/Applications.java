@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Starts applications with an embedded node on a new database, and closes them after the test. */
 abstract class Applications {
@@ -66,6 +68,12 @@ abstract class Applications {
     return context;
   }
 
+  static SpringApplicationBuilder with(DataSource source) {
+    return new SpringApplicationBuilder(Parcels.class)
+        .initializers(context ->
+            ((GenericApplicationContext) context).registerBean(DataSource.class, () -> source));
+  }
+
   /** The health classes differ between the versions of Spring Boot. */
   static String health(ApplicationContext context) throws ReflectiveOperationException {
     var indicator = context.getBean("inorderHealthIndicator");
@@ -103,11 +111,16 @@ abstract class Applications {
   }
 
   static CompletableFuture<String> sendLater(String url, String json, String... headers) {
+    return request("POST", url, json, headers);
+  }
+
+  static CompletableFuture<String> request(
+      String method, String url, String json, String... headers) {
     var request = HttpRequest.newBuilder(URI.create(url));
     if (!json.isEmpty()) {
       request
           .header("Content-Type", "application/json")
-          .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
+          .method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
     }
     if (headers.length > 0) {
       request.headers(headers);

@@ -4,13 +4,12 @@ import static dev.inorder.libraries.embedded.Database.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import dev.inorder.fixtures.PostgresServer;
-import dev.inorder.spring.embedded.EmbeddedNode;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.sql.Connection;
@@ -18,32 +17,31 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.sql.DataSource;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.postgresql.plugin.AuthenticationPlugin;
 import org.postgresql.plugin.AuthenticationRequestType;
 import org.postgresql.ssl.WrappedFactory;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 class LoginIT extends Applications {
+  private static final String PROVIDER_CLASS = "com.zaxxer.hikari.HikariCredentialsProvider";
   private static final AtomicReference<String> PASSWORD = new AtomicReference<>("");
 
   /** The ways in which applications log in with a password that changes. */
   enum Way {
     HIKARI,
     SUBCLASS,
+    PROVIDER,
     OWN_DATA_SOURCE,
     CLOUD_PLUGINS,
     WRAPPING_DRIVER
@@ -93,8 +91,14 @@ class LoginIT extends Applications {
     }
   }
 
+  /** Spring Boot 3's Hikari has no credentials provider. */
+  static Stream<Way> ways() {
+    return Stream.of(Way.values())
+        .filter(way -> way != Way.PROVIDER || ClassUtils.isPresent(PROVIDER_CLASS, null));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("ways")
   void nodeReconnectsAfterThePasswordIsRotated(Way way) throws Exception {
     rotate("first");
     var pool = pool(way);
@@ -116,68 +120,6 @@ class LoginIT extends Applications {
     eventually(() -> assertThat(health(context)).startsWith("UP"));
   }
 
-  @Test
-  void anotherDatabaseIsRefusedBeforeAnythingIsCreatedInIt() {
-    var other = Database.create();
-
-    assertThatThrownBy(
-            () -> start(database, "--inorder.database=" + other.url() + "?user=" + other.name()))
-        .rootCause()
-        .hasMessageContaining("another database than the application's");
-
-    assertThat(other.rows("SELECT nspname FROM pg_namespace")).doesNotContain("outbox");
-    Parcels.append(
-        start(
-            database,
-            "--inorder.database="
-                + database.url().replace("127.0.0.1", "localhost")
-                + "?user="
-                + database.name()),
-        "A",
-        "sent");
-    eventually(() -> assertThat(database.handled()).hasSize(1));
-  }
-
-  @Test
-  @Tag("one-boot")
-  void healthGoesDownWhenTheApplicationMovesToAnotherDatabase() {
-    var source = new DriverManagerDataSource(database.url(), database.name(), "");
-    var context =
-        start(
-            with(source),
-            database,
-            "--inorder.handlers.enabled=false",
-            "--inorder.database=" + database.url() + "?user=" + database.name());
-
-    source.setUrl(Database.create().url());
-    eventually(() -> assertThat(health(context)).contains("DOWN", "another database"));
-
-    source.setUrl(database.url());
-    eventually(() -> assertThat(health(context)).startsWith("UP"));
-  }
-
-  @Test
-  @Tag("one-boot")
-  void nodeLeavesTheApplicationsOnlyConnectionAlone() {
-    var context =
-        start(
-            with(new SingleConnectionDataSource(database.url(), database.name(), "", true)),
-            database,
-            "--inorder.handlers.enabled=false");
-
-    context
-        .getBean(TransactionTemplate.class)
-        .executeWithoutResult(status -> {
-          for (int i = 0; i < 20; i++) {
-            Parcels.append(context, "A", "sent");
-            assertThat(context.getBean(EmbeddedNode.class).fault()).isEmpty();
-          }
-        });
-
-    eventually(
-        () -> assertThat(database.rows("SELECT seq FROM inbox_application.effect")).hasSize(20));
-  }
-
   private HikariDataSource pool(Way way) {
     var pool =
         way != Way.SUBCLASS
@@ -195,6 +137,15 @@ class LoginIT extends Applications {
     pool.setJdbcUrl(database.url() + "?reWriteBatchedInserts=true&preferQueryMode=simple");
     switch (way) {
       case HIKARI, SUBCLASS -> pool.setPassword("first");
+      case PROVIDER ->
+          new BeanWrapperImpl(pool)
+              .setPropertyValue(
+                  "credentialsProvider",
+                  Proxy.newProxyInstance(
+                      getClass().getClassLoader(),
+                      new Class<?>[] {ClassUtils.resolveClassName(PROVIDER_CLASS, null)},
+                      (proxy, method, arguments) ->
+                          Credentials.of(database.name(), PASSWORD.get())));
       case OWN_DATA_SOURCE ->
           pool.setDataSource(
               new DriverManagerDataSource(database.url()) {
@@ -220,11 +171,5 @@ class LoginIT extends Applications {
   private void rotate(String password) {
     PASSWORD.set(password);
     PostgresServer.shared().rotatePassword(database.name(), password);
-  }
-
-  private static SpringApplicationBuilder with(DataSource source) {
-    return new SpringApplicationBuilder(Parcels.class)
-        .initializers(context ->
-            ((GenericApplicationContext) context).registerBean(DataSource.class, () -> source));
   }
 }

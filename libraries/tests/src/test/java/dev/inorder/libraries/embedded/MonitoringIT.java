@@ -7,6 +7,8 @@ import dev.inorder.client.ReceivedEvent;
 import dev.inorder.spring.InorderHandler;
 import dev.inorder.spring.embedded.EmbeddedNode;
 import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -79,6 +81,51 @@ class MonitoringIT extends Applications {
     eventually(() ->
         assertThat(database.handled()).containsExactlyInAnyOrder("B weighed", "a/b %;c weighed"));
     assertThat(send(actuator + "inorder", "")).contains("\"stalled\":[]", "\"missed\":[]");
+  }
+
+  @Test
+  @Tag("one-boot")
+  void missedEventsAndEveryCauseOfAStallAreListed() {
+    var context =
+        startWeb(
+            Scale.class, database, EXPOSE, "--management.endpoint.inorder.access=unrestricted");
+    var endpoint = url(context, "server") + "/actuator/inorder";
+    var consumer = context.getBean(EmbeddedNode.class).consumerUrl();
+    Consumer<String> auditOnly =
+        kind -> {
+          assertThat(
+                  request("PUT", consumer + "/subscriptions/audit", "{'kinds':['" + kind + "']}")
+                      .join())
+              .startsWith("20");
+        };
+    auditOnly.accept("parcel.sent");
+    auditOnly.accept("parcel.lost");
+    Parcels.append(context, "missed", "sent", "lost");
+    eventually(() -> assertThat(database.handled()).hasSize(1));
+    auditOnly.accept("parcel.sent");
+    for (var event :
+        List.of(
+            "'event_id':'1','flow_id':'gap','seq':2,'kind':'parcel.sent'",
+            "'event_id':'2','flow_id':'blocked','seq':1,'kind':'letter.sent'",
+            "'event_id':'3','flow_id':'parked','seq':1,'kind':'parcel.lost'")) {
+      assertThat(
+              send(
+                  consumer + "/inbox?source=application",
+                  "{" + event + ",'schema':1,'payload':{}}"))
+          .contains("accepted");
+    }
+    Parcels.append(context, "parked", "sent");
+
+    for (var cause : List.of("gap", "blocked", "parked")) {
+      eventually(() ->
+          assertThat(send(endpoint, ""))
+              .contains(
+                  "{\"cause\":\"%s\",\"source\":\"application\",\"flow_id\":\"%<s\""
+                      .formatted(cause)));
+    }
+    eventually(() -> assertThat(send(endpoint, "")).contains("kind_absent"));
+    assertThat(send(endpoint + "/audit/replay", "{'reason':'test'}")).contains("\"events\":1");
+    eventually(() -> assertThat(send(endpoint, "")).contains("\"missed\":[]"));
   }
 
   @Test

@@ -92,6 +92,36 @@ class OrdersCrashIT {
     report(rounds, Duration.ofNanos(System.nanoTime() - start));
     requireToNoticeFaults(judge);
     requireTakeLoopToIsolateAFailure();
+    requireResumeToWorkThroughTheAdminPath();
+  }
+
+  private void requireResumeToWorkThroughTheAdminPath() {
+    var database = shop.database(Part.ORDER_DB);
+    shop.awaitDrained();
+    database.client("pg_dump", "--format=custom", "--file=backup");
+    saveCustomerAt(1);
+    shop.kill(Part.ORDER_SERVICE);
+    database.query(
+        "DROP SCHEMA outbox, inbox, inbox_orders, inbox_stock, inbox_payments CASCADE; DROP TABLE orders, customer");
+    database.client("pg_restore", "--single-transaction", "backup");
+    shop.start(Set.of(Part.ORDER_SERVICE));
+
+    var admin = shop.client(Part.ORDER_SERVICE).url() + "/admin/";
+    command("resume", "--producer=" + admin + "producer", "--consumer=" + admin + "consumer");
+
+    saveCustomerAt(2);
+  }
+
+  private void saveCustomerAt(int seq) {
+    assertThat(
+            shop.client(Part.ORDER_SERVICE)
+                .put("/customers/0", "{\"email\":\"a@example.com\"}")
+                .status())
+        .isEqualTo(204);
+    Shop.await()
+        .until(() ->
+            shop.tables(Part.PAYMENT_DB).count("inbox_orders.effect WHERE flow_id = 'customer:0'")
+                == seq);
   }
 
   /** Rounds of one to four victims, drawn without replacement so that a short run has each. */
@@ -162,16 +192,17 @@ class OrdersCrashIT {
   }
 
   private void check(String source, Part producer, Part consumer) {
+    command(
+        "check",
+        "--producer-db=" + shop.database(producer).url() + "&currentSchema=outbox",
+        "--consumer-db=" + shop.database(consumer).url() + "&currentSchema=inbox",
+        "--source=" + source);
+  }
+
+  private static void command(String... arguments) {
     var output = new StringWriter();
     var writer = new PrintWriter(output, true);
-    int exitCode =
-        InorderCommand.execute(
-            writer,
-            writer,
-            "check",
-            "--producer-db=" + shop.database(producer).url() + "&currentSchema=outbox",
-            "--consumer-db=" + shop.database(consumer).url() + "&currentSchema=inbox",
-            "--source=" + source);
+    int exitCode = InorderCommand.execute(writer, writer, arguments);
     assertThat(exitCode).as(output::toString).isZero();
   }
 

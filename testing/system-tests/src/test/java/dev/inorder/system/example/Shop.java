@@ -47,11 +47,17 @@ final class Shop implements AutoCloseable {
 
   private static final Set<Part> NODES = EnumSet.range(Part.ORDER_SERVICE, Part.PAYMENT_NODE);
 
-  private record Ports(int own, int producer, int consumer) {}
+  private record Ports(int own, int producer, int consumer) {
+    static Ports free() {
+      return new Ports(FreePort.find(), FreePort.find(), FreePort.find());
+    }
+  }
 
   private final Map<Part, PostgresServer> databases = new EnumMap<>(Part.class);
   private final Map<Part, Ports> ports = new EnumMap<>(Part.class);
   private final Map<Part, ProcessHandle> processes = new EnumMap<>(Part.class);
+  private final Map<Part, Path> otherJars = new EnumMap<>(Part.class);
+  private final List<ProcessHandle> earlierReplicas = new ArrayList<>();
   private final Path folder;
 
   Shop(Path folder) {
@@ -60,7 +66,7 @@ final class Shop implements AutoCloseable {
       if (part.name().endsWith("_DB")) {
         databases.put(part, PostgresServer.with());
       } else {
-        ports.put(part, new Ports(FreePort.find(), FreePort.find(), FreePort.find()));
+        ports.put(part, Ports.free());
       }
     }
   }
@@ -114,6 +120,27 @@ final class Shop implements AutoCloseable {
                 .until(() -> client(part).get("/none").status() == 404));
   }
 
+  /** Makes the next start of an application use another jar. */
+  void useOnce(Part application, Path jar) {
+    otherJars.put(application, jar);
+  }
+
+  /** Starts a replica on new ports. Other services keep reading the earlier one. */
+  void addReplica(Part application) {
+    earlierReplicas.add(Objects.requireNonNull(processes.remove(application)));
+    var earlier = ports(application);
+    ports.put(application, Ports.free());
+    start(Set.of(application));
+    ports.put(application, earlier);
+  }
+
+  /** Kills the earlier replica of an application, and starts another on its ports. */
+  void replaceEarlierReplica(Part application) {
+    kill(earlierReplicas.removeLast());
+    earlierReplicas.add(Objects.requireNonNull(processes.remove(application)));
+    start(Set.of(application));
+  }
+
   /** Sends SIGKILL, or stops PostgreSQL in immediate mode, which forces crash recovery. */
   void kill(Part part) {
     if (databases.containsKey(part)) {
@@ -158,6 +185,7 @@ final class Shop implements AutoCloseable {
   @Override
   public void close() {
     processes.values().forEach(Shop::kill);
+    earlierReplicas.forEach(Shop::kill);
     databases.values().forEach(PostgresServer::close);
   }
 
@@ -190,7 +218,8 @@ final class Shop implements AutoCloseable {
     // More than the example needs, so that workers compete for events and rows.
     settings.put("INORDER_HANDLERS_CONCURRENCY", "4");
     settings.put("LOGGING_EXCEPTIONCONVERSIONWORD", "%ex{0}");
-    run(part, java(jar(part.name().toLowerCase(Locale.ROOT).replace('_', '-'))), settings);
+    var usual = jar(part.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    run(part, java(Objects.requireNonNullElse(otherJars.remove(part), usual)), settings);
   }
 
   private void startPaymentNode() {

@@ -49,7 +49,7 @@ class MixedVersionsIT {
 
   @BeforeAll
   static void buildRelease() throws IOException, InterruptedException {
-    releasedHome = ReleaseBuild.of(Release.THIRD);
+    releasedHome = ReleaseBuild.latest();
   }
 
   @AfterEach

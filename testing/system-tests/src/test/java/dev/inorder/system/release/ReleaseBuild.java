@@ -8,14 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Builds a release's services from the Git history, once for each {@code target} folder. */
-final class ReleaseBuild {
+/**
+ * Builds a release's services and libraries from the Git history, once for each {@code target}
+ * folder.
+ */
+public final class ReleaseBuild {
   private static final String EXISTING_BUILD = "INORDER_RELEASE_HOME";
 
   private ReleaseBuild() {}
 
-  /** Returns the folder of a built checkout. */
-  static Path of(Release release) throws IOException, InterruptedException {
+  /** Returns the folder of a built checkout of the latest release. */
+  public static Path latest() throws IOException, InterruptedException {
+    var release = Release.THIRD;
     var existing = System.getenv(EXISTING_BUILD);
     if (existing != null && !existing.isBlank()) {
       return Path.of(existing).toAbsolutePath();
@@ -30,7 +34,15 @@ final class ReleaseBuild {
       run(
           home,
           log,
-          List.of("mvn", "-B", "-q", "package", "-Dquick", "-am", "-pl", "node,relay-worker"));
+          List.of(
+              "mvn",
+              "-B",
+              "-q",
+              "package",
+              "-Dquick",
+              "-am",
+              "-pl",
+              "node,relay-worker,libraries/inorder-spring-boot-embedded"));
       Files.createFile(finished);
     }
     return home;

@@ -1,0 +1,145 @@
+package dev.inorder.libraries.embedded;
+
+import static dev.inorder.libraries.embedded.Database.eventually;
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.inorder.spring.embedded.EmbeddedNode;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class SameDatabaseIT extends Applications {
+  /** Chooses a database for each thread, and has no default. */
+  static class Tenants extends AbstractRoutingDataSource {
+    private static final ThreadLocal<Database> CURRENT = new ThreadLocal<>();
+
+    Tenants(Database... all) {
+      setTargetDataSources(
+          Stream.of(all)
+              .collect(toMap(each -> each, each -> requireNonNull(each.jdbc().getDataSource()))));
+    }
+
+    @Override
+    protected @Nullable Object determineCurrentLookupKey() {
+      return CURRENT.get();
+    }
+
+    static void append(ApplicationContext context, Database tenant) {
+      CURRENT.set(tenant);
+      try {
+        Parcels.append(context, "A", "sent");
+      } finally {
+        CURRENT.remove();
+      }
+    }
+  }
+
+  @Test
+  void nodeOnNoneOfTheRoutedDatabasesIsRefused() {
+    assertThatThrownBy(() -> startRouted(new Tenants(Database.create())))
+        .rootCause()
+        .hasMessageContaining("another database than the application's");
+    assertThat(database.rows("SELECT nspname FROM pg_namespace")).doesNotContain("outbox");
+  }
+
+  @Test
+  void appendThatIsRoutedToAnotherDatabaseCommitsAndIsReported() throws Exception {
+    var other = Database.create();
+    start(other).close();
+    var context = startRouted(new Tenants(other, database));
+    var gauge = context.getBean(MeterRegistry.class).get("inorder.databases.unread").gauge();
+
+    Tenants.append(context, database);
+    assertThat(gauge.value()).isZero();
+    Tenants.append(context, other);
+
+    assertThat(health(context)).contains("unread databases=" + other.url());
+    eventually(() -> assertThat(gauge.value()).isOne());
+    start(other);
+    eventually(() -> assertThat(other.handled()).containsExactly("A parcel.sent"));
+  }
+
+  private ApplicationContext startRouted(Tenants tenants) {
+    return start(
+        with(tenants),
+        database,
+        "--spring.sql.init.mode=never",
+        "--inorder.handlers.enabled=false",
+        "--inorder.handlers.declare=false",
+        "--inorder.database=" + database.url() + "?user=" + database.name());
+  }
+
+  @Test
+  void anotherDatabaseIsRefusedBeforeAnythingIsCreatedInIt() {
+    var other = Database.create();
+
+    assertThatThrownBy(
+            () -> start(database, "--inorder.database=" + other.url() + "?user=" + other.name()))
+        .rootCause()
+        .hasMessageContaining("another database than the application's");
+
+    assertThat(other.rows("SELECT nspname FROM pg_namespace")).doesNotContain("outbox");
+    Parcels.append(
+        start(
+            database,
+            "--inorder.database="
+                + database.url().replace("127.0.0.1", "localhost")
+                + "?user="
+                + database.name()),
+        "A",
+        "sent");
+    eventually(() -> assertThat(database.handled()).hasSize(1));
+  }
+
+  @Test
+  @Tag("one-boot")
+  void healthGoesDownWhenTheApplicationMovesToAnotherDatabase() {
+    var source = new DriverManagerDataSource(database.url(), database.name(), "");
+    var context =
+        start(
+            with(source),
+            database,
+            "--inorder.handlers.enabled=false",
+            "--inorder.database=" + database.url() + "?user=" + database.name());
+
+    source.setUrl(Database.create().url());
+    eventually(() -> assertThat(health(context)).contains("DOWN", "another database"));
+
+    source.setUrl(database.url());
+    eventually(() -> assertThat(health(context)).startsWith("UP"));
+  }
+
+  @Test
+  @Tag("one-boot")
+  void nodeLeavesTheApplicationsOnlyConnectionAlone() {
+    var context =
+        start(
+            with(new SingleConnectionDataSource(database.url(), database.name(), "", true)),
+            database,
+            "--inorder.handlers.enabled=false");
+
+    context
+        .getBean(TransactionTemplate.class)
+        .executeWithoutResult(status -> {
+          for (int i = 0; i < 20; i++) {
+            Parcels.append(context, "A", "sent");
+            assertThat(context.getBean(EmbeddedNode.class).fault()).isEmpty();
+          }
+        });
+
+    eventually(
+        () -> assertThat(database.rows("SELECT seq FROM inbox_application.effect")).hasSize(20));
+  }
+}
