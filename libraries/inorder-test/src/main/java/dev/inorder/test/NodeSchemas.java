@@ -21,8 +21,8 @@ record NodeSchemas(PreparedNode node, JdbcTemplate jdbc) {
 
   private static final String FIND =
       """
-      SELECT nspname FROM pg_namespace JOIN pg_class ON relnamespace = pg_namespace.oid
-      WHERE relname = 'own_name' AND (nspname IN (?, ?) OR starts_with(nspname, ? || '_')) ORDER BY 1\
+      SELECT nspname FROM pg_namespace JOIN pg_constraint ON connamespace = pg_namespace.oid
+      WHERE conname = 'identity_is_one_row' AND (nspname IN (?, ?) OR starts_with(nspname, ? || '_')) ORDER BY 1\
       """;
   private static final String TABLES =
       """
@@ -167,6 +167,10 @@ record NodeSchemas(PreparedNode node, JdbcTemplate jdbc) {
   }
 
   private Optional<String> owner(String schema) {
+    // The schemas of the first two releases have no name until a node has migrated them.
+    if (!exists("SELECT WHERE to_regclass(?) IS NOT NULL", schema + ".own_name")) {
+      return Optional.empty();
+    }
     return jdbc
         .query("SELECT name FROM %s.own_name".formatted(schema), (row, number) -> row.getString(1))
         .stream()

@@ -175,6 +175,22 @@ class ResetIT extends Applications {
 
   @Test
   @Tag("one-boot")
+  void eventsOfAReleaseThatRecordedNoNameAreNotTakenForATests() throws Exception {
+    var context = begin(new Second());
+    Parcels.append(context, "A", "sent");
+    for (var schema : List.of("outbox", "inbox", "inbox_application")) {
+      database
+          .jdbc()
+          .execute(
+              "DROP TABLE %s.own_name; COMMENT ON TABLE %<s.identity IS NULL".formatted(schema));
+    }
+
+    assertThatThrownBy(context.getBean(NodeTester.class)::reset)
+        .hasMessageContaining("outside a test");
+  }
+
+  @Test
+  @Tag("one-boot")
   void renamedEventNamesAResetWhoseCodeWorksOnce() throws IOException {
     var type = "{type: parcel, initial: a, states: {a: {on: {posted: a}}}}";
     Files.writeString(folder.resolve("flows/parcel.yaml"), type);
