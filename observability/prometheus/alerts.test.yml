@@ -578,7 +578,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: orders}
             exp_annotations:
-              summary: "The application uses a database that its embedded node does not read. Its log names the database."
+              summary: "The application uses a database that its embedded node does not read."
               scope: "Only on an embedded node."
               runbook: docs/operate/alerts.md#inorderdatabaseunread
 

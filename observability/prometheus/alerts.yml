@@ -117,7 +117,7 @@ groups:
         expr: max by (service) (inorder_databases_unread) > 0
         labels: {severity: critical}
         annotations:
-          summary: "The application uses a database that its embedded node does not read. Its log names the database."
+          summary: "The application uses a database that its embedded node does not read."
           scope: "Only on an embedded node."
           runbook: docs/operate/alerts.md#inorderdatabaseunread
 

@@ -145,10 +145,10 @@ final class GuestNode implements StartedNode {
   }
 
   @Override
-  public boolean isLocked(long key) {
+  public String fingerprint() {
     return node.producer
         .database()
-        .peek(PreparedNode.IS_LOCKED, row -> row.flag(1), key)
+        .peek(PreparedNode.FINGERPRINT, row -> row.text(1))
         .orElseThrow();
   }
 

@@ -5,8 +5,16 @@ import java.util.Set;
 
 /** A node whose settings are valid, and which has not touched its database yet. */
 public interface PreparedNode {
-  /** The query whose result is true if another session holds an advisory lock. */
-  String IS_LOCKED = "SELECT NOT pg_catalog.pg_try_advisory_xact_lock(?)";
+  /**
+   * The query that tells a database from every other, also from its copies. The result changes with
+   * each start of the server. The volatile call is for proxies that send other queries to a
+   * standby.
+   */
+  String FINGERPRINT =
+      """
+      SELECT pg_catalog.concat(CAST(pg_catalog.date_part('epoch', pg_catalog.pg_postmaster_start_time()) * 1e6 AS bigint), ' ', pg_catalog.current_database())
+      WHERE pg_catalog.random() >= 0\
+      """;
 
   String name();
 

@@ -36,8 +36,8 @@ public interface StartedNode extends AutoCloseable {
   /** The paused subscriptions, or none if the database is unavailable. */
   Set<String> pausedSubscriptions();
 
-  /** Runs {@link PreparedNode#IS_LOCKED} on one of the node's pooled connections. */
-  boolean isLocked(long key);
+  /** Runs {@link PreparedNode#FINGERPRINT} on one of the node's pooled connections. */
+  String fingerprint();
 
   /** Sets the gauge of the application's databases that are not the node's. */
   void setUnreadDatabases(int count);

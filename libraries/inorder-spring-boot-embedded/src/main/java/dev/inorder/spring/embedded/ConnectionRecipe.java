@@ -24,6 +24,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -46,6 +47,10 @@ sealed interface ConnectionRecipe {
             : AopProxyUtils.getSingletonTarget(source);
     if (target instanceof DataSource inner) {
       return of(inner);
+    }
+    if (source instanceof AbstractRoutingDataSource router
+        && router.getResolvedDefaultDataSource() != null) {
+      return of(router.getResolvedDefaultDataSource());
     }
     var ofHikari =
         ClassUtils.isPresent(

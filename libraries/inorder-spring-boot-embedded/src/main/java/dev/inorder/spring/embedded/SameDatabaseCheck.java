@@ -5,25 +5,27 @@ import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.nodeapi.StartedNode;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.postgresql.PGConnection;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
  * Checks that the node is on the database that the application appends to. A routing data source
- * chooses its database for each transaction, so the connections of appends are checked too.
+ * chooses a database for each transaction, so appends note theirs. A thread compares them with the
+ * node's, so that no append waits for the node.
  */
 final class SameDatabaseCheck implements AutoCloseable {
   private static final Log LOG = LogFactory.getLog(EmbeddedNode.class);
@@ -31,70 +33,40 @@ final class SameDatabaseCheck implements AutoCloseable {
       "the node is connected to another database than the application's DataSource, so it does not see the events that the application appends";
   private static final int INTERVAL_SECONDS = 30;
 
-  /** A database that the watcher checks is never due, so that its appends do not wait. */
-  private static final long DUE_NANOS = TimeUnit.SECONDS.toNanos(2 * INTERVAL_SECONDS);
-
+  private final DataSource application;
+  private final DatabaseFinder finder;
   private final StartedNode node;
-  private final Map<String, Target> targets = new ConcurrentHashMap<>();
   private final Semaphore requests = new Semaphore(0);
+  private final Set<Object> notedConnections =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /** The address of each database that has had an append, by its fingerprint. */
+  private final Map<String, String> appendedTo = new ConcurrentHashMap<>();
+
+  /** Every fingerprint that the node's database has had. Only the thread uses it. */
+  private final Set<String> ofNode = new HashSet<>();
+
+  private volatile List<String> unread = List.of();
   private volatile boolean differs;
   private volatile boolean isClosed;
 
-  /** One of the application's databases. */
-  private static final class Target {
-    final String address;
-    final AtomicLong checkedAt = new AtomicLong(System.nanoTime() - DUE_NANOS);
-
-    /** It is null before the first result. */
-    volatile @Nullable Boolean isRead;
-
-    Target(String url) {
-      address = url.replaceFirst("(?s)[?].*", "");
-    }
-  }
-
   /** Throws before the node creates its schemas in the wrong database. */
   static void require(DataSource application, PreparedNode node) throws SQLException {
-    if (!mayReach(application, DatabaseProbe.of(node))) {
-      throw new CannotStart(
-          "The Inorder node cannot start: %s. Remove inorder.database or inorder.database-file, or let it name the same database"
-              .formatted(FAULT));
+    try (var connection = node.connect()) {
+      if (!new DatabaseFinder(application).mayHave(DatabaseFinder.fingerprint(connection))) {
+        throw new CannotStart(
+            "The Inorder node cannot start: %s. Remove inorder.database or inorder.database-file, or let it name the same database"
+                .formatted(FAULT));
+      }
     }
-  }
-
-  private static boolean mayReach(DataSource source, DatabaseProbe node) throws SQLException {
-    try (var connection = source.getConnection()) {
-      return node.seesIdle(connection);
-    } catch (CannotStart e) {
-      throw e;
-    } catch (RuntimeException e) {
-      // A routing data source without a default gives no connection outside a request.
-      var routes = routes(source);
-      return routes.isEmpty() || routes.stream().anyMatch(route -> mayReachLater(route, node));
-    }
-  }
-
-  private static boolean mayReachLater(DataSource route, DatabaseProbe node) {
-    try {
-      return mayReach(route, node);
-    } catch (SQLException e) {
-      return true;
-    }
-  }
-
-  private static Collection<DataSource> routes(@Nullable DataSource source) {
-    if (source instanceof DelegatingDataSource proxy) {
-      return routes(proxy.getTargetDataSource());
-    }
-    return source instanceof AbstractRoutingDataSource router
-        ? router.getResolvedDataSources().values()
-        : List.of();
   }
 
   /** Keeps checking, because either side's address may come to lead elsewhere. */
   SameDatabaseCheck(DataSource application, StartedNode node) {
+    this.application = application;
+    this.finder = new DatabaseFinder(application);
     this.node = node;
-    var thread = new Thread(() -> watch(application), "inorder-same-database");
+    var thread = new Thread(this::watch, "inorder-same-database");
     thread.setDaemon(true);
     thread.start();
   }
@@ -106,52 +78,26 @@ final class SameDatabaseCheck implements AutoCloseable {
   }
 
   /**
-   * Checks the database of an append, if that is due. It refuses nothing, because another node may
-   * serve that database.
+   * Notes the database of a connection's first append. It refuses none, because another node may
+   * serve it.
    */
   void appended(Connection connection) throws SQLException {
-    var target = target(connection);
-    long now = System.nanoTime();
-    long last = target.checkedAt.get();
-    if (now - last < DUE_NANOS || !target.checkedAt.compareAndSet(last, now)) {
-      return;
-    }
-    // A database counts as unread unless a probe has shown otherwise.
-    boolean isRead = Boolean.TRUE.equals(target.isRead);
-    try {
-      DatabaseProbe probe = node::isLocked;
-      isRead = probe.sees(connection);
-    } catch (RuntimeException e) {
-      LOG.debug("Cannot compare the node's database with that of an append", e);
-    } finally {
-      report(target, isRead);
+    Object physical =
+        connection.isWrapperFor(PGConnection.class)
+            ? connection.unwrap(PGConnection.class)
+            : connection;
+    if (!notedConnections.contains(physical)) {
+      var address = String.valueOf(connection.getMetaData().getURL()).replaceFirst("(?s)[?].*", "");
+      if (appendedTo.put(DatabaseFinder.fingerprint(connection), address) == null) {
+        requests.release();
+      }
+      notedConnections.add(physical);
     }
   }
 
-  /** The addresses of the databases that the node does not read. */
+  /** The addresses of the databases that have had an append, and that the node does not read. */
   List<String> unread() {
-    return targets.values().stream()
-        .filter(target -> Boolean.FALSE.equals(target.isRead))
-        .map(target -> target.address)
-        .sorted()
-        .toList();
-  }
-
-  /** The URL's parameters count, because a socket factory finds its server by them. */
-  private Target target(Connection connection) throws SQLException {
-    var url = String.valueOf(connection.getMetaData().getURL());
-    return targets.computeIfAbsent(
-        url.contains("password=") ? url.replaceAll("password=[^&]*", "") : url, Target::new);
-  }
-
-  private synchronized void report(Target target, boolean isRead) {
-    if (!isRead && !Boolean.FALSE.equals(target.isRead)) {
-      LOG.error(
-          "The embedded Inorder node does not see the application's database %s. Events that are appended there wait until a node runs on it"
-              .formatted(target.address));
-    }
-    target.isRead = isRead;
-    node.setUnreadDatabases(unread().size());
+    return unread;
   }
 
   @Override
@@ -160,24 +106,50 @@ final class SameDatabaseCheck implements AutoCloseable {
     requests.release();
   }
 
-  private void watch(DataSource application) {
-    DatabaseProbe probe = node::isLocked;
+  private void watch() {
     while (awaitTurn()) {
       try {
-        if (application.isWrapperFor(SingleConnectionDataSource.class)) {
-          // The check would roll back the application's open transaction.
-          return;
-        }
-        try (var connection = application.getConnection()) {
-          var target = target(connection);
-          target.checkedAt.set(System.nanoTime());
-          differs = !probe.seesIdle(connection);
-          report(target, !differs);
-        }
+        // The copy comes first, because a later append may be on a newer server than the node has
+        // seen.
+        var others = new HashMap<>(appendedTo);
+        var own = node.fingerprint();
+        ofNode.add(own);
+        others.keySet().removeAll(ofNode);
+        reportUnread(others.values().stream().distinct().sorted().toList());
+        compareDataSource(own);
       } catch (SQLException | RuntimeException e) {
         // The node and the application each report their own outage.
         LOG.debug("Cannot compare the node's database with the application's", e);
       }
+      node.setUnreadDatabases(Math.max(unread.size(), differs ? 1 : 0));
+    }
+  }
+
+  private void reportUnread(List<String> addresses) {
+    if (!unread.containsAll(addresses)) {
+      LOG.error(
+          "The application has appended to %s, which its embedded Inorder node does not read. The events wait until a node runs there"
+              .formatted(String.join(", ", addresses)));
+    }
+    unread = addresses;
+  }
+
+  private void compareDataSource(String own) throws SQLException {
+    // The second fingerprint shows that the server has not restarted in between.
+    boolean found = !hasOneConnection() && !finder.mayHave(own) && own.equals(node.fingerprint());
+    if (found && !differs) {
+      LOG.error("Inorder: " + FAULT);
+    }
+    differs = found;
+  }
+
+  /** On such a data source, the comparison would roll back the application's open transaction. */
+  private boolean hasOneConnection() throws SQLException {
+    try {
+      return application.isWrapperFor(SingleConnectionDataSource.class);
+    } catch (IllegalStateException e) {
+      // A router without a default cannot say what it wraps.
+      return false;
     }
   }
 

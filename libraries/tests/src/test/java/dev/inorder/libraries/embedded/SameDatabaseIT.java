@@ -21,7 +21,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 class SameDatabaseIT extends Applications {
-  /** Chooses a database for each thread, and has no default. */
+  /** Chooses a database for each thread. */
   static class Tenants extends AbstractRoutingDataSource {
     private static final ThreadLocal<Database> CURRENT = new ThreadLocal<>();
 
@@ -62,13 +62,29 @@ class SameDatabaseIT extends Applications {
     var gauge = context.getBean(MeterRegistry.class).get("inorder.databases.unread").gauge();
 
     Tenants.append(context, database);
-    assertThat(gauge.value()).isZero();
+
     Tenants.append(context, other);
 
-    assertThat(health(context)).contains("unread databases=" + other.url());
+    eventually(() -> assertThat(health(context)).contains("unread databases=" + other.url() + "}"));
     eventually(() -> assertThat(gauge.value()).isOne());
     start(other);
     eventually(() -> assertThat(other.handled()).containsExactly("A parcel.sent"));
+  }
+
+  @Test
+  @Tag("one-boot")
+  void nodeUsesTheRoutersDefaultUnlessItIsGivenAnotherTarget() {
+    var other = Database.create();
+    var tenants = new Tenants(database);
+    tenants.setDefaultTargetDataSource(requireNonNull(other.jdbc().getDataSource()));
+
+    Parcels.append(start(with(tenants), database), "B", "sent");
+    Tenants.append(startRouted(tenants), database);
+
+    eventually(() -> assertThat(other.handled()).containsExactly("B parcel.sent"));
+    eventually(() ->
+        assertThat(database.rows("SELECT flow_id FROM inbox_application.effect"))
+            .containsExactly("A"));
   }
 
   private ApplicationContext startRouted(Tenants tenants) {
@@ -117,8 +133,11 @@ class SameDatabaseIT extends Applications {
     source.setUrl(Database.create().url());
     eventually(() -> assertThat(health(context)).contains("DOWN", "another database"));
 
+    var gauge = context.getBean(MeterRegistry.class).get("inorder.databases.unread").gauge();
+    eventually(() -> assertThat(gauge.value()).isOne());
     source.setUrl(database.url());
     eventually(() -> assertThat(health(context)).startsWith("UP"));
+    eventually(() -> assertThat(gauge.value()).isZero());
   }
 
   @Test

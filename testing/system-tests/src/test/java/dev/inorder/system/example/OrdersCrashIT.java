@@ -101,8 +101,7 @@ class OrdersCrashIT {
     database.client("pg_dump", "--format=custom", "--file=backup");
     saveCustomerAt(1);
     shop.kill(Part.ORDER_SERVICE);
-    database.query(
-        "DROP SCHEMA outbox, inbox, inbox_orders, inbox_stock, inbox_payments CASCADE; DROP TABLE orders, customer");
+    database.replace();
     database.client("pg_restore", "--single-transaction", "backup");
     shop.start(Set.of(Part.ORDER_SERVICE));
 
