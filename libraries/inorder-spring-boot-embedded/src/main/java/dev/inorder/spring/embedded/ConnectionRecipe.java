@@ -48,10 +48,7 @@ sealed interface ConnectionRecipe {
     if (target instanceof DataSource inner) {
       return of(inner);
     }
-    if (source instanceof AbstractRoutingDataSource router
-        && router.getResolvedDefaultDataSource() != null) {
-      return of(router.getResolvedDefaultDataSource());
-    }
+
     var ofHikari =
         ClassUtils.isPresent(
                 "com.zaxxer.hikari.HikariDataSource", ConnectionRecipe.class.getClassLoader())
@@ -59,6 +56,10 @@ sealed interface ConnectionRecipe {
             : null;
     if (ofHikari != null) {
       return ofHikari;
+    }
+    if (source instanceof AbstractRoutingDataSource router
+        && router.getResolvedDefaultDataSource() != null) {
+      return of(router.getResolvedDefaultDataSource());
     }
     boolean isUnpooled =
         source instanceof PGSimpleDataSource || source instanceof AbstractDriverBasedDataSource;

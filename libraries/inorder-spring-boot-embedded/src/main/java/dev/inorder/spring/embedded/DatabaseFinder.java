@@ -4,7 +4,6 @@ import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.spring.internal.ApplicationDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -22,6 +21,14 @@ final class DatabaseFinder {
   /** It is tried first, so that a router's other pools can stay closed. */
   private DataSource lastMatch;
 
+  /**
+   * Reads the node's fingerprint. It is called late, so that an application on H2 is told that
+   * first.
+   */
+  interface Wanted {
+    String fingerprint() throws SQLException;
+  }
+
   DatabaseFinder(DataSource application) {
     this.application = application;
     this.lastMatch = application;
@@ -38,42 +45,42 @@ final class DatabaseFinder {
   /**
    * Returns false only if every database of the application is known to have another fingerprint.
    */
-  boolean mayHave(String wanted) throws SQLException {
-    var routes = new ArrayList<>(routes(application));
-    if (routes.isEmpty()) {
-      return mayHave(application, wanted);
-    }
-    if (routes.remove(lastMatch)) {
-      routes.add(0, lastMatch);
-    }
+  boolean mayHave(Wanted wanted) throws SQLException {
+    var routes = routes(application);
     boolean isUncertain = false;
-    for (var route : routes) {
+    for (var source :
+        Stream.concat(Stream.of(lastMatch, application), routes.stream()).distinct().toList()) {
+      String found = null;
       try {
-        if (mayHave(route, wanted)) {
-          lastMatch = route;
-          return true;
-        }
+        found = fingerprint(source);
       } catch (SQLException e) {
+        if (routes.isEmpty()) {
+          throw e;
+        }
         isUncertain |= !(e instanceof ApplicationDatabase.NotPostgres);
+      } catch (RuntimeException e) {
+        // A router without a default gives no connection outside a request.
+        isUncertain |= routes.isEmpty() || !source.equals(application);
+      }
+      if (found != null && found.equals(wanted.fingerprint())) {
+        lastMatch = source;
+        return true;
       }
     }
     return isUncertain;
   }
 
-  private static boolean mayHave(DataSource source, String wanted) throws SQLException {
+  private static String fingerprint(DataSource source) throws SQLException {
     try (var connection = source.getConnection()) {
       ApplicationDatabase.requirePostgres(connection);
       boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(false);
       try {
-        return fingerprint(connection).equals(wanted);
+        return fingerprint(connection);
       } finally {
         connection.rollback();
         connection.setAutoCommit(autoCommit);
       }
-    } catch (RuntimeException e) {
-      // An application's own router may give no connection outside a request.
-      return true;
     }
   }
 

@@ -52,12 +52,16 @@ final class SameDatabaseCheck implements AutoCloseable {
 
   /** Throws before the node creates its schemas in the wrong database. */
   static void require(DataSource application, PreparedNode node) throws SQLException {
-    try (var connection = node.connect()) {
-      if (!new DatabaseFinder(application).mayHave(DatabaseFinder.fingerprint(connection))) {
-        throw new CannotStart(
-            "The Inorder node cannot start: %s. Remove inorder.database or inorder.database-file, or let it name the same database"
-                .formatted(FAULT));
-      }
+    DatabaseFinder.Wanted own =
+        () -> {
+          try (var connection = node.connect()) {
+            return DatabaseFinder.fingerprint(connection);
+          }
+        };
+    if (!new DatabaseFinder(application).mayHave(own)) {
+      throw new CannotStart(
+          "The Inorder node cannot start: %s. Remove inorder.database or inorder.database-file, or let it name the same database"
+              .formatted(FAULT));
     }
   }
 
@@ -136,7 +140,8 @@ final class SameDatabaseCheck implements AutoCloseable {
 
   private void compareDataSource(String own) throws SQLException {
     // The second fingerprint shows that the server has not restarted in between.
-    boolean found = !hasOneConnection() && !finder.mayHave(own) && own.equals(node.fingerprint());
+    boolean found =
+        !hasOneConnection() && !finder.mayHave(() -> own) && own.equals(node.fingerprint());
     if (found && !differs) {
       LOG.error("Inorder: " + FAULT);
     }

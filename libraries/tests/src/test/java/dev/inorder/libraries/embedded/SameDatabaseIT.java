@@ -6,9 +6,11 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.spring.embedded.EmbeddedNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,29 @@ class SameDatabaseIT extends Applications {
     eventually(() ->
         assertThat(database.rows("SELECT flow_id FROM inbox_application.effect"))
             .containsExactly("A"));
+  }
+
+  @Test
+  @Tag("one-boot")
+  void poolThatARouterChoosesWithoutAKeyComesBeforeItsDefault() {
+    try (var pool = new HikariDataSource()) {
+      pool.setJdbcUrl(database.url());
+      pool.setUsername(database.name());
+      var tenants =
+          new Tenants() {
+            @Override
+            protected DataSource determineTargetDataSource() {
+              return pool;
+            }
+          };
+      tenants.setDefaultTargetDataSource(requireNonNull(Database.create().jdbc().getDataSource()));
+
+      start(with(tenants), database);
+      Parcels.append(startRouted(tenants), "A", "sent");
+
+      eventually(() -> assertThat(database.handled()).containsExactly("A parcel.sent"));
+      closeContexts();
+    }
   }
 
   private ApplicationContext startRouted(Tenants tenants) {
