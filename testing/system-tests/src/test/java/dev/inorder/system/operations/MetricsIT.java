@@ -95,6 +95,8 @@ class MetricsIT extends StackTest {
   /** Those that the alerts and the dashboard ask for. */
   private static Set<String> metricsThatAreWatched() throws IOException {
     var watching = Files.readString(AlertsTest.ALERTS) + Files.readString(AlertsTest.DASHBOARD);
+    // Only an embedded node has this gauge, which SameDatabaseIT tests.
+    watching = watching.replace("inorder_databases_unread", "");
     // The gauge of a reader's copies has no series while there is none.
     return METRIC
         .matcher(watching)
