@@ -132,7 +132,7 @@ record ApplicationLogin(DataSource source, @Nullable ClassLoader loader) impleme
     }
   }
 
-  private static String withoutQuery(String url) {
+  static String withoutQuery(String url) {
     return url.replaceFirst("(?s)[?].*", "");
   }
 

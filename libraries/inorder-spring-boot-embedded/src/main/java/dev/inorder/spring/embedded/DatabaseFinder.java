@@ -4,12 +4,9 @@ import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.spring.internal.ApplicationDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Looks for the node's database among those of the application's data source, which may be a
@@ -29,6 +26,10 @@ final class DatabaseFinder {
     String fingerprint() throws SQLException;
   }
 
+  interface Read<T> {
+    T from(Connection connection) throws SQLException;
+  }
+
   DatabaseFinder(DataSource application) {
     this.application = application;
     this.lastMatch = application;
@@ -46,13 +47,13 @@ final class DatabaseFinder {
    * Returns false only if every database of the application is known to have another fingerprint.
    */
   boolean mayHave(Wanted wanted) throws SQLException {
-    var routes = routes(application);
+    var routes = RouterTargets.of(application);
     boolean isUncertain = false;
     for (var source :
         Stream.concat(Stream.of(lastMatch, application), routes.stream()).distinct().toList()) {
       String found = null;
-      try {
-        found = fingerprint(source);
+      try (var connection = source.getConnection()) {
+        found = onPrimary(connection, DatabaseFinder::fingerprint);
       } catch (SQLException e) {
         if (routes.isEmpty()) {
           throw e;
@@ -70,35 +71,30 @@ final class DatabaseFinder {
     return isUncertain;
   }
 
-  private static String fingerprint(DataSource source) throws SQLException {
-    try (var connection = source.getConnection()) {
-      ApplicationDatabase.requirePostgres(connection);
-      boolean autoCommit = connection.getAutoCommit();
-      connection.setAutoCommit(false);
-      try {
-        return fingerprint(connection);
-      } finally {
-        connection.rollback();
-        connection.setAutoCommit(autoCommit);
-      }
+  static String address(Connection connection) throws SQLException {
+    return ApplicationLogin.withoutQuery(String.valueOf(connection.getMetaData().getURL()));
+  }
+
+  /** Reads in a transaction, because a proxy may send single queries to a standby. */
+  static <T> T onPrimary(Connection connection, Read<T> read) throws SQLException {
+    ApplicationDatabase.requirePostgres(connection);
+    boolean autoCommit = connection.getAutoCommit();
+    connection.setAutoCommit(false);
+    try {
+      return read.from(connection);
+    } finally {
+      connection.rollback();
+      connection.setAutoCommit(autoCommit);
     }
   }
 
-  private static List<DataSource> routes(@Nullable DataSource source) {
-    if (source instanceof DelegatingDataSource proxy) {
-      return routes(proxy.getTargetDataSource());
-    }
-    if (!(source instanceof AbstractRoutingDataSource router)) {
-      return List.of();
-    }
+  /** On such a data source, a read would roll back the application's open transaction. */
+  static boolean hasOneConnection(DataSource source) throws SQLException {
     try {
-      return Stream.concat(
-              Stream.ofNullable(router.getResolvedDefaultDataSource()),
-              router.getResolvedDataSources().values().stream())
-          .toList();
+      return source.isWrapperFor(SingleConnectionDataSource.class);
     } catch (IllegalStateException e) {
-      // A subclass that finds its targets itself may never resolve any.
-      return List.of();
+      // A router without a default cannot say what it wraps.
+      return false;
     }
   }
 }

@@ -20,12 +20,11 @@ import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.postgresql.PGConnection;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Checks that the node is on the database that the application appends to. A routing data source
- * chooses a database for each transaction, so appends note theirs. A thread compares them with the
- * node's, so that no append waits for the node.
+ * chooses a database for each transaction, so appends note theirs. A thread compares them, and the
+ * router's targets that have an outbox, with the node's, so that no append waits for the node.
  */
 final class SameDatabaseCheck implements AutoCloseable {
   private static final Log LOG = LogFactory.getLog(EmbeddedNode.class);
@@ -91,7 +90,7 @@ final class SameDatabaseCheck implements AutoCloseable {
             ? connection.unwrap(PGConnection.class)
             : connection;
     if (!notedConnections.contains(physical)) {
-      var address = String.valueOf(connection.getMetaData().getURL()).replaceFirst("(?s)[?].*", "");
+      var address = DatabaseFinder.address(connection);
       if (appendedTo.put(DatabaseFinder.fingerprint(connection), address) == null) {
         requests.release();
       }
@@ -99,7 +98,7 @@ final class SameDatabaseCheck implements AutoCloseable {
     }
   }
 
-  /** The addresses of the databases that have had an append, and that the node does not read. */
+  /** The addresses of the databases that have an outbox, and that the node does not read. */
   List<String> unread() {
     return unread;
   }
@@ -111,11 +110,15 @@ final class SameDatabaseCheck implements AutoCloseable {
   }
 
   private void watch() {
+    var search = new OutboxSearch(application);
+    if (!RouterTargets.of(application).isEmpty()) {
+      requests.release();
+    }
     while (awaitTurn()) {
       try {
-        // The copy comes first, because a later append may be on a newer server than the node has
-        // seen.
-        var others = new HashMap<>(appendedTo);
+        // These come first, because a later one may be of a newer server than the node has seen.
+        var others = new HashMap<>(search.run());
+        others.putAll(appendedTo);
         var own = node.fingerprint();
         ofNode.add(own);
         others.keySet().removeAll(ofNode);
@@ -132,7 +135,7 @@ final class SameDatabaseCheck implements AutoCloseable {
   private void reportUnread(List<String> addresses) {
     if (!unread.containsAll(addresses)) {
       LOG.error(
-          "The application has appended to %s, which its embedded Inorder node does not read. The events wait until a node runs there"
+          "The application can append to the outbox in %s, which its embedded Inorder node does not read. Such events wait unless a node runs there"
               .formatted(String.join(", ", addresses)));
     }
     unread = addresses;
@@ -141,21 +144,13 @@ final class SameDatabaseCheck implements AutoCloseable {
   private void compareDataSource(String own) throws SQLException {
     // The second fingerprint shows that the server has not restarted in between.
     boolean found =
-        !hasOneConnection() && !finder.mayHave(() -> own) && own.equals(node.fingerprint());
+        !DatabaseFinder.hasOneConnection(application)
+            && !finder.mayHave(() -> own)
+            && own.equals(node.fingerprint());
     if (found && !differs) {
       LOG.error("Inorder: " + FAULT);
     }
     differs = found;
-  }
-
-  /** On such a data source, the comparison would roll back the application's open transaction. */
-  private boolean hasOneConnection() throws SQLException {
-    try {
-      return application.isWrapperFor(SingleConnectionDataSource.class);
-    } catch (IllegalStateException e) {
-      // A router without a default cannot say what it wraps.
-      return false;
-    }
   }
 
   private boolean awaitTurn() {

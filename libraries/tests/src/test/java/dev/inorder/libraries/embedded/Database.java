@@ -3,6 +3,7 @@ package dev.inorder.libraries.embedded;
 import dev.inorder.fixtures.PostgresServer;
 import java.util.List;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -39,8 +40,12 @@ record Database(String name) {
         "--spring.main.banner-mode=off");
   }
 
+  DataSource source() {
+    return new DriverManagerDataSource(url(), name, "");
+  }
+
   JdbcTemplate jdbc() {
-    return new JdbcTemplate(new DriverManagerDataSource(url(), name, ""));
+    return new JdbcTemplate(source());
   }
 
   List<String> rows(String sql) {

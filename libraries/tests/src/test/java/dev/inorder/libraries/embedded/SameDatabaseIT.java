@@ -1,14 +1,15 @@
 package dev.inorder.libraries.embedded;
 
 import static dev.inorder.libraries.embedded.Database.eventually;
-import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.spring.embedded.EmbeddedNode;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.UserCredentialsDataSourceAdapter;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -28,9 +31,7 @@ class SameDatabaseIT extends Applications {
     private static final ThreadLocal<Database> CURRENT = new ThreadLocal<>();
 
     Tenants(Database... all) {
-      setTargetDataSources(
-          Stream.of(all)
-              .collect(toMap(each -> each, each -> requireNonNull(each.jdbc().getDataSource()))));
+      setTargetDataSources(Stream.of(all).collect(toMap(each -> each, Database::source)));
     }
 
     @Override
@@ -57,20 +58,83 @@ class SameDatabaseIT extends Applications {
   }
 
   @Test
-  void appendThatIsRoutedToAnotherDatabaseCommitsAndIsReported() throws Exception {
+  void appendToATargetThatTheRouterDoesNotListCommitsAndIsReported() throws Exception {
     var other = Database.create();
     start(other).close();
-    var context = startRouted(new Tenants(other, database));
-    var gauge = context.getBean(MeterRegistry.class).get("inorder.databases.unread").gauge();
+    var context =
+        startRouted(
+            new Tenants(other, database) {
+              @Override
+              public Map<Object, DataSource> getResolvedDataSources() {
+                return Map.of();
+              }
+            });
 
     Tenants.append(context, database);
 
     Tenants.append(context, other);
 
-    eventually(() -> assertThat(health(context)).contains("unread databases=" + other.url() + "}"));
-    eventually(() -> assertThat(gauge.value()).isOne());
+    assertOnlyUnread(context, other);
     start(other);
     eventually(() -> assertThat(other.handled()).containsExactly("A parcel.sent"));
+  }
+
+  @Test
+  void outboxInAnotherTargetIsReportedWithoutAnAppendOrAnOpenPool() {
+    var other = Database.create();
+    start(other).close();
+    other.rows("SELECT outbox.append('A', 'parcel.sent')");
+    try (var pool = new HikariDataSource()) {
+      pool.setJdbcUrl(other.url() + "?password=secret");
+      pool.setUsername(other.name());
+      var inner = router(Database.create().source(), new Database("missing").source(), pool);
+
+      var context =
+          startRouted(new LazyConnectionDataSourceProxy(router(database.source(), inner)));
+
+      assertOnlyUnread(context, other);
+      assertThat(pool.isRunning()).isFalse();
+    }
+  }
+
+  @Test
+  @Tag("one-boot")
+  void standbyIsNotReportedButAnAddedTargetWithItsOwnLoginIs() {
+    var other = Database.create();
+    start(other).close();
+    try (var primary = PostgresServer.with()) {
+      primary.query("CREATE FUNCTION append_validated() RETURNS int LANGUAGE sql AS 'SELECT 1'");
+      try (var standby = primary.synchronousStandby()) {
+        var replica = new DriverManagerDataSource(standby.url());
+        var tenants = router(database.source(), replica);
+        var context = startRouted(tenants);
+        var added = new UserCredentialsDataSourceAdapter();
+        added.setTargetDataSource(new DriverManagerDataSource(other.url(), "nobody", ""));
+        added.setUsername(other.name());
+
+        tenants.setTargetDataSources(Map.of("replica", replica, "added", added));
+        tenants.afterPropertiesSet();
+
+        assertOnlyUnread(context, other);
+      }
+    }
+  }
+
+  private static Tenants router(DataSource byDefault, DataSource... others) {
+    var router = new Tenants();
+    router.setDefaultTargetDataSource(byDefault);
+    router.setTargetDataSources(Stream.of(others).collect(toMap(each -> each, each -> each)));
+    router.afterPropertiesSet();
+    return router;
+  }
+
+  private static void assertOnlyUnread(ApplicationContext context, Database other) {
+    var gauge = context.getBean(MeterRegistry.class).get("inorder.databases.unread").gauge();
+    eventually(() ->
+        assertThat(health(context))
+            .startsWith("UP")
+            .contains("unread databases=" + other.url() + "}"));
+    eventually(() -> assertThat(gauge.value()).isOne());
   }
 
   @Test
@@ -78,7 +142,7 @@ class SameDatabaseIT extends Applications {
   void nodeUsesTheRoutersDefaultUnlessItIsGivenAnotherTarget() {
     var other = Database.create();
     var tenants = new Tenants(database);
-    tenants.setDefaultTargetDataSource(requireNonNull(other.jdbc().getDataSource()));
+    tenants.setDefaultTargetDataSource(other.source());
 
     Parcels.append(start(with(tenants), database), "B", "sent");
     Tenants.append(startRouted(tenants), database);
@@ -102,7 +166,7 @@ class SameDatabaseIT extends Applications {
               return pool;
             }
           };
-      tenants.setDefaultTargetDataSource(requireNonNull(Database.create().jdbc().getDataSource()));
+      tenants.setDefaultTargetDataSource(Database.create().source());
 
       start(with(tenants), database);
       Parcels.append(startRouted(tenants), "A", "sent");
@@ -112,7 +176,7 @@ class SameDatabaseIT extends Applications {
     }
   }
 
-  private ApplicationContext startRouted(Tenants tenants) {
+  private ApplicationContext startRouted(DataSource tenants) {
     return start(
         with(tenants),
         database,
