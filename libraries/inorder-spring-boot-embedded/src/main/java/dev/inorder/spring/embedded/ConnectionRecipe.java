@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
+import com.zaxxer.hikari.util.PropertyElf;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -17,6 +18,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
@@ -158,8 +160,19 @@ sealed interface ConnectionRecipe {
     }
 
     private static DataSource inner(HikariDataSource pool) throws SQLException {
-      // Hikari creates it with the first connection.
+      if (pool.getDataSource() != null) {
+        return pool.getDataSource();
+      }
+      // Hikari creates it with the first connection. A copy leaves an unused pool closed.
       if (pool.getHikariPoolMXBean() == null) {
+        if (pool.getDataSourceClassName() != null) {
+          var copy =
+              BeanUtils.instantiateClass(
+                  ClassUtils.resolveClassName(pool.getDataSourceClassName(), null),
+                  DataSource.class);
+          PropertyElf.setTargetFromProperties(copy, pool.getDataSourceProperties());
+          return copy;
+        }
         pool.getConnection().close();
       }
       return ((HikariPool) pool.getHikariPoolMXBean()).getUnwrappedDataSource();

@@ -3,6 +3,7 @@ package dev.inorder.spring.embedded;
 import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.nodeapi.StartedNode;
+import dev.inorder.spring.internal.ApplicationDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -32,8 +34,7 @@ final class SameDatabaseCheck implements AutoCloseable {
       "the node is connected to another database than the application's DataSource, so it does not see the events that the application appends";
   private static final int INTERVAL_SECONDS = 30;
 
-  private final DataSource application;
-  private final DatabaseFinder finder;
+  private final ApplicationDatabases databases;
   private final StartedNode node;
   private final Semaphore requests = new Semaphore(0);
   private final Set<Object> notedConnections =
@@ -51,13 +52,20 @@ final class SameDatabaseCheck implements AutoCloseable {
 
   /** Throws before the node creates its schemas in the wrong database. */
   static void require(DataSource application, PreparedNode node) throws SQLException {
-    DatabaseFinder.Wanted own =
-        () -> {
-          try (var connection = node.connect()) {
-            return DatabaseFinder.fingerprint(connection);
-          }
-        };
-    if (!new DatabaseFinder(application).mayHave(own)) {
+    var databases = new ApplicationDatabases(application);
+    if (!databases.hasTargets()) {
+      // An application on H2 is told that first.
+      try (var connection = application.getConnection()) {
+        ApplicationDatabase.requirePostgres(connection);
+      } catch (RuntimeException e) {
+        LOG.debug("The application's DataSource gives no connection outside a request", e);
+      }
+    }
+    String own;
+    try (var connection = node.connect()) {
+      own = FoundDatabase.of(connection).fingerprint();
+    }
+    if (!databases.search(own)) {
       throw new CannotStart(
           "The Inorder node cannot start: %s. Remove inorder.database or inorder.database-file, or let it name the same database"
               .formatted(FAULT));
@@ -66,8 +74,7 @@ final class SameDatabaseCheck implements AutoCloseable {
 
   /** Keeps checking, because either side's address may come to lead elsewhere. */
   SameDatabaseCheck(DataSource application, StartedNode node) {
-    this.application = application;
-    this.finder = new DatabaseFinder(application);
+    this.databases = new ApplicationDatabases(application);
     this.node = node;
     var thread = new Thread(this::watch, "inorder-same-database");
     thread.setDaemon(true);
@@ -90,8 +97,8 @@ final class SameDatabaseCheck implements AutoCloseable {
             ? connection.unwrap(PGConnection.class)
             : connection;
     if (!notedConnections.contains(physical)) {
-      var address = DatabaseFinder.address(connection);
-      if (appendedTo.put(DatabaseFinder.fingerprint(connection), address) == null) {
+      var found = FoundDatabase.of(connection);
+      if (appendedTo.put(found.fingerprint(), found.address()) == null) {
         requests.release();
       }
       notedConnections.add(physical);
@@ -106,51 +113,55 @@ final class SameDatabaseCheck implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
+    databases.close();
     requests.release();
   }
 
   private void watch() {
-    var search = new OutboxSearch(application);
-    if (!RouterTargets.of(application).isEmpty()) {
+    if (databases.hasTargets()) {
       requests.release();
     }
     while (awaitTurn()) {
       try {
-        // These come first, because a later one may be of a newer server than the node has seen.
-        var others = new HashMap<>(search.run());
-        others.putAll(appendedTo);
-        var own = node.fingerprint();
-        ofNode.add(own);
-        others.keySet().removeAll(ofNode);
-        reportUnread(others.values().stream().distinct().sorted().toList());
-        compareDataSource(own);
+        compare();
       } catch (SQLException | RuntimeException e) {
-        // The node and the application each report their own outage.
+        // The node reports its own outage.
         LOG.debug("Cannot compare the node's database with the application's", e);
       }
-      node.setUnreadDatabases(Math.max(unread.size(), differs ? 1 : 0));
     }
   }
 
-  private void reportUnread(List<String> addresses) {
+  private void compare() throws SQLException {
+    // The copy comes first, because a later append may be on a newer server than the node has seen.
+    var appended = new HashMap<>(appendedTo);
+    var own = node.fingerprint();
+    ofNode.add(own);
+    databases.refresh(own);
+    var found = databases.unread();
+    appended.keySet().removeIf(each -> ofNode.contains(each) || found.containsKey(each));
+    appended.values().removeAll(found.values());
+    // The second fingerprint shows that the server has not restarted in between.
+    if (!isClosed && own.equals(node.fingerprint())) {
+      report(
+          Stream.concat(found.values().stream(), appended.values().stream().distinct())
+              .sorted()
+              .toList(),
+          databases.allDifferFrom(own));
+    }
+  }
+
+  private void report(List<String> addresses, boolean allDiffer) {
     if (!unread.containsAll(addresses)) {
       LOG.error(
           "The application can append to the outbox in %s, which its embedded Inorder node does not read. Such events wait unless a node runs there"
               .formatted(String.join(", ", addresses)));
     }
-    unread = addresses;
-  }
-
-  private void compareDataSource(String own) throws SQLException {
-    // The second fingerprint shows that the server has not restarted in between.
-    boolean found =
-        !DatabaseFinder.hasOneConnection(application)
-            && !finder.mayHave(() -> own)
-            && own.equals(node.fingerprint());
-    if (found && !differs) {
+    if (allDiffer && !differs) {
       LOG.error("Inorder: " + FAULT);
     }
-    differs = found;
+    unread = addresses;
+    differs = allDiffer;
+    node.setUnreadDatabases(Math.max(addresses.size(), allDiffer ? 1 : 0));
   }
 
   private boolean awaitTurn() {

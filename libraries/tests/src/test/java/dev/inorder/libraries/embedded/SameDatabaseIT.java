@@ -9,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.spring.embedded.EmbeddedNode;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -16,7 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -51,7 +57,10 @@ class SameDatabaseIT extends Applications {
 
   @Test
   void nodeOnNoneOfTheRoutedDatabasesIsRefused() {
-    assertThatThrownBy(() -> startRouted(new Tenants(Database.create())))
+    var dropped = Database.create();
+    PostgresServer.shared().query("DROP DATABASE " + dropped.name());
+
+    assertThatThrownBy(() -> startRouted(new Tenants(Database.create(), dropped)))
         .rootCause()
         .hasMessageContaining("another database than the application's");
     assertThat(database.rows("SELECT nspname FROM pg_namespace")).doesNotContain("outbox");
@@ -80,20 +89,29 @@ class SameDatabaseIT extends Applications {
   }
 
   @Test
-  void outboxInAnotherTargetIsReportedWithoutAnAppendOrAnOpenPool() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void outboxInAnotherTargetIsReportedWithoutAnAppendOrAnOpenPool(CapturedOutput log) {
     var other = Database.create();
     start(other).close();
     other.rows("SELECT outbox.append('A', 'parcel.sent')");
     try (var pool = new HikariDataSource()) {
-      pool.setJdbcUrl(other.url() + "?password=secret");
+      pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
+      pool.addDataSourceProperty("url", other.url() + "?password=secret");
       pool.setUsername(other.name());
-      var inner = router(Database.create().source(), new Database("missing").source(), pool);
+      var inner =
+          router(
+              pool,
+              new DriverManagerDataSource("jdbc:postgres://127.0.0.1/typo?password=secret"),
+              database.source());
 
       var context =
-          startRouted(new LazyConnectionDataSourceProxy(router(database.source(), inner)));
+          startRouted(new LazyConnectionDataSourceProxy(router(Database.create().source(), inner)));
 
       assertOnlyUnread(context, other);
       assertThat(pool.isRunning()).isFalse();
+      assertThat(log.getAll())
+          .contains("cannot check which database the router's target")
+          .doesNotContain("secret");
     }
   }
 
@@ -118,6 +136,42 @@ class SameDatabaseIT extends Applications {
         assertOnlyUnread(context, other);
       }
     }
+  }
+
+  @Test
+  @Tag("one-boot")
+  void checkKeepsANewConnectionsSchemaAndATargetsOpenTransaction() throws SQLException {
+    var other = Database.create();
+    try (var pool = new HikariDataSource();
+        var single = new SingleConnectionDataSource(database.url(), database.name(), "", true)) {
+      pool.setDataSource(other.source());
+      pool.setMaximumPoolSize(1);
+      pool.setAutoCommit(false);
+      pool.setSchema("shop");
+      single.setAutoCommit(false);
+      new JdbcTemplate(single).update("INSERT INTO handled (flow_id, note) VALUES ('A', 'open')");
+
+      startRouted(router(pool, single));
+
+      assertThat(new JdbcTemplate(pool).queryForObject("SHOW search_path", String.class))
+          .isEqualTo("shop");
+      assertThat(database.handled()).isEmpty();
+      single.getConnection().commit();
+      assertThat(database.handled()).containsExactly("A open");
+      closeContexts();
+    }
+  }
+
+  @Test
+  @Tag("one-boot")
+  void healthGoesDownWhenTheRouterDropsTheNodesDatabase() {
+    var tenants = new Tenants(database);
+    var context = startRouted(tenants);
+
+    tenants.setTargetDataSources(Map.of("other", Database.create().source()));
+    tenants.afterPropertiesSet();
+
+    eventually(() -> assertThat(health(context)).contains("DOWN", "another database"));
   }
 
   private static Tenants router(DataSource byDefault, DataSource... others) {

@@ -1,0 +1,124 @@
+package dev.inorder.spring.embedded;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/**
+ * The databases of the application's data source, which may be a router. Looking into each covers
+ * the appends that this process has not seen: those in plain SQL, and those before its start.
+ */
+final class ApplicationDatabases {
+  private static final Duration INTERVAL = Duration.ofMinutes(10);
+  private static final Duration INTERVAL_WHILE_DOWN = Duration.ofSeconds(30);
+
+  private final DataSource application;
+  private final DatabaseProbe withoutKey;
+  private final Map<DataSource, DatabaseProbe> targets = new LinkedHashMap<>();
+  private volatile boolean isClosed;
+
+  ApplicationDatabases(DataSource application) {
+    this.application = application;
+    this.withoutKey = new DatabaseProbe("the application's DataSource", this::findWithoutKey);
+  }
+
+  boolean hasTargets() {
+    return !namedTargets(application).isEmpty();
+  }
+
+  /** Looks at the databases until one is or may be the node's, and returns whether there is one. */
+  boolean search(String ofNode) {
+    for (var probe : probes()) {
+      probe.refresh(ofNode, INTERVAL);
+      if (!probe.isKnownToDifferFrom(ofNode)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Looks at the databases that are due. If some are slow, the next call goes on with the rest. */
+  void refresh(String ofNode) {
+    var interval = allDifferFrom(ofNode) ? INTERVAL_WHILE_DOWN : INTERVAL;
+    long start = System.nanoTime();
+    var oldestFirst = probes();
+    oldestFirst.sort(Comparator.comparingLong(probe -> -probe.age(start)));
+    for (var probe : oldestFirst) {
+      if (!isClosed && System.nanoTime() - start < FoundDatabase.TIMEOUT.toNanos()) {
+        probe.refresh(ofNode, probe.equals(withoutKey) ? Duration.ZERO : interval);
+      }
+    }
+  }
+
+  boolean allDifferFrom(String ofNode) {
+    return probes().stream().allMatch(probe -> probe.isKnownToDifferFrom(ofNode));
+  }
+
+  /** The address of each database that has an outbox and is not the node's, by its fingerprint. */
+  Map<String, String> unread() {
+    var addresses = new HashMap<String, String>();
+    probes()
+        .forEach(probe ->
+            probe.unread().ifPresent(found -> addresses.put(found.fingerprint(), found.address())));
+    return addresses;
+  }
+
+  /** Ends a running {@link #refresh}. It is the only method for other threads. */
+  void close() {
+    isClosed = true;
+  }
+
+  private List<DatabaseProbe> probes() {
+    var current = namedTargets(application);
+    targets.keySet().retainAll(current.keySet());
+    current.forEach((source, name) ->
+        targets.putIfAbsent(
+            source, new DatabaseProbe(name, () -> FoundDatabase.besidePool(source))));
+    var all = new ArrayList<>(targets.values());
+    all.add(0, withoutKey);
+    return all;
+  }
+
+  private FoundDatabase findWithoutKey() throws SQLException {
+    try {
+      return FoundDatabase.throughPool(application);
+    } catch (RuntimeException e) {
+      // A router without a default gives no connection outside a request.
+      if (hasTargets()) {
+        return FoundDatabase.NONE;
+      }
+      throw e;
+    }
+  }
+
+  /** Lists what a router chooses from, also behind proxies and further routers. */
+  private static Map<DataSource, String> namedTargets(DataSource source) {
+    var direct = new LinkedHashMap<DataSource, String>();
+    try {
+      if (source.isWrapperFor(AbstractRoutingDataSource.class)) {
+        var router = source.unwrap(AbstractRoutingDataSource.class);
+        var byKey = router.getResolvedDataSources();
+        Optional.ofNullable(router.getResolvedDefaultDataSource())
+            .ifPresent(target -> direct.put(target, "the router's default target"));
+        byKey.forEach((key, target) -> direct.put(target, "the router's target " + key));
+      }
+    } catch (SQLException | RuntimeException e) {
+      // A subclass that finds its targets itself may never resolve any.
+      return Map.of();
+    }
+    var all = new LinkedHashMap<DataSource, String>();
+    direct.forEach((target, name) -> {
+      var inner = namedTargets(target);
+      all.putAll(inner.isEmpty() ? Map.of(target, name) : inner);
+    });
+    return all;
+  }
+}
