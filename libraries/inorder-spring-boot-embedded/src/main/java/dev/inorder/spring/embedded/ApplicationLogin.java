@@ -37,6 +37,10 @@ record ApplicationLogin(DataSource source, @Nullable ClassLoader loader) impleme
     }
     try (var connection = source.getConnection()) {
       ApplicationDatabase.requirePostgres(connection);
+      if (!connection.getAutoCommit()) {
+        // Hikari would roll back, and so undo the schema that it has set on a new connection.
+        connection.commit();
+      }
       return withoutQuery(unwrap(connection).getMetaData().getURL());
     }
   }

@@ -1,7 +1,7 @@
 package dev.inorder.spring.embedded;
 
-import dev.inorder.spring.internal.ApplicationDatabase;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.commons.logging.LogFactory;
@@ -80,11 +80,13 @@ final class DatabaseProbe {
     try {
       result = new Result(find.call(), ofNode);
       hasFailed = false;
-    } catch (ApplicationDatabase.NotPostgres e) {
-      result = new Result(FoundDatabase.NONE, ofNode);
-      hasFailed = false;
     } catch (Exception e) {
-      fail(String.valueOf(e.getMessage()));
+      if (FoundDatabase.meansNone(e)) {
+        result = new Result(FoundDatabase.NONE, ofNode);
+        hasFailed = false;
+      } else {
+        fail(Objects.toString(e.getMessage(), e.toString()));
+      }
     }
   }
 
@@ -95,7 +97,7 @@ final class DatabaseProbe {
           .warn(
               "Inorder cannot check which database %s leads to, and keeps trying: %s"
                   .formatted(name, cause)
-                  .replaceAll("jdbc:\\S+", "its URL")
+                  .replaceAll("(jdbc:|\\w+://)\\S+", "its URL")
                   .replaceAll("\\p{Cntrl}", " "));
     }
     hasFailed = true;

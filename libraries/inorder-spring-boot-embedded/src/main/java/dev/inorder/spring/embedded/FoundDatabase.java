@@ -48,7 +48,7 @@ record FoundDatabase(String fingerprint, String address, boolean hasOutbox) {
       var connection = open(ConnectionRecipe.of(source));
       return connection == null ? NONE : readAndClose(connection);
     } catch (Exception e) {
-      if (e instanceof SQLException refusal && NO_SUCH_DATABASE.equals(refusal.getSQLState())) {
+      if (meansNone(e)) {
         return NONE;
       }
       if (e.getCause() instanceof IOException || hasOneConnection(source)) {
@@ -57,6 +57,13 @@ record FoundDatabase(String fingerprint, String address, boolean hasOutbox) {
       // The server may be there, with a login that only the data source knows.
       return readAndClose(source.getConnection());
     }
+  }
+
+  /** Whether a failure shows that there is no PostgreSQL database to find. */
+  static boolean meansNone(Exception failure) {
+    return failure instanceof ApplicationDatabase.NotPostgres
+        || (failure instanceof SQLException refusal
+            && NO_SUCH_DATABASE.equals(refusal.getSQLState()));
   }
 
   private static @Nullable Connection open(ConnectionRecipe recipe) throws Exception {
@@ -97,7 +104,12 @@ record FoundDatabase(String fingerprint, String address, boolean hasOutbox) {
   }
 
   /** To borrow from such a data source would end the application's open transaction. */
-  private static boolean hasOneConnection(DataSource source) throws SQLException {
-    return source.isWrapperFor(SingleConnectionDataSource.class);
+  private static boolean hasOneConnection(DataSource source) {
+    try {
+      return source.isWrapperFor(SingleConnectionDataSource.class);
+    } catch (SQLException | RuntimeException e) {
+      // A router without a default cannot say what it wraps.
+      return false;
+    }
   }
 }

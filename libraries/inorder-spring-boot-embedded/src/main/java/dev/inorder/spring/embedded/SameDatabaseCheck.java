@@ -3,16 +3,13 @@ package dev.inorder.spring.embedded;
 import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.nodeapi.StartedNode;
-import dev.inorder.spring.internal.ApplicationDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -37,15 +34,15 @@ final class SameDatabaseCheck implements AutoCloseable {
   private final ApplicationDatabases databases;
   private final StartedNode node;
   private final Semaphore requests = new Semaphore(0);
-  private final Set<Object> notedConnections =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  /** The address of each database that has had an append, by its fingerprint. */
+  /** The node's fingerprint at the time when each connection was noted. */
+  private final Map<Object, String> notedConnections =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** The address of each other database that has had an append, by its fingerprint. */
   private final Map<String, String> appendedTo = new ConcurrentHashMap<>();
 
-  /** Every fingerprint that the node's database has had. Only the thread uses it. */
-  private final Set<String> ofNode = new HashSet<>();
-
+  private volatile String ofNode = "";
   private volatile List<String> unread = List.of();
   private volatile boolean differs;
   private volatile boolean isClosed;
@@ -55,8 +52,8 @@ final class SameDatabaseCheck implements AutoCloseable {
     var databases = new ApplicationDatabases(application);
     if (!databases.hasTargets()) {
       // An application on H2 is told that first.
-      try (var connection = application.getConnection()) {
-        ApplicationDatabase.requirePostgres(connection);
+      try {
+        FoundDatabase.throughPool(application);
       } catch (RuntimeException e) {
         LOG.debug("The application's DataSource gives no connection outside a request", e);
       }
@@ -96,12 +93,14 @@ final class SameDatabaseCheck implements AutoCloseable {
         connection.isWrapperFor(PGConnection.class)
             ? connection.unwrap(PGConnection.class)
             : connection;
-    if (!notedConnections.contains(physical)) {
+    var own = ofNode;
+    if (!own.equals(notedConnections.get(physical))) {
       var found = FoundDatabase.of(connection);
-      if (appendedTo.put(found.fingerprint(), found.address()) == null) {
+      if (!own.equals(found.fingerprint())
+          && appendedTo.put(found.fingerprint(), found.address()) == null) {
         requests.release();
       }
-      notedConnections.add(physical);
+      notedConnections.put(physical, own);
     }
   }
 
@@ -135,10 +134,11 @@ final class SameDatabaseCheck implements AutoCloseable {
     // The copy comes first, because a later append may be on a newer server than the node has seen.
     var appended = new HashMap<>(appendedTo);
     var own = node.fingerprint();
-    ofNode.add(own);
+    ofNode = own;
+    appendedTo.remove(own);
     databases.refresh(own);
     var found = databases.unread();
-    appended.keySet().removeIf(each -> ofNode.contains(each) || found.containsKey(each));
+    appended.keySet().removeIf(each -> own.equals(each) || found.containsKey(each));
     appended.values().removeAll(found.values());
     // The second fingerprint shows that the server has not restarted in between.
     if (!isClosed && own.equals(node.fingerprint())) {

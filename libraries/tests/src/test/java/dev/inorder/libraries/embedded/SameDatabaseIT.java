@@ -10,6 +10,7 @@ import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.spring.embedded.EmbeddedNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -60,7 +61,7 @@ class SameDatabaseIT extends Applications {
     var dropped = Database.create();
     PostgresServer.shared().query("DROP DATABASE " + dropped.name());
 
-    assertThatThrownBy(() -> startRouted(new Tenants(Database.create(), dropped)))
+    assertThatThrownBy(() -> startRouted(router(dropped.source(), Database.create().source())))
         .rootCause()
         .hasMessageContaining("another database than the application's");
     assertThat(database.rows("SELECT nspname FROM pg_namespace")).doesNotContain("outbox");
@@ -172,6 +173,34 @@ class SameDatabaseIT extends Applications {
     tenants.afterPropertiesSet();
 
     eventually(() -> assertThat(health(context)).contains("DOWN", "another database"));
+  }
+
+  @Test
+  @Tag("one-boot")
+  void startKeepsTheSchemaOfANewConnectionWithoutAutocommit() {
+    for (var login :
+        List.of(
+            "--inorder.name=application",
+            "--inorder.database=" + database.url() + "?user=" + database.name())) {
+      try (var pool = new HikariDataSource()) {
+        pool.setDataSource(new DriverManagerDataSource(database.url(), database.name(), "") {});
+        pool.setMaximumPoolSize(1);
+        pool.setAutoCommit(false);
+        pool.setSchema("shop");
+
+        start(
+            with(pool),
+            database,
+            login,
+            "--spring.sql.init.mode=never",
+            "--inorder.handlers.enabled=false",
+            "--inorder.handlers.declare=false");
+
+        assertThat(new JdbcTemplate(pool).queryForObject("SHOW search_path", String.class))
+            .isEqualTo("shop");
+        closeContexts();
+      }
+    }
   }
 
   private static Tenants router(DataSource byDefault, DataSource... others) {
