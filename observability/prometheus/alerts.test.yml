@@ -572,9 +572,9 @@ tests:
       - {series: 'inorder_databases_unread{service="orders",instance="a:8080"}', values: '0x7 1x15'}
       - {series: 'inorder_databases_unread{service="orders",instance="b:8080"}', values: '0x23'}
     alert_rule_test:
-      - {alertname: InorderDatabaseUnread, eval_time: 1m45s, exp_alerts: []}
+      - {alertname: InorderDatabaseUnread, eval_time: 2m45s, exp_alerts: []}
       - alertname: InorderDatabaseUnread
-        eval_time: 2m
+        eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: critical, service: orders}
             exp_annotations:

@@ -115,6 +115,8 @@ groups:
           runbook: docs/operate/alerts.md#inorderflowstruncated
       - alert: InorderDatabaseUnread
         expr: max by (service) (inorder_databases_unread) > 0
+        # A target that fails its first check gets another.
+        for: 1m
         labels: {severity: critical}
         annotations:
           summary: "The application uses a database that its embedded node does not read."

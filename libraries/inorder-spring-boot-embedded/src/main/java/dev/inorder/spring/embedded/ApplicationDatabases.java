@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
@@ -69,6 +70,11 @@ final class ApplicationDatabases {
         .forEach(probe ->
             probe.unread().ifPresent(found -> addresses.put(found.fingerprint(), found.address())));
     return addresses;
+  }
+
+  /** The targets that have never answered. Events from before the start may wait in them. */
+  Stream<String> unchecked() {
+    return targets.values().stream().flatMap(probe -> probe.unchecked().stream());
   }
 
   /** Ends a running {@link #refresh}. It is the only method for other threads. */

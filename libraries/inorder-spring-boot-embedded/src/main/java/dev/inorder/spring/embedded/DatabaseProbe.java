@@ -31,7 +31,7 @@ final class DatabaseProbe {
   }
 
   DatabaseProbe(String name, Callable<FoundDatabase> find) {
-    this.name = name;
+    this.name = printable(name);
     this.find = find;
   }
 
@@ -76,6 +76,13 @@ final class DatabaseProbe {
         .filter(FoundDatabase::hasOutbox);
   }
 
+  /** The data source's name, if every attempt has failed. */
+  Optional<String> unchecked() {
+    return hasFailed && result.ofNode.isEmpty()
+        ? Optional.of(name + " (unchecked)")
+        : Optional.empty();
+  }
+
   private void run(String ofNode) {
     try {
       result = new Result(find.call(), ofNode);
@@ -92,14 +99,16 @@ final class DatabaseProbe {
 
   private void fail(String cause) {
     if (!hasFailed) {
-      // A URL may contain a password.
       LogFactory.getLog(EmbeddedNode.class)
           .warn(
               "Inorder cannot check which database %s leads to, and keeps trying: %s"
-                  .formatted(name, cause)
-                  .replaceAll("(jdbc:|\\w+://)\\S+", "its URL")
-                  .replaceAll("\\p{Cntrl}", " "));
+                  .formatted(name, printable(cause)));
     }
     hasFailed = true;
+  }
+
+  /** A URL may contain a password. */
+  private static String printable(String text) {
+    return text.replaceAll("(jdbc:|\\w+://)\\S+", "[URL]").replaceAll("\\p{Cntrl}", " ");
   }
 }

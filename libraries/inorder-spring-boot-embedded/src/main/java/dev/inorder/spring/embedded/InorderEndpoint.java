@@ -48,7 +48,9 @@ final class InorderEndpoint {
   WebEndpointResponse<Object> report() {
     return respond(node -> {
       try {
-        return new Reply(200, new NodeReport(node).read().toString());
+        var report = new NodeReport(node).read();
+        embedded.getObject().unreadDatabases().forEach(report.putArray("unread_databases")::add);
+        return new Reply(200, report.toString());
       } catch (NodeReport.Failed e) {
         return e.reply;
       }

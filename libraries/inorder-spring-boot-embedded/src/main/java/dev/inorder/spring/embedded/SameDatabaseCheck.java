@@ -104,7 +104,7 @@ final class SameDatabaseCheck implements AutoCloseable {
     }
   }
 
-  /** The addresses of the databases that have an outbox, and that the node does not read. */
+  /** The databases that have or may have an outbox, and that the node does not read. */
   List<String> unread() {
     return unread;
   }
@@ -159,9 +159,9 @@ final class SameDatabaseCheck implements AutoCloseable {
     if (allDiffer && !differs) {
       LOG.error("Inorder: " + FAULT);
     }
-    unread = addresses;
+    unread = Stream.concat(addresses.stream(), databases.unchecked()).toList();
     differs = allDiffer;
-    node.setUnreadDatabases(Math.max(addresses.size(), allDiffer ? 1 : 0));
+    node.setUnreadDatabases(Math.max(unread.size(), allDiffer ? 1 : 0));
   }
 
   private boolean awaitTurn() {

@@ -80,7 +80,8 @@ class MonitoringIT extends Applications {
         .contains("\"events\":1");
     eventually(() ->
         assertThat(database.handled()).containsExactlyInAnyOrder("B weighed", "a/b %;c weighed"));
-    assertThat(send(actuator + "inorder", "")).contains("\"stalled\":[]", "\"missed\":[]");
+    assertThat(send(actuator + "inorder", ""))
+        .contains("\"stalled\":[]", "\"missed\":[]", "\"unread_databases\":[]");
   }
 
   @Test

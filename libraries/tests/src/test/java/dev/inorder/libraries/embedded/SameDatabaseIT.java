@@ -84,14 +84,13 @@ class SameDatabaseIT extends Applications {
 
     Tenants.append(context, other);
 
-    assertOnlyUnread(context, other);
+    assertOnlyUnread(context, other.url());
     start(other);
     eventually(() -> assertThat(other.handled()).containsExactly("A parcel.sent"));
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void outboxInAnotherTargetIsReportedWithoutAnAppendOrAnOpenPool(CapturedOutput log) {
+  void outboxInAnotherTargetIsReportedWithoutAnAppendOrAnOpenPool() {
     var other = Database.create();
     start(other).close();
     other.rows("SELECT outbox.append('A', 'parcel.sent')");
@@ -99,20 +98,13 @@ class SameDatabaseIT extends Applications {
       pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
       pool.addDataSourceProperty("url", other.url() + "?password=secret");
       pool.setUsername(other.name());
-      var inner =
-          router(
-              pool,
-              new DriverManagerDataSource("jdbc:postgres://127.0.0.1/typo?password=secret"),
-              database.source());
+      var inner = router(pool, database.source());
 
       var context =
           startRouted(new LazyConnectionDataSourceProxy(router(Database.create().source(), inner)));
 
-      assertOnlyUnread(context, other);
+      assertOnlyUnread(context, other.url());
       assertThat(pool.isRunning()).isFalse();
-      assertThat(log.getAll())
-          .contains("cannot check which database the router's target")
-          .doesNotContain("secret");
     }
   }
 
@@ -134,7 +126,7 @@ class SameDatabaseIT extends Applications {
         tenants.setTargetDataSources(Map.of("replica", replica, "added", added));
         tenants.afterPropertiesSet();
 
-        assertOnlyUnread(context, other);
+        assertOnlyUnread(context, other.url());
       }
     }
   }
@@ -203,6 +195,20 @@ class SameDatabaseIT extends Applications {
     }
   }
 
+  @Test
+  @Tag("one-boot")
+  @ExtendWith(OutputCaptureExtension.class)
+  void targetThatHasNeverAnsweredIsReportedByItsKey(CapturedOutput log) {
+    var tenants = router(database.source());
+    tenants.setTargetDataSources(
+        Map.of("north", new DriverManagerDataSource("postgres://north:secret@127.0.0.1/north")));
+
+    var context = startRouted(tenants);
+
+    assertOnlyUnread(context, "the router's target north (unchecked)");
+    assertThat(log.getAll()).contains("target north leads to").doesNotContain("secret");
+  }
+
   private static Tenants router(DataSource byDefault, DataSource... others) {
     var router = new Tenants();
     router.setDefaultTargetDataSource(byDefault);
@@ -211,12 +217,10 @@ class SameDatabaseIT extends Applications {
     return router;
   }
 
-  private static void assertOnlyUnread(ApplicationContext context, Database other) {
+  private static void assertOnlyUnread(ApplicationContext context, String name) {
     var gauge = context.getBean(MeterRegistry.class).get("inorder.databases.unread").gauge();
     eventually(() ->
-        assertThat(health(context))
-            .startsWith("UP")
-            .contains("unread databases=" + other.url() + "}"));
+        assertThat(health(context)).startsWith("UP").contains("unread databases=" + name + "}"));
     eventually(() -> assertThat(gauge.value()).isOne());
   }
 
