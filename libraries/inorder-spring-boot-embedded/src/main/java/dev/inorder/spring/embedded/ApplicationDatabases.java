@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The databases of the application's data source, which may be a router. Looking into each covers
@@ -86,8 +88,7 @@ final class ApplicationDatabases {
     var current = namedTargets(application);
     targets.keySet().retainAll(current.keySet());
     current.forEach((source, name) ->
-        targets.putIfAbsent(
-            source, new DatabaseProbe(name, () -> FoundDatabase.besidePool(source))));
+        targets.computeIfAbsent(source, key -> new DatabaseProbe(name, () -> findTarget(source))));
     var all = new ArrayList<>(targets.values());
     all.add(0, withoutKey);
     return all;
@@ -105,12 +106,33 @@ final class ApplicationDatabases {
     }
   }
 
-  /** Lists what a router chooses from, also behind proxies and further routers. */
+  private static FoundDatabase findTarget(DataSource source) throws SQLException {
+    if (source instanceof AbstractRoutingDataSource router && hasOwnTargets(router)) {
+      throw new SQLException(
+          "it overrides determineTargetDataSource, so it may choose targets that it does not list");
+    }
+    return FoundDatabase.besidePool(source);
+  }
+
+  private static boolean hasOwnTargets(AbstractRoutingDataSource router) {
+    var choice =
+        ReflectionUtils.findMethod(ClassUtils.getUserClass(router), "determineTargetDataSource");
+    return choice != null && choice.getDeclaringClass() != AbstractRoutingDataSource.class;
+  }
+
+  /**
+   * Lists what a router chooses from, also behind proxies and further routers. A router itself
+   * stands for the targets that it does not list.
+   */
   private static Map<DataSource, String> namedTargets(DataSource source) {
+    var all = new LinkedHashMap<DataSource, String>();
     var direct = new LinkedHashMap<DataSource, String>();
     try {
       if (source.isWrapperFor(AbstractRoutingDataSource.class)) {
         var router = source.unwrap(AbstractRoutingDataSource.class);
+        if (hasOwnTargets(router)) {
+          all.put(router, "the router " + ClassUtils.getShortName(router.getClass()));
+        }
         var byKey = router.getResolvedDataSources();
         Optional.ofNullable(router.getResolvedDefaultDataSource())
             .ifPresent(target -> direct.put(target, "the router's default target"));
@@ -118,9 +140,9 @@ final class ApplicationDatabases {
       }
     } catch (SQLException | RuntimeException e) {
       // A subclass that finds its targets itself may never resolve any.
-      return Map.of();
+      return all;
     }
-    var all = new LinkedHashMap<DataSource, String>();
+
     direct.forEach((target, name) -> {
       var inner = namedTargets(target);
       all.putAll(inner.isEmpty() ? Map.of(target, name) : inner);

@@ -209,6 +209,18 @@ class SameDatabaseIT extends Applications {
     assertThat(log.getAll()).contains("target north leads to").doesNotContain("secret");
   }
 
+  @Test
+  void routerWithItsOwnListOfTargetsIsReportedWithoutAnAppend() {
+    assertOnlyUnread(startRouted(new OwnList()), "the router SameDatabaseIT.OwnList (unchecked)");
+  }
+
+  class OwnList extends Tenants {
+    @Override
+    protected DataSource determineTargetDataSource() {
+      return database.source();
+    }
+  }
+
   private static Tenants router(DataSource byDefault, DataSource... others) {
     var router = new Tenants();
     router.setDefaultTargetDataSource(byDefault);
