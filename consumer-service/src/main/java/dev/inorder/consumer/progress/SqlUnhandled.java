@@ -10,6 +10,7 @@ import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import java.time.Duration;
@@ -30,13 +31,19 @@ public record SqlUnhandled(Database database, InstantSource clock) {
       """
       SELECT flow_id, seq, (SELECT at FROM effect WHERE position = first.position), error FROM (
         SELECT flow_id, seq, position, error FROM subscription_event AS own
-        WHERE subscription = ? AND %s AND %s ORDER BY position LIMIT ?
+        WHERE subscription = ?1 AND %s AND %s ORDER BY position LIMIT ?2
       ) AS first\
       """;
 
   private static final String FAILED =
       FIRST_EVENTS.formatted("retry_at >= 0", SqlQueuedEvents.IS_FIRST);
   private static final String READY = FIRST_EVENTS.formatted("ready = 1", SqlQueuedEvents.IS_FIRST);
+
+  /** The workers' bound skips the handled rows that an old snapshot keeps. */
+  private static final String READY_FOR_WORKERS =
+      FIRST_EVENTS.formatted(
+          "ready = 1 AND position >= (SELECT * FROM subscription_lowest(?1))",
+          SqlQueuedEvents.IS_FIRST);
 
   /** One entry per flow, by cause and then longest waiting first. */
   public List<UnhandledEvent> list(List<Subscription> subscriptions) {
@@ -61,9 +68,11 @@ public record SqlUnhandled(Database database, InstantSource clock) {
 
   private Stream<UnhandledEvent> list(Snapshot view, Subscription subscription) {
     var now = clock.instant();
+    boolean hasBound =
+        view.dialect() == Dialect.POSTGRES && subscription.definition().webhook().isEmpty();
     return Stream.concat(
         list(view, subscription, FAILED, Cause.FAILING),
-        list(view, subscription, READY, Cause.BEHIND)
+        list(view, subscription, hasBound ? READY_FOR_WORKERS : READY, Cause.BEHIND)
             .filter(each ->
                 each.cause() != Cause.BEHIND || Elapsed.exceeds(BEHIND_AFTER, each.since(), now)));
   }

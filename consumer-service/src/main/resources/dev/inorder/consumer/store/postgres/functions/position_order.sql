@@ -9,10 +9,11 @@ DECLARE
   is_ascending boolean;
 BEGIN
   -- Another role's table could make its code run as the owner. The catalog is read only if the schema was renamed.
-  IF current_setting('search_path') <> format('%I, pg_temp', TG_TABLE_SCHEMA) AND NOT EXISTS (
-    SELECT FROM pg_proc WHERE oid = to_regproc(format('%I.position_order', TG_TABLE_SCHEMA)) AND pg_get_userbyid(proowner) = current_user
-  ) THEN
-    RAISE insufficient_privilege USING MESSAGE = 'position_order is only for Inorder''s own tables';
+  IF current_setting('search_path') <> format('%I, pg_temp', TG_TABLE_SCHEMA) THEN
+    PERFORM FROM pg_proc WHERE oid = to_regproc(format('%I.position_order', TG_TABLE_SCHEMA)) AND pg_get_userbyid(proowner) = current_user;
+    IF NOT FOUND THEN
+      RAISE insufficient_privilege USING MESSAGE = 'position_order is only for Inorder''s own tables';
+    END IF;
   END IF;
   -- The rows come in the order of their insertion.
   SELECT min(position), max(position), bool_and(position > previous) INTO lowest, highest, is_ascending

@@ -8,14 +8,26 @@ DECLARE
   oldest pg_catalog.record;
   bound pg_catalog.record;
   hold bigint;
+  start bigint;
 BEGIN
   IF NOT pg_try_advisory_xact_lock('subscription_bound'::regclass::integer, hashint8(own)) THEN
     RETURN; -- Another replica is doing it.
   END IF;
+  SELECT * INTO bound FROM subscription_bound WHERE subscription = own AND version > 0 ORDER BY version DESC LIMIT 1;
+  start := (SELECT * FROM subscription_lowest(own));
+  -- A search of the whole queue keeps a wrong bound from lasting. It also reads every handled row that an old snapshot
+  -- keeps, so it is rare while the bound rises.
+  IF bound.version % 60 = 0 OR bound.position >= coalesce(
+    (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 1),
+    (SELECT position + 1 FROM subscription_feed WHERE subscription = own))
+  THEN
+    start := least(start, (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1));
+  END IF;
+
   -- Workers take first rows in these two orders, so the taken ones are near the start.
   FOR head IN
     SELECT flow_id, seq, position FROM (
-      (SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 5000)
+      (SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 5000)
       UNION ALL
       (SELECT * FROM subscription_head WHERE subscription = own AND retry_at <= (SELECT subscription_now())
         ORDER BY retry_at LIMIT 5000)
@@ -39,19 +51,19 @@ BEGIN
   -- A worker that takes the same events again at once keeps them locked. If the oldest taken row has a new taker since
   -- the last call, take leaves rolled-back rows alone until they are counted.
   SELECT position, taker::text INTO oldest FROM (
-    SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 5000
+    SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 5000
   ) AS first WHERE is_taken LIMIT 1;
-  SELECT * INTO bound FROM subscription_bound WHERE subscription = own AND version > 0 ORDER BY version DESC LIMIT 1;
   SELECT subscription_now() + 5000 INTO hold FROM subscription_feed
   WHERE subscription = own AND watched = oldest.position AND (watched_xmax <> oldest.taker OR bound.held_until IS NOT NULL);
   UPDATE subscription_feed SET watched = oldest.position, watched_xmax = oldest.taker
   WHERE subscription = own AND coalesce(watched, oldest.position) IS NOT NULL;
 
-  -- One statement, so that the new bound covers every row for which it removes a lowered one. It searches from the
-  -- start, so a wrong bound cannot last. Rows that are not first count too, because a worker may be removing the one before.
+  -- One statement, so that the new bound covers every row for which it removes a lowered one. Rows that are not first
+  -- count too, because a worker may be removing the one before.
   WITH lowest AS (
     SELECT coalesce(
-      (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1),
+      (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1
+        AND position >= least(start, (SELECT * FROM subscription_lowest(own))) ORDER BY position LIMIT 1),
       (SELECT position + 1 FROM subscription_feed WHERE subscription = own)) AS position
   ), added AS (
     INSERT INTO subscription_bound SELECT own, coalesce(bound.version, 0) + 1, position, hold FROM lowest

@@ -1,95 +1,148 @@
--- Takes events of this schema's source. The lock on a flow's first row keeps other workers away from the whole flow.
--- Statements name rows by key, so that they follow a row that the consumer has updated meanwhile. Each starts at a
--- lower bound, so that it does not read the rows that an old snapshot keeps.
+-- Takes events of this schema's source, with the same few statements for a batch of any size (decision 0051). The lock on a
+-- flow's first row keeps other workers away from the whole flow. Each search starts at a lower bound, so that it does not
+-- read the rows that an old snapshot keeps.
 CREATE OR REPLACE FUNCTION subscription_take(own bigint, wanted integer)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json)
 LANGUAGE plpgsql SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan SET jit = off
-SET enable_indexscan = on SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off AS $$
+SET enable_indexscan = on SET enable_tidscan = on SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off AS $$
+#variable_conflict use_column
 DECLARE
-  heads pg_catalog.refcursor;
-  first bigint;
-  last bigint;
-  queued pg_catalog.record;
-  damage pg_catalog.text;
-  taken integer := 0;
+  first_ready bigint;
+  first_retry bigint;
+  now_ms bigint;
+  -- The position of a failed event whose turn it is.
+  retried bigint;
+  -- The current row.
+  is_first boolean;
+  is_plain boolean;
+  row_address pg_catalog.tid;
+  effect_position bigint;
+  attempt pg_catalog.text;
+  commit_time pg_catalog.text;
+  trace pg_catalog.text;
+  stored pg_catalog.bytea;
+  opening pg_catalog.bytea;
+  closing pg_catalog.bytea;
+  -- What a round has taken, and the last flow that it had to cut short.
+  addresses pg_catalog.tid[];
+  flows pg_catalog.text[] COLLATE pg_catalog."C";
+  first_seqs bigint[];
+  last_seqs bigint[];
+  stopped pg_catalog.text;
   -- See take_with_context.
-  wants_context constant boolean := current_setting('inorder.context', true) = 'wanted';
   contexts pg_catalog.text[];
-  event pg_catalog.record;
-  now_ms constant bigint := subscription_now();
-  may_retake boolean;
-  has_due boolean;
+  setting pg_catalog.text;
+  damage pg_catalog.text;
 BEGIN
-  SELECT (SELECT coalesce(origin.name, origin.source) FROM source AS origin WHERE one = 1),
-    (SELECT true FROM subscription_event WHERE subscription = own AND retry_at <= now_ms ORDER BY retry_at LIMIT 1),
-    (SELECT held_until > now_ms FROM subscription_bound WHERE subscription = own ORDER BY version DESC LIMIT 1) IS NOT TRUE
-  INTO source, has_due, may_retake;
-  -- A failed event is taken alone, so that it cannot roll back others. It goes first in one call of four, which
-  -- random() cannot decide, because the caller can set its seed.
-  <<turns>>
-  FOR turn IN (CASE WHEN has_due AND gen_random_uuid() < '40000000-0000-0000-0000-000000000000' THEN 0 ELSE 1 END)
-    .. (CASE WHEN has_due THEN 2 ELSE 1 END)
-  LOOP
-    IF turn = 1 THEN
-      OPEN heads FOR SELECT head.flow_id, head.seq FROM subscription_head AS head
-      WHERE subscription = own AND ready = 1 AND (may_retake OR NOT is_taken) AND position >= (SELECT least(
-        coalesce((SELECT position FROM subscription_bound WHERE subscription = own AND version > 0 ORDER BY version DESC LIMIT 1), 0),
-        (SELECT position FROM subscription_bound WHERE subscription = own AND version = 0 ORDER BY position LIMIT 1)))
-      ORDER BY position FOR UPDATE OF head SKIP LOCKED;
-    ELSE
-      OPEN heads FOR SELECT head.flow_id, head.seq FROM subscription_head AS head
-      WHERE subscription = own AND retry_at <= now_ms AND NOT is_taken
-      ORDER BY retry_at FOR UPDATE OF head SKIP LOCKED;
+  SELECT (
+    SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 AND position >= (SELECT * FROM subscription_lowest(own))
+    ORDER BY position LIMIT 1
+  ), (SELECT retry_at FROM subscription_event WHERE subscription = own AND retry_at IS NOT NULL ORDER BY retry_at LIMIT 1)
+  INTO first_ready, first_retry;
+  IF first_retry IS NOT NULL THEN
+    -- A failed event is taken alone, so that it cannot roll back others. It goes first in one call of four, which
+    -- random() cannot decide, because the caller can set its seed.
+    now_ms := subscription_now();
+    IF first_retry <= now_ms AND (first_ready IS NULL OR gen_random_uuid() < '40000000-0000-0000-0000-000000000000') THEN
+      retried := subscription_retry(own, now_ms);
     END IF;
-    WHILE taken < (CASE WHEN turn = 1 THEN wanted ELSE 1 END) LOOP
-      FETCH heads INTO flow_id, first;
-      EXIT WHEN NOT FOUND;
-      last := NULL;
-      FOR queued IN
-        SELECT e.seq, e.position, e.attempts, e.retry_at IS NOT NULL OR e.attempts > 1 AS has_failed,
-          (SELECT ARRAY[committed_at::text, traceparent] FROM inbox_log AS live
-            WHERE wants_context AND live.flow_id = e.flow_id AND live.seq = e.seq) AS context
-        FROM subscription_event AS e
-        WHERE e.subscription = own AND e.flow_id = subscription_take.flow_id COLLATE "C" AND e.seq >= first
-        ORDER BY e.seq LIMIT (CASE WHEN turn = 1 THEN wanted - taken ELSE 1 END)
-      LOOP
-        EXIT WHEN last IS NOT NULL AND queued.has_failed;
-        seq := queued.seq;
-        event := subscription_read(flow_id, seq, queued.position);
-        event_id := event.event_id;
-        kind := event.kind;
-        schema := event.schema;
-        payload := event.payload;
+  END IF;
+  IF first_ready IS NULL AND retried IS NULL THEN
+    RETURN;
+  END IF;
+
+  LOOP
+    -- The nested loops stop at the limit, so no first row is locked without being taken, which would count as a rollback.
+    FOR source, flow_id, seq, is_first, is_plain, row_address, effect_position, attempt, kind, event_id, stored, commit_time, trace IN
+      SELECT (SELECT coalesce(name, source) FROM source AS origin WHERE one = 1), head.flow_id, queued.seq, queued.seq = head.seq,
+        queued.ctid = head.address OR queued.seq > head.seq AND retry_at IS NULL AND attempts < 2,
+        queued.ctid, position, (attempts + 1)::text,
+        (SELECT kind FROM effect WHERE position = queued.position AND event_id = live.event_id), live.*
+      FROM (
+        SELECT flow_id, seq, address FROM subscription_head AS head
+        WHERE subscription = own AND ready = 1 AND position >= coalesce(retried, first_ready) AND (NOT is_taken OR (
+          SELECT held_until > subscription_now() FROM subscription_bound WHERE subscription = own ORDER BY version DESC LIMIT 1
+        ) IS NOT TRUE)
+        ORDER BY position FOR UPDATE OF head SKIP LOCKED
+      ) AS head CROSS JOIN LATERAL (
+        SELECT ctid, seq, position, attempts, retry_at FROM subscription_event
+        WHERE subscription = own AND flow_id = head.flow_id AND seq >= head.seq ORDER BY seq
+      ) AS queued LEFT JOIN LATERAL (
+        SELECT event_id, convert_to(body, 'UTF8'), committed_at::text, traceparent FROM inbox_log
+        WHERE flow_id = head.flow_id AND seq = queued.seq OFFSET 0
+      ) AS live ON true
+      LIMIT CASE WHEN retried IS NULL THEN wanted ELSE 1 END
+    LOOP
+      IF NOT is_plain OR flow_id = stopped THEN
+        -- A later row has failed before, or the first was rewritten after the query began. A replay does that when it
+        -- adds rows, which the query cannot see.
+        stopped := flow_id;
+        CONTINUE WHEN NOT is_first;
+        attempt := (
+          SELECT attempts + 1 FROM subscription_event WHERE subscription = own AND flow_id = stopped AND seq = subscription_take.seq);
+      END IF;
+
+      -- This is the common case of subscription_read: IDs without escapes, and the schema version of the event before.
+      schema := coalesce(schema, 1);
+      opening := convert_to('{"event_id":"' || event_id || '","flow_id":"' || flow_id || '","kind":"' || kind || '","payload":{', 'UTF8');
+      closing := ('},"schema":' || schema || ',"seq":' || seq || '}')::bytea;
+      BEGIN
+        payload := CASE WHEN substr(stored, 1, length(opening)) = opening AND substr(stored, length(stored) - length(closing) + 1) = closing
+          THEN convert_from(substr(stored, length(opening), length(stored) - length(opening) - length(closing) + 2), 'UTF8')::json END;
+      EXCEPTION WHEN data_exception THEN
+        payload := NULL;
+      END;
+      IF payload IS NULL THEN
+        SELECT * INTO event_id, kind, schema, payload FROM subscription_read(flow_id, seq, effect_position);
         IF payload IS NULL THEN
+          stopped := flow_id;
           damage := subscription_damage(flow_id, seq);
           PERFORM subscription_fail(own, flow_id, seq, damage, NULL, true);
-          EXIT;
+          CONTINUE;
+        ELSIF stored IS NULL THEN
+          SELECT committed_at, traceparent INTO commit_time, trace FROM (
+            SELECT flow_id, seq, committed_at, traceparent FROM typed_archive
+            UNION ALL SELECT flow_id, seq, committed_at, traceparent FROM archive
+          ) AS old WHERE flow_id = subscription_take.flow_id AND seq = subscription_take.seq LIMIT 1;
         END IF;
-        IF wants_context THEN
-          IF queued.context IS NULL THEN
-            SELECT ARRAY[committed_at::text, traceparent] INTO queued.context FROM (
-              SELECT e.flow_id, e.seq, committed_at, traceparent FROM typed_archive AS e
-              UNION ALL SELECT e.flow_id, e.seq, committed_at, traceparent FROM archive AS e
-            ) AS stored WHERE stored.flow_id = subscription_take.flow_id COLLATE "C" AND stored.seq = queued.seq LIMIT 1;
-          END IF;
-          contexts[3 * taken + 1] := queued.context[1];
-          contexts[3 * taken + 2] := queued.context[2];
-          contexts[3 * taken + 3] := queued.attempts + 1;
-        END IF;
-        last := seq;
-        taken := taken + 1;
-        RETURN NEXT;
-      END LOOP;
-      IF last IS NOT NULL THEN
-        PERFORM subscription_handled(own, flow_id, first, last, turn <> 1);
       END IF;
+
+      IF is_first THEN
+        flows := flows || flow_id;
+        first_seqs := first_seqs || seq;
+      END IF;
+      last_seqs[cardinality(flows)] := seq;
+      addresses := addresses || row_address;
+      -- An array grows in place only by one element at a time.
+      contexts := contexts || commit_time;
+      contexts := contexts || trace;
+      contexts := contexts || attempt;
+      RETURN NEXT;
     END LOOP;
-    CLOSE heads;
-    EXIT turns WHEN taken > 0;
+
+    IF flows IS NOT NULL THEN
+      DELETE FROM subscription_event WHERE ctid = ANY (addresses);
+      DELETE FROM subscription_cursor WHERE ctid = ANY (ARRAY(
+        SELECT (SELECT ctid FROM subscription_cursor WHERE subscription = own AND flow_id = flow ORDER BY seq DESC LIMIT 1)
+        FROM unnest(flows) AS flow));
+      INSERT INTO subscription_cursor (subscription, flow_id, seq) SELECT own, unnest(flows), unnest(last_seqs);
+      -- Few flows still have rows: later ones, or taken ones that the consumer has moved to another address meanwhile.
+      PERFORM subscription_handled(own, flow, first, last, retried IS NOT NULL)
+      FROM (SELECT unnest(flows), unnest(first_seqs), unnest(last_seqs)) AS taken (flow, first, last)
+      WHERE (SELECT true FROM subscription_event WHERE subscription = own AND flow_id = flow AND seq >= first ORDER BY seq LIMIT 1);
+      EXIT WHEN stopped IS NULL;
+      wanted := wanted - cardinality(addresses);
+    END IF;
+
+    -- Another round makes up for the rows that were passed over, or tries a failed event if nothing else could be taken.
+    retried := CASE WHEN contexts IS NULL AND stopped IS NULL AND first_retry <= now_ms THEN subscription_retry(own, now_ms) END;
+    EXIT WHEN stopped IS NULL AND retried IS NULL;
+    SELECT NULL, NULL, NULL, NULL, NULL INTO addresses, flows, first_seqs, last_seqs, stopped;
   END LOOP;
-  IF damage IS NOT NULL AND taken = 0 THEN
+
+  IF contexts IS NOT NULL THEN
+    setting := set_config('inorder.context', contexts::text, true);
+  ELSIF damage IS NOT NULL THEN
     RAISE USING MESSAGE = damage, ERRCODE = 'data_corrupted';
-  ELSIF contexts IS NOT NULL THEN
-    PERFORM set_config('inorder.context', contexts::text, true);
   END IF;
 END $$;

@@ -10,10 +10,11 @@ DECLARE
   used bigint;
 BEGIN
   -- Another role's table could make its code run as the owner. The catalog is read only if the schema was renamed.
-  IF current_setting('search_path') <> format('%I, pg_temp', TG_TABLE_SCHEMA) AND NOT EXISTS (
-    SELECT FROM pg_proc WHERE oid = to_regproc(format('%I.position_refresh', TG_TABLE_SCHEMA)) AND pg_get_userbyid(proowner) = current_user
-  ) THEN
-    RAISE insufficient_privilege USING MESSAGE = 'position_refresh is only for Inorder''s own tables';
+  IF current_setting('search_path') <> format('%I, pg_temp', TG_TABLE_SCHEMA) THEN
+    PERFORM FROM pg_proc WHERE oid = to_regproc(format('%I.position_refresh', TG_TABLE_SCHEMA)) AND pg_get_userbyid(proowner) = current_user;
+    IF NOT FOUND THEN
+      RAISE insufficient_privilege USING MESSAGE = 'position_refresh is only for Inorder''s own tables';
+    END IF;
   END IF;
   SELECT seqcache INTO cached FROM pg_sequence WHERE seqrelid = counter AND seqincrement > 0 AND (NOT seqcycle OR seqmax >= 2 ^ 62);
   IF NOT FOUND THEN
