@@ -1,5 +1,6 @@
 package dev.inorder.producer;
 
+import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.producer.ReplicaPoller.SqlActivity;
 import dev.inorder.producer.append.Flows;
@@ -9,6 +10,7 @@ import dev.inorder.producer.feed.postgres.SharedNumbering;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Outbox;
 import dev.inorder.producer.relay.postgres.SharedDispatch;
+import dev.inorder.producer.relay.postgres.UnqueuedTable;
 import dev.inorder.producer.relay.sqlite.LocalDispatch;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.producer.store.SqlClock.ServerClock;
@@ -38,6 +40,20 @@ record ProducerEngine(
     BiFunction<Outbox, Duration, Dispatch> dispatch,
     Optional<Numbering> numbering,
     Optional<SqlActivity> activity) {
+
+  /** Stores what makes appends cheaper on PostgreSQL. They are correct without it. */
+  void prepareAppends(boolean hasRelay) {
+    if (activity.isPresent()) {
+      var now = sharedClock.instant();
+      database.writeReadCommitted(tx -> {
+        FlowTypeTable.refreshRules(tx);
+        if (!hasRelay) {
+          UnqueuedTable.open(tx, now);
+        }
+        return true;
+      });
+    }
+  }
 
   static ProducerEngine open(Storage storage, InstantSource clock, Consumer<DatabaseEvent> events) {
     return switch (storage) {

@@ -135,6 +135,7 @@ public final class ProducerService implements AutoCloseable {
 
     outbox = new SqlOutbox(database);
     hasRelay = settings.hasRelay();
+    engine.prepareAppends(hasRelay);
     // The outbox's own backlog is the relay's. No reader holds the application back.
     backlog =
         hasRelay

@@ -44,6 +44,13 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
   private static final String IS_TYPE_USED = "SELECT 1 FROM flow_type_event WHERE type = ? LIMIT 1";
   private static final String IS_KIND_USED = "SELECT 1 FROM flow_type_event WHERE kind = ?";
 
+  /** The column is generated, so it is worked out again when the definition is written. */
+  private static final String REFRESH_RULES =
+      """
+      UPDATE flow_type SET definition = definition
+      WHERE type IN (SELECT type FROM flow_type WHERE rules -> 'steps' IS NULL FOR NO KEY UPDATE SKIP LOCKED)\
+      """;
+
   private final Map<String, FlowType> cache = new ConcurrentHashMap<>();
 
   /** The type that a kind or a flow names. */
@@ -100,6 +107,11 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
     }
   }
 
+  /** Gives the types that an earlier release has stored in a PostgreSQL outbox today's rules. */
+  public static void refreshRules(Transaction tx) {
+    tx.defer(REFRESH_RULES);
+  }
+
   static void put(Transaction tx, FlowType type) {
     tx.changeOne(PUT, type.name(), type.digest(), type.json());
   }
@@ -130,6 +142,11 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
     public Optional<FlowType> of(Kind kind) {
       return FlowType.named(
           kind.type(), name -> types.computeIfAbsent(kind, ignored -> read(kind, name)));
+    }
+
+    /** Spares the query for a kind that this transaction has found used, with its type's digest. */
+    public void putUsed(Kind kind, String digest) {
+      types.put(kind, kind.type().map(name -> compiled(tx, name, digest)));
     }
 
     /** Records that a kind that was looked up has an event, so that its type may only grow. */

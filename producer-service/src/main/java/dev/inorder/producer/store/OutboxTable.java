@@ -36,7 +36,10 @@ public final class OutboxTable {
             SELECT * FROM unnest(?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::text[],
               ?6::bigint[], ?7::text[])
             RETURNING position, seq, flow_id
-          ), queued AS (INSERT INTO outbox_pending (position, seq, flow_id) SELECT * FROM changed)\
+          ), queued AS (
+            INSERT INTO outbox_pending (position, seq, flow_id)
+            SELECT * FROM changed WHERE position > (SELECT * FROM outbox_unqueued_after()) IS NOT TRUE
+          )\
           """);
 
   /** Consecutive positions have the same difference to their row numbers. */
@@ -67,7 +70,7 @@ public final class OutboxTable {
           """
           WITH resent AS (
             UPDATE outbox_log AS own SET accepted_at = NULL WHERE flow_id = ? AND seq BETWEEN ? AND ?
-            AND (SELECT 0 FROM outbox_pending WHERE position = own.position) IS NULL
+            AND (SELECT accepted FROM outbox WHERE position = own.position) = 1
             RETURNING position, seq, flow_id
           )
           INSERT INTO outbox_pending (position, seq, flow_id, is_resent) SELECT *, true FROM resent\

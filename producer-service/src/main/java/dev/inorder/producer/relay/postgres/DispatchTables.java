@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  * The dispatch tables, locked for one READ COMMITTED transaction.
  *
  * <p>No flow is forgotten, because of each unsent event one of these holds: it is ahead of the
- * cursor; it is leased; its flow has a turn; or its flow is quarantined or held, and the end of
- * that is noticed here. Writers of events only insert, and never take the lock.
+ * cursor, or still to be queued by {@link UnqueuedTable}; it is leased; its flow has a turn; or its
+ * flow is quarantined or held, and the end of that is noticed here. Writers of events only insert,
+ * and never take the lock.
  */
 final class DispatchTables {
   /** How often it is written down that relays claim, if nothing else changes. */
@@ -34,6 +35,9 @@ final class DispatchTables {
 
   private static final int WAKEUPS = 1_000;
   private static final int RENUMBERED = 10_000;
+
+  private static final String AWAITS_WRITERS =
+      "the relay is new here, and waits for the transactions that were open on the database server at its first claim";
 
   /** A backlog outgrows the statistics, and the planner would sort all of it to find 100 rows. */
   private static final String FOLLOW_INDEXES =
@@ -46,6 +50,7 @@ final class DispatchTables {
           (SELECT min(position) FROM dispatch_wakeup) IS NOT NULL,
           (SELECT sum(in_flight) FROM dispatch_turn WHERE in_flight > 0 AND ready_at + 0 > (SELECT ?)),
           (SELECT min(ready_at) FROM dispatch_turn WHERE queue = 'ordinary' AND ready_at > (SELECT ?)) IS NOT NULL,
+          (SELECT true FROM outbox_unqueued WHERE one = 1),
           """
               + LateMarkTable.LATEST);
 
@@ -68,7 +73,7 @@ final class DispatchTables {
   /** Whether a claim might find more than one that saw a version, a cursor and a hold. */
   private static final String HAS_NEWS =
       """
-      SELECT (SELECT max(version) FROM dispatch_state) <> ?5
+      SELECT (SELECT max(version) FROM dispatch_state) <> ?5 OR (SELECT true FROM outbox_unqueued WHERE one = 1)
         OR ?6 = 1 AND ((SELECT min(position) FROM dispatch_wakeup) IS NOT NULL
           OR (SELECT 1 FROM %s LIMIT 1) IS NOT NULL)
         OR ?7 = 1 AND (SELECT typed_events = 1 FROM consumer_position WHERE one = 1)\
@@ -86,6 +91,7 @@ final class DispatchTables {
   private Instant askedAt;
   private Optional<String> failure;
   private boolean isChanged;
+  private boolean isQueueing;
 
   private record Opened(
       DispatchState state,
@@ -93,6 +99,7 @@ final class DispatchTables {
       boolean hasWakeups,
       long inFlight,
       boolean hasDistantTurn,
+      boolean hasUnqueued,
       Optional<LateMark> late) {
     static Opened read(Row row) {
       return new Opened(
@@ -101,7 +108,8 @@ final class DispatchTables {
           row.flag(12),
           row.integer(13),
           row.flag(14),
-          LateMarkTable.read(row, 15));
+          row.flag(15),
+          LateMarkTable.read(row, 16));
     }
   }
 
@@ -148,6 +156,13 @@ final class DispatchTables {
 
   /** Catches up with what happened outside the lock; false if a claim must not follow. */
   boolean prepareClaim() {
+    if (opened.hasUnqueued) {
+      isQueueing = UnqueuedTable.queueSome(tx);
+      var cause = isQueueing ? Optional.<String>empty() : Optional.of(AWAITS_WRITERS);
+      isChanged |= !cause.equals(failure);
+      failure = cause;
+      return false;
+    }
     if (isClockSetBack()) {
       if (turns.makeReady(now, RENUMBERED) == RENUMBERED) {
         return false;
@@ -169,6 +184,14 @@ final class DispatchTables {
       remember(Set.copyOf(tx.list(WAKE, row -> new FlowId(row.text(1)), WAKEUPS)));
     }
     return !isFull();
+  }
+
+  /**
+   * Whether this claim has only worked on the {@link UnqueuedTable}, and the next can go on at
+   * once.
+   */
+  boolean isQueueing() {
+    return isQueueing;
   }
 
   private void restart() {

@@ -46,6 +46,11 @@ public final class SharedDispatch implements Dispatch {
   private static final String QUARANTINED_FLOWS =
       "SELECT count(DISTINCT flow_id) FROM quarantine WHERE holds = 1";
 
+  /**
+   * So many let a new relay's first claim return events, unless there are several pages of them.
+   */
+  private static final int QUEUEING_STEPS = 3;
+
   private final Database database;
   private final InstantSource clock;
   private final Duration lease;
@@ -77,7 +82,11 @@ public final class SharedDispatch implements Dispatch {
   }
 
   private record Claimed(
-      LeaseId id, List<OutboxEntry> entries, Optional<Claim.LateMark> late, Seen seen) {}
+      LeaseId id,
+      List<OutboxEntry> entries,
+      Optional<Claim.LateMark> late,
+      Seen seen,
+      boolean isQueueing) {}
 
   @Override
   public void committed() {
@@ -93,6 +102,9 @@ public final class SharedDispatch implements Dispatch {
   public Claim claim(int most, Duration patience) throws InterruptedException {
     long last = happened.last();
     var claimed = change(schedule -> claim(schedule, most));
+    for (int step = 0; claimed.isQueueing && step < QUEUEING_STEPS; step++) {
+      claimed = change(schedule -> claim(schedule, most));
+    }
     if (claimed.entries.isEmpty()) {
       awaitNews(last, claimed.seen, patience);
     } else {
@@ -110,7 +122,7 @@ public final class SharedDispatch implements Dispatch {
     }
     var entries = claim.finish();
     schedule.noteAsked();
-    return new Claimed(id, entries, claim.markLateEvent(), schedule.close());
+    return new Claimed(id, entries, claim.markLateEvent(), schedule.close(), schedule.isQueueing());
   }
 
   @Override

@@ -1,19 +1,14 @@
--- Appends a payload in canonical form, and returns the seq as text. digest names the definition that the payload was
--- validated against, or is empty if it was not. For any other digest nothing is written, and the stored definition is
--- returned, without its timeouts.
--- PL/pgSQL prepares each expression again in every transaction, so the common path has few and small ones.
+-- Does all that append_validated promises, including retries by event ID and refusals.
 -- Arguments bring the caller's collation along, so each comparison of one names its own.
-CREATE OR REPLACE FUNCTION append_validated(flow_id text, kind text, payload text, event_id text, expected_seq bigint, schema integer,
+CREATE OR REPLACE FUNCTION append_general(flow_id text, kind text, payload text, event_id text, expected_seq bigint, schema integer,
   traceparent text, digest text) RETURNS text
-LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan AS $$
+LANGUAGE plpgsql AS $$
 #variable_conflict use_variable
 DECLARE
   type_name constant pg_catalog.text COLLATE pg_catalog."C" := split_part(kind COLLATE "C", '.', 1);
   event_name constant pg_catalog.text COLLATE pg_catalog."C" := substr(kind, length(type_name) + 2);
   now_ms constant bigint := date_part('epoch', clock_timestamp()) * 1000;
-  -- A UUIDv7, so that the index of event IDs grows at its end.
-  id constant pg_catalog.text COLLATE pg_catalog."C" := coalesce(event_id,
-    overlay(lpad(to_hex(now_ms), 12, '0') PLACING '-' FROM 9 FOR 0) || '-7' || right(gen_random_uuid()::text, 21));
+  id constant pg_catalog.text COLLATE pg_catalog."C" := coalesce(event_id, append_event_id(now_ms));
   head pg_catalog.text COLLATE pg_catalog."C";
   stored_digest pg_catalog.text COLLATE pg_catalog."C";
   rules pg_catalog.jsonb;
@@ -42,22 +37,18 @@ BEGIN
     -- This turns the trigger outbox_position off until the transaction ends.
     set_config('inorder.has_position', 'on', true)
   INTO stored_digest, rules, is_used, may_commit, last_given, last_used, setting FROM flow_type AS own WHERE type = type_name;
-  IF (is_used AND schema = 1 AND expected_seq IS NULL AND event_id IS NULL AND traceparent IS NULL
-    AND payload IS NOT NULL AND octet_length(flow_id) <= 255 AND flow_id COLLATE "C" ~ '^[0-9A-Za-z][ -~]*$') IS NOT TRUE
-  THEN
-    head := append_check(flow_id COLLATE "C", kind, event_id, expected_seq, schema);
-    traceparent := append_traceparent(traceparent COLLATE "C");
-    IF NOT is_used THEN
-      -- The definition may still change in ways that would invalidate this event. Registration waits for this lock.
-      SELECT coalesce(own.untimed_digest, own.digest), own.rules INTO stored_digest, rules
-      FROM flow_type AS own WHERE type = type_name FOR SHARE;
-    END IF;
-    IF stored_digest IS NULL THEN
-      RETURN append_refuse(400, format('kind names the unknown flow type %s; register it with PUT /flow-types/%1$s,'
-        ' or add its file to the flows folder and restart the producer', type_name));
-    ELSIF payload IS NULL THEN
-      RETURN append_refuse(400, 'the payload must be a JSON object, but is NULL');
-    END IF;
+  head := append_check(flow_id COLLATE "C", kind, event_id, expected_seq, schema);
+  traceparent := append_traceparent(traceparent COLLATE "C");
+  IF NOT is_used THEN
+    -- The definition may still change in ways that would invalidate this event. Registration waits for this lock.
+    SELECT coalesce(own.untimed_digest, own.digest), own.rules INTO stored_digest, rules
+    FROM flow_type AS own WHERE type = type_name FOR SHARE;
+  END IF;
+  IF stored_digest IS NULL THEN
+    RETURN append_refuse(400, format('kind names the unknown flow type %s; register it with PUT /flow-types/%1$s,'
+      ' or add its file to the flows folder and restart the producer', type_name));
+  ELSIF payload IS NULL THEN
+    RETURN append_refuse(400, 'the payload must be a JSON object, but is NULL');
   END IF;
   IF digest IS NULL OR digest COLLATE "C" NOT IN ('', stored_digest) THEN
     RETURN (SELECT coalesce(append_untimed(definition), definition) FROM flow_type WHERE type = type_name);
@@ -128,7 +119,8 @@ BEGIN
     RETURN append_refuse_step(flow_id COLLATE "C", flow.seq, flow.state, flow.type, kind, expected_seq, rules);
   END LOOP;
 
-  INSERT INTO outbox_pending (position, seq, flow_id) VALUES (new_position, seq, flow_id);
+  INSERT INTO outbox_pending (position, seq, flow_id) SELECT new_position, seq, flow_id
+  WHERE new_position > (SELECT * FROM outbox_unqueued_after()) IS NOT TRUE;
 
   -- A refusal rolls back the writes above.
   IF seq = 1 AND (first_state IS NULL OR expected_seq > 0) THEN

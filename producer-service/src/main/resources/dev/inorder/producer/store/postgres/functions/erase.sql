@@ -46,7 +46,8 @@ BEGIN
   PERFORM set_config('inorder.has_position', 'on', true);
   INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, committed_at, history)
   VALUES (append_position(), id, flow_id, seq, body, now_ms, history) RETURNING own.position INTO new_position;
-  INSERT INTO outbox_pending (position, seq, flow_id) VALUES (new_position, seq, flow_id);
+  INSERT INTO outbox_pending (position, seq, flow_id) SELECT new_position, seq, flow_id
+  WHERE new_position > (SELECT * FROM outbox_unqueued_after()) IS NOT TRUE;
   INSERT INTO erasure (flow_id, seq, since, actor, reason)
   VALUES (flow_id, seq, now_ms, coalesce(actor, session_user), coalesce(reason, 'erased in SQL'));
   RETURN seq;
