@@ -35,6 +35,7 @@ import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.SubscriptionFlowRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners;
 import dev.inorder.consumer.upstream.ParkingRoutes;
@@ -248,7 +249,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
             queue,
             engine.policy().sqlWorkers().isPresent()
                 ? subscriptions.store()::definitions
-                : List::of,
+                : () -> SubscriptionStore.Listed.NONE,
             cause ->
                 shared
                     .kit

@@ -20,13 +20,23 @@ import dev.inorder.peer.PeerFailed;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowTypes;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /** The wiring of the upstreams: a puller for each, with its log lines and metrics. */
 final class UpstreamWiring implements AutoCloseable {
+  /**
+   * A node's own events gather for so long if no subscription has their types, because a page costs
+   * far more than an event.
+   */
+  private static final Duration OWN_EVENTS_LINGER = Duration.ofMillis(80);
+
+  private static final int SMALL_PAGE = 100;
+
   private final SourceRegistry<SourcePipeline> pipelines;
   private final Subscriptions subscriptions;
   private final SourcePipeline.Shared shared;
@@ -119,14 +129,24 @@ final class UpstreamWiring implements AutoCloseable {
             engine.database(),
             engine.id(),
             pipeline.bookmarks(),
-            upstream.types()));
+            upstream.types()),
+        () ->
+            upstream.remote().isEmpty() && pipeline.isShared() && !hasSubscriber(pipeline.types()));
+  }
+
+  private boolean hasSubscriber(FlowTypes types) {
+    return subscriptions.store().definitions().subscriptions().stream()
+        .flatMap(each -> each.definition().kinds().stream())
+        .anyMatch(
+            kind -> kind.equals("*") || types.findCached(kind.split("[.]", 2)[0]).isPresent());
   }
 
   private record PipelineTarget(
       SourceRegistry<SourcePipeline> all,
       SourcePipeline own,
       UpstreamStore inbox,
-      ReplicaStore replica)
+      ReplicaStore replica,
+      BooleanSupplier mayLinger)
       implements FeedPuller.Target {
     @Override
     public FlowTypes types() {
@@ -147,6 +167,11 @@ final class UpstreamWiring implements AutoCloseable {
     @Override
     public void apply(UpstreamStore.StoredPage kept) throws InterruptedException {
       own.fetched(kept);
+      if (!kept.outcomes().isEmpty()
+          && kept.outcomes().size() < SMALL_PAGE
+          && mayLinger.getAsBoolean()) {
+        Thread.sleep(OWN_EVENTS_LINGER);
+      }
     }
   }
 

@@ -31,8 +31,8 @@ final class ReplicaPoller implements AutoCloseable {
   private final Rest counting = new Rest(Duration.ofSeconds(1));
   private long nextChange = System.nanoTime();
   private long polledAt = System.nanoTime();
-  private String seen = "";
-  private String counted = "";
+  private Fingerprint seen = Fingerprint.NONE;
+  private Fingerprint counted = Fingerprint.NONE;
 
   ReplicaPoller(
       SqlActivity activity,
@@ -70,29 +70,37 @@ final class ReplicaPoller implements AutoCloseable {
     boolean isQuiet = found.equals(seen);
     if (!isQuiet) {
       polling.reset();
-      recovery.lookAgain();
+      if (!found.epoch.equals(seen.epoch)) {
+        recovery.lookAgain();
+      }
       seen = found;
     }
     if (!seen.equals(counted)) {
       counting.workAfter(() -> {
         refresh.run();
         // A count during activity may cross with requests, so another one follows.
-        counted = isQuiet ? seen : "";
+        counted = isQuiet ? seen : Fingerprint.NONE;
       });
     }
+  }
+
+  record Fingerprint(String backlog, String epoch) {
+    static final Fingerprint NONE = new Fingerprint("", "");
   }
 
   /** Notices cheaply that any process has written to the producer's database on PostgreSQL. */
   public record SqlActivity(Database database) {
     private static final String FINGERPRINT =
         """
-        SELECT concat_ws(' ', (SELECT max(position) FROM outbox_log), (SELECT max(version) FROM dispatch_state),
-          (SELECT (epoch, xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1))\
+        SELECT concat_ws(' ', (SELECT max(position) FROM outbox_log), (SELECT max(version) FROM dispatch_state)),
+          concat((SELECT (epoch, xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1))\
         """;
 
     /** Changes with the epoch and the backlog. A commit out of order shows once it is claimed. */
-    public String fingerprint() {
-      return database.peek(FINGERPRINT, row -> row.text(1)).orElseThrow();
+    Fingerprint fingerprint() {
+      return database
+          .peek(FINGERPRINT, row -> new Fingerprint(row.text(1), row.text(2)))
+          .orElseThrow();
     }
   }
 }

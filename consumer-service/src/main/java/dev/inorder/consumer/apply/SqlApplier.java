@@ -26,6 +26,7 @@ import dev.inorder.event.Base;
 import dev.inorder.event.Damage;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.Kind;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.flowtypes.retention.DeletionTable;
@@ -92,9 +93,13 @@ public final class SqlApplier implements Applier {
    * Prepares to apply events while a transaction accepts them.
    *
    * @param stored the projections of their flows, as that transaction has read them
+   * @param usedKinds see {@link FlowTypeTable.Lookup#putUsed}
    */
-  public SqlArrivals arrivals(Transaction tx, Map<FlowId, Projection> stored) {
-    return new SqlArrivals(tx, types.in(tx), stored);
+  public SqlArrivals arrivals(
+      Transaction tx, Map<FlowId, Projection> stored, Map<Kind, String> usedKinds) {
+    var lookup = types.in(tx);
+    usedKinds.forEach(lookup::putUsed);
+    return new SqlArrivals(tx, lookup, stored);
   }
 
   /** The result of applying one flow's waiting events. */
@@ -132,6 +137,7 @@ public final class SqlApplier implements Applier {
     var stalls = turns.stream().flatMap(turn -> newStall(tx, turn).stream()).toList();
     if (!done.isEmpty() || !stalls.isEmpty()) {
       keepEffects(tx, effects, now);
+      StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
       var since = now.truncatedTo(ChronoUnit.MILLIS);
       stalls.forEach(stall -> StallTable.put(tx, stall.flow(), stall.step(), since));
     }
@@ -176,7 +182,6 @@ public final class SqlApplier implements Applier {
   static void keepEffects(Transaction tx, List<Applied> steps, Instant now) {
     tx.lock("effect");
     EffectTable.add(tx, steps, now);
-    StallTable.remove(tx, steps.stream().map(step -> step.moved().flowId()).distinct().toList());
   }
 
   static void keepTyped(Transaction tx, List<Event> applied, FlowTypeTable.Lookup types) {

@@ -83,19 +83,23 @@ public record SqlInbox(
   /**
    * Receives in the caller's transaction. After a refusal, the later events of the same flow find
    * the inbox full.
-   *
-   * @param applies says of each accepted event whether the caller applies it in this transaction
    */
   public List<ReceiveOutcome> receiveInOrder(
       Transaction tx,
       List<Event> events,
       Map<EventId, EventContext> contexts,
       Provenance from,
-      BiPredicate<Event, InboxEntry> applies) {
-    return receive(tx, events, contexts, from, Optional.of(new InOrder(new HashSet<>(), applies)));
+      InOrder page) {
+    return receive(tx, events, contexts, from, Optional.of(page));
   }
 
-  private record InOrder(Set<FlowId> stopped, BiPredicate<Event, InboxEntry> applies) {}
+  /**
+   * What the caller of {@link #receiveInOrder} contributes.
+   *
+   * @param areNew whether it has seen that no stored event has one of the IDs or seqs
+   * @param applies says of each accepted event whether it applies it in this transaction
+   */
+  public record InOrder(boolean areNew, BiPredicate<Event, InboxEntry> applies) {}
 
   private List<ReceiveOutcome> receive(
       Transaction tx,
@@ -103,12 +107,12 @@ public record SqlInbox(
       Map<EventId, EventContext> contexts,
       Provenance from,
       Optional<InOrder> inOrder) {
-    var stopped = inOrder.map(InOrder::stopped);
+    Optional<Set<FlowId>> stopped = inOrder.map(ignored -> new HashSet<>());
     tx.reusePlans();
     boolean isSourceKnown = SourceTable.require(tx, from);
     var now = clock.instant();
     SqlUnreachableEvents.evict(tx, events, now);
-    var batch = new SqlReceiveBatch(tx, events);
+    var batch = new SqlReceiveBatch(tx, events, inOrder.filter(InOrder::areNew).isPresent());
     List<ReceiveOutcome> outcomes = new ArrayList<>();
     Map<Event, Instant> uncompared = new LinkedHashMap<>();
     long waiting = countWaiting.applyAsLong(tx, events.size());

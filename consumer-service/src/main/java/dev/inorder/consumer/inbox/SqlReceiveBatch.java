@@ -49,9 +49,9 @@ final class SqlReceiveBatch {
   private final Map<FlowId, Projection> projections = new HashMap<>();
   private Map<FlowId, Long> waiting = Map.of();
 
-  SqlReceiveBatch(Snapshot view, List<Event> came) {
+  SqlReceiveBatch(Snapshot view, List<Event> came, boolean areNew) {
     flows = came.stream().map(Event::flowId).distinct().toList();
-    if (view.dialect() == Dialect.SQLITE || mayBeKnown(view, came)) {
+    if (!areNew && (view.dialect() == Dialect.SQLITE || mayBeKnown(view, came))) {
       for (var entry : InboxTable.findAll(view, came.stream().map(Event::eventId).toList())) {
         events.put(entry.header().eventId(), entry);
       }

@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The table {@code parked}. */
 public final class ParkedTable {
@@ -53,10 +52,6 @@ public final class ParkedTable {
   }
 
   /** Those of the flows that are parked. */
-  public static Supplier<List<FlowId>> among(Snapshot view, Collection<FlowId> flows) {
-    return view.listLater(FIND_ALL, row -> new FlowId(row.text(1)), ids(flows));
-  }
-
   public static List<ParkedFlow> list(Snapshot view, Optional<FlowId> after, int limit) {
     return view.list(LIST, ParkedTable::parked, after.map(FlowId::value).orElse(""), limit);
   }

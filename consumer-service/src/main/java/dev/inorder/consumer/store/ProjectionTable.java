@@ -142,7 +142,7 @@ WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
         from.lastSeq());
   }
 
-  private static Projection projection(Row row) {
+  public static Projection projection(Row row) {
     return new Projection(
         new FlowId(row.text(1)),
         row.integer(2),

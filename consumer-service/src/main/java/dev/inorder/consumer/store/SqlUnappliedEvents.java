@@ -152,8 +152,8 @@ public final class SqlUnappliedEvents {
   }
 
   /** Those of the flows that have an unapplied event. */
-  public static Supplier<List<FlowId>> among(Snapshot view, List<FlowId> flows) {
-    return view.listLater(
+  public static List<FlowId> among(Snapshot view, List<FlowId> flows) {
+    return view.list(
         AMONG.in(view), row -> new FlowId(row.text(1)), flows.stream().map(FlowId::value).toList());
   }
 

@@ -13,10 +13,9 @@ import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.ParkedTable;
-import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.upstream.SqlPageIntake.ChainEndCache.Link;
 import dev.inorder.event.Base;
@@ -35,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -50,15 +48,13 @@ public final class SqlPageIntake {
   /** An event with this conflict time conflicts with a deleted one, whatever the clocks said. */
   private static final Instant ALWAYS = Instant.ofEpochMilli(Long.MAX_VALUE);
 
-  private static final String ACKNOWLEDGED =
-      "SELECT flow_id, max(seq) FROM act WHERE flow_id IN (?) AND act = 'acknowledge' GROUP BY flow_id";
-
   private static final Sql START =
       new Sql(
           "INSERT INTO flow_start (flow_id, seq) VALUES (?, ?) ON CONFLICT DO NOTHING",
           "INSERT INTO flow_start (flow_id, seq) SELECT * FROM unnest(?1::text[], ?2::bigint[]) ON CONFLICT DO NOTHING");
 
   private final Transaction tx;
+  private final SqlPageSurvey stored;
   private final ChainEndCache chains;
   private final Definition.From from;
   private final Instant now;
@@ -70,13 +66,19 @@ public final class SqlPageIntake {
   private final Map<EventId, Instant> conflictTimes = new HashMap<>();
   private final Map<Event, Signature> voided = new LinkedHashMap<>();
   private List<ReceiveOutcome> outcomes = List.of();
-  private Map<FlowId, Projection> projections = Map.of();
+
   private Map<FlowId, Base> bases = Map.of();
-  private Set<FlowId> unapplied = Set.of();
+
   private Optional<Supplier<UpstreamStore.AppliedOnArrival>> applied = Optional.empty();
 
-  SqlPageIntake(Transaction tx, ChainEndCache chains, Definition.From from, Instant now) {
+  SqlPageIntake(
+      Transaction tx,
+      SqlPageSurvey stored,
+      ChainEndCache chains,
+      Definition.From from,
+      Instant now) {
     this.tx = tx;
+    this.stored = stored;
     this.chains = chains;
     this.from = from;
     this.now = now;
@@ -92,10 +94,7 @@ public final class SqlPageIntake {
       Feed.Page page,
       SqlInbox inbox,
       Optional<ApplyOnArrival> shortcut) {
-    if (!page.entries().isEmpty()) {
-      tx.reusePlans();
-      check(page.entries(), requested.isEmpty());
-    }
+    check(page.entries(), requested.isEmpty());
     // A known conflict stays one, even if a later resume has recommitted the producer's event.
     requested.stream()
         .filter(flow -> flow.reason() == Reason.SEQUENCE_CONFLICT)
@@ -103,15 +102,22 @@ public final class SqlPageIntake {
         .forEach(event -> conflictTimes.put(event, ALWAYS));
     if (!events.isEmpty()) {
       var origin = new Provenance(Optional.empty(), Optional.empty(), voided, conflictTimes);
-      var arrivals = shortcut.map(each -> each.applier().arrivals(tx, projections));
+      var arrivals =
+          shortcut.map(each -> each.applier().arrivals(tx, stored.projections, stored.usedKinds));
+      // Without the shortcut each seq is looked up, in case a projection is damaged.
+      boolean areNew = shortcut.isPresent() && stored.areNew(events);
       outcomes =
           inbox.receiveInOrder(
               tx,
               events,
               contexts,
               origin,
-              (event, entry) ->
-                  arrivals.isPresent() && isPlain(event) && arrivals.get().offer(event, entry));
+              new SqlInbox.InOrder(
+                  areNew,
+                  (event, entry) ->
+                      arrivals.isPresent()
+                          && isPlain(event)
+                          && arrivals.get().offer(event, entry)));
       applied = shortcut.map(each -> each.write(tx, arrivals.orElseThrow(), now));
       IntStream.range(0, events.size()).forEach(i -> parkIfRefused(events.get(i), outcomes.get(i)));
     }
@@ -140,9 +146,11 @@ public final class SqlPageIntake {
     ParkedTable.remove(tx, caughtUp);
   }
 
-  /** A flow that has waiting events needs the apply loop, which goes on with them. */
+  /** A flow that has waiting events or a stall needs the apply loop. */
   private boolean isPlain(Event event) {
-    return !unapplied.contains(event.flowId()) && (voided.isEmpty() || !voided.containsKey(event));
+    return !stored.unapplied.contains(event.flowId())
+        && !stored.stalled.contains(event.flowId())
+        && (voided.isEmpty() || !voided.containsKey(event));
   }
 
   /** Whether no event of the page waits in the inbox or at the producer. */
@@ -170,22 +178,11 @@ public final class SqlPageIntake {
   }
 
   private void check(List<Feed.Entry> entries, boolean isFromFeed) {
-    var flows = entries.stream().map(Feed.Entry::flow).distinct().toList();
-    var parkedFlows = ParkedTable.among(tx, isFromFeed ? flows : List.of());
-    var waitingFlows = SqlUnappliedEvents.among(tx, flows);
-    var actions =
-        tx.listLater(
-            ACKNOWLEDGED,
-            row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
-            flows.stream().map(FlowId::value).toList());
-    projections = ProjectionTable.findAll(tx, flows);
-    unapplied = Set.copyOf(waitingFlows.get());
-    var parked = Set.copyOf(parkedFlows.get());
-    var acknowledged =
-        actions.get().stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+    var projections = stored.projections;
+    var acknowledged = stored.acknowledged;
     var repeated =
         entries.stream()
-            .filter(this::isApplied)
+            .filter(entry -> stored.isApplied(entry.flow(), entry.seq()))
             .map(Feed.Entry::flow)
             .filter(flow -> !acknowledged.containsKey(flow))
             .distinct()
@@ -198,8 +195,10 @@ public final class SqlPageIntake {
           entry.isOnlyIfStored()
               && isFromFeed
               && !projections.containsKey(flow)
-              && !unapplied.contains(flow);
-      if (isIrrelevant || parked.contains(flow) || stopped.containsKey(flow)) {
+              && !stored.unapplied.contains(flow);
+      if (isIrrelevant
+          || (isFromFeed && stored.parked.contains(flow))
+          || stopped.containsKey(flow)) {
         continue;
       }
       var link =
@@ -247,11 +246,6 @@ public final class SqlPageIntake {
       }
       entry.voided().ifPresent(by -> voided.put(event, by));
     }
-  }
-
-  private boolean isApplied(Feed.Entry entry) {
-    var projection = projections.get(entry.flow());
-    return projection != null && entry.seq() <= projection.lastSeq();
   }
 
   /** Of the histories at seqs that it has passed, the inbox knows the last one and the base's. */
@@ -367,17 +361,14 @@ public final class SqlPageIntake {
   public record ApplyOnArrival(
       SqlApplier applier,
       QueueStore queue,
-      Supplier<List<Subscription>> subscriptions,
+      Supplier<SubscriptionStore.Listed> subscriptions,
       Consumer<Throwable> failures) {
     /**
      * A larger page gains little from one commit less, and a conflict would repeat all its work.
      */
     private static final int QUEUED_EVENTS = 100;
 
-    /**
-     * For one page, after it was fetched. So a kind that was added before an event was appended is
-     * always known.
-     */
+    /** For one page, so that its transaction needs no second connection. */
     ApplyOnArrival forPage() {
       var current = subscriptions.get();
       return new ApplyOnArrival(applier, queue, () -> current, failures);
@@ -389,7 +380,8 @@ public final class SqlPageIntake {
       var round = arrivals.write(now);
       var effects = arrivals.effects();
       boolean isQueued = !effects.isEmpty() && effects.size() <= QUEUED_EVENTS;
-      var caughtUp = queue.follow(tx, isQueued ? subscriptions.get() : List.of(), effects);
+      Supplier<List<QueueStore.CaughtUp>> caughtUp =
+          isQueued ? queue.follow(tx, subscriptions.get(), effects) : List::of;
       return () -> new UpstreamStore.AppliedOnArrival(round, caughtUp.get());
     }
   }

@@ -60,7 +60,7 @@ final class SqlReport {
       behind.putAll(
           find(
               view,
-              SqlUnappliedEvents.among(view, flows).get(),
+              SqlUnappliedEvents.among(view, flows),
               ParkedTable.findAll(view, flows).values()));
     }
     for (var event : unhandled) {

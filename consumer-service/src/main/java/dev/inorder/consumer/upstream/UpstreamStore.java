@@ -190,6 +190,8 @@ public final class UpstreamStore {
     chains.continueAt(state.version());
     var intake =
         database.write(tx -> {
+          tx.reusePlans();
+          var survey = SqlPageSurvey.later(tx, page.entries());
           if (!moveCursor(tx, state, page, from)) {
             return Optional.<SqlPageIntake>empty();
           }
@@ -198,7 +200,9 @@ public final class UpstreamStore {
             SourceTable.require(
                 tx, new Provenance(Optional.of(page.source()), Optional.empty(), Map.of()));
           }
-          var each = new SqlPageIntake(tx, chains, state.from().orElse(from), clock.instant());
+          var each =
+              new SqlPageIntake(
+                  tx, survey.get(), chains, state.from().orElse(from), clock.instant());
           each.store(request.flows(), page, inbox, taken);
           return Optional.of(each);
         });

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Translates three constructs that differ between the databases: {@code IN (?)} with a list
@@ -51,6 +52,14 @@ public enum Dialect {
     return with
         + " SELECT CAST('unexpected row count ' || count(*) AS integer) FROM changed HAVING count(*) <> ?"
         + parameter;
+  }
+
+  /** A name as a PostgreSQL identifier, of which no character can be taken for a parameter. */
+  public static String identifier(String name) {
+    return name.codePoints()
+        .mapToObj(each ->
+            Character.isLetterOrDigit(each) ? Character.toString(each) : "\\+%06X".formatted(each))
+        .collect(Collectors.joining("", "U&\"", "\""));
   }
 
   /** A statement that is written differently for each engine. */

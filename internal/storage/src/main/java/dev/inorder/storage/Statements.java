@@ -86,7 +86,12 @@ public final class Statements implements Transaction {
 
   /** Sends statements to PostgreSQL in one round trip. None runs after one has failed. */
   public void send(List<Call> calls) {
-    var sql = new StringJoiner(";");
+    send(calls, "");
+  }
+
+  /** The same, with a comment after the last statement. */
+  public void send(List<Call> calls, String comment) {
+    var sql = new StringJoiner(";", "", comment);
     calls.forEach(call -> sql.add(PARSED.computeIfAbsent(call.sql(), Parsed::of).sql()));
     try (var statement = connection.prepareStatement(sql.toString())) {
       int index = 0;

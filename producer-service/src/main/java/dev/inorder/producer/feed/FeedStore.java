@@ -11,17 +11,23 @@ import dev.inorder.producer.model.Reader.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.ReaderTable;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds a reader's position in the feed, and reads the page of events after it. */
 public record FeedStore(Database database) {
   private static final String STATE =
-      "SELECT cursor_key, (SELECT max(number) FROM epoch), " + FeedRunTable.HEAD + " FROM feed";
+      """
+      SELECT cursor_key, (SELECT max(number) FROM epoch), %s, %s, (SELECT string_agg(type || ' ' || digest, ',') FROM flow_type),
+        EXISTS (SELECT 1 FROM voided) OR EXISTS (SELECT 1 FROM reader_decision)
+      FROM feed WHERE one = 1\
+      """
+          .formatted(FeedRunTable.HEAD, FeedRunTable.RUNS);
 
   /** Nothing is known of an epoch that was itself lost in a restore. */
   private static final String SHARED_WITH_EPOCH =
@@ -30,12 +36,41 @@ public record FeedStore(Database database) {
       WHERE epoch > ?1 AND EXISTS (SELECT 1 FROM epoch WHERE number = ?1)\
       """;
 
-  private static final String DIGESTS = "SELECT type, digest FROM flow_type ORDER BY type";
   private static final String DEFINITION = "SELECT definition FROM flow_type WHERE type = ?";
 
-  private record State(String key, long epoch, long head) {
-    static State find(Snapshot view) {
-      return view.one(STATE, row -> new State(row.text(1), row.integer(2), row.integer(3)));
+  /**
+   * All that a fetch reads before the events.
+   *
+   * @param slots those from a number up to a limit after it
+   * @param digests of the flow types, by name
+   */
+  private record State(
+      String key,
+      long epoch,
+      long head,
+      List<FeedRunTable.Slot> slots,
+      List<Map.Entry<String, String>> digests,
+      boolean hasVoids) {
+    static State find(Snapshot view, long number, int limit) {
+      view.reusePlans();
+      Row.Reader<State> reader =
+          row ->
+              new State(
+                  row.text(1),
+                  row.integer(2),
+                  row.integer(3),
+                  FeedRunTable.parse(row.text(4), number, number + limit),
+                  row.optionalText(5).map(State::pairs).orElse(List.of()),
+                  row.flag(6));
+      return view.one(STATE, reader, number, number + limit);
+    }
+
+    private static List<Map.Entry<String, String>> pairs(String text) {
+      return Stream.of(text.split(",", -1))
+          .sorted()
+          .map(pair -> pair.split(" ", 2))
+          .map(pair -> Map.entry(pair[0], pair[1]))
+          .toList();
     }
   }
 
@@ -45,14 +80,13 @@ public record FeedStore(Database database) {
   }
 
   private ReaderPosition locate(Snapshot view, Fetch request) {
-    var digests = digests(view);
-    var state = State.find(view);
-    var reader = ReaderTable.find(view, request.caller().name());
     var given = FeedCursor.parse(request.cursor());
+    var state = State.find(view, given.map(cursor -> cursor.furthest().number()).orElse(0L), 0);
+    var reader = ReaderTable.find(view, request.caller().name());
     var signed = given.filter(cursor -> cursor.text(state.key).equals(request.cursor()));
     var held = signed.filter(cursor -> isHeld(view, state, cursor));
     if (held.isPresent()) {
-      return held(request, held.get(), state, reader, missingTypes(digests.get(), request));
+      return held(request, held.get(), state, reader, missingTypes(state.digests, request));
     }
     // A later epoch means a rollback to before a resume. A clone's cursor looks the same.
     boolean isLost = signed.filter(cursor -> cursor.epoch() >= state.epoch).isPresent();
@@ -120,7 +154,7 @@ public record FeedStore(Database database) {
     if (furthest.number() > state.head) {
       return false;
     }
-    var check = FeedRunTable.point(view, furthest.number(), List.of()).check();
+    var check = FeedRunTable.point(view, furthest.number(), state.slots).check();
     return List.of(check, furthest.check()).contains(FeedPoint.UNCHECKED)
         ? cursor.epoch() == state.epoch || furthest.number() <= sharedWith(view, cursor)
         : check.equals(furthest.check());
@@ -136,15 +170,13 @@ public record FeedStore(Database database) {
    */
   public Read read(Fetch request, ReaderPosition place, Reader reader, long after) {
     return database.read(view -> {
-      view.reusePlans();
-      var digests = digests(view);
-      var nearby = FeedRunTable.slotsLater(view, after, after + request.limit());
+      var state = State.find(view, after, request.limit());
+      var slots = state.slots;
       var events =
-          new SqlFeedEvents(view, request, reader.name(), place.pastTypes(reader, request));
-      var state = State.find(view);
-      var slots = nearby.get();
+          new SqlFeedEvents(
+              view, request, reader.name(), place.pastTypes(reader, request), state.hasVoids);
       FeedRunTable.require(view, place.anchor(), slots);
-      var missing = missingTypes(digests.get(), request);
+      var missing = missingTypes(state.digests, request);
       var definitions = definitions(view, missing);
       long last = after;
       if (definitions.size() == missing.size()) {
@@ -179,10 +211,6 @@ public record FeedStore(Database database) {
               state.epoch > 1 ? EpochStore.all(view) : List.of());
       return new Read(page, held(request, cursor, state, Optional.of(reader), missing));
     });
-  }
-
-  private static Supplier<List<Map.Entry<String, String>>> digests(Snapshot view) {
-    return view.listLater(DIGESTS, row -> Map.entry(row.text(1), row.text(2)));
   }
 
   private static List<Map.Entry<String, String>> missingTypes(

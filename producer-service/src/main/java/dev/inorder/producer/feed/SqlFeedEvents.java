@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /** Collects the events of one page from the outbox and its archive, within the page's limits. */
 final class SqlFeedEvents {
@@ -71,9 +70,6 @@ final class SqlFeedEvents {
       ORDER BY 4\
       """;
 
-  private static final String ANY_VOID =
-      "SELECT 1 WHERE EXISTS (SELECT 1 FROM voided) OR EXISTS (SELECT 1 FROM reader_decision)";
-
   private static final String FLOW_OF_HISTORY =
       "SELECT flow_id, coalesce(type, '') FROM flow WHERE history = ? LIMIT 1";
 
@@ -81,7 +77,7 @@ final class SqlFeedEvents {
   private final Fetch request;
   private final String reader;
   private final TypeFilter pastTypes;
-  private final Supplier<List<Boolean>> anyVoid;
+  private final boolean hasVoids;
   private final List<Stored> taken = new ArrayList<>();
   private final Map<FlowId, Long> ends = new LinkedHashMap<>();
 
@@ -90,8 +86,9 @@ final class SqlFeedEvents {
 
   private long bytes;
 
-  SqlFeedEvents(Snapshot view, Fetch request, String reader, TypeFilter pastTypes) {
-    this.anyVoid = view.listLater(ANY_VOID, ignored -> true);
+  SqlFeedEvents(
+      Snapshot view, Fetch request, String reader, TypeFilter pastTypes, boolean hasVoids) {
+    this.hasVoids = hasVoids;
     this.view = view;
     this.request = request;
     this.reader = reader;
@@ -254,7 +251,7 @@ final class SqlFeedEvents {
             ? Map.of()
             : view.map(BODIES.in(view), row -> row.integer(1), row -> row.text(2), large);
     Map<String, Signature> voids =
-        anyVoid.get().isEmpty()
+        !hasVoids
             ? Map.of()
             : view.map(
                 VOIDS,

@@ -5,14 +5,13 @@ import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.producer.model.FeedCursor;
 import dev.inorder.producer.model.FeedCursor.FeedPoint;
 import dev.inorder.storage.Dialect.Sql;
-import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
 
 /** The table {@code feed_run}, which maps the feed's numbers to the outbox's positions. */
 public final class FeedRunTable {
@@ -20,12 +19,12 @@ public final class FeedRunTable {
   public static final String HEAD =
       "coalesce((SELECT first_number + length - 1 FROM feed_run ORDER BY first_number DESC LIMIT 1), 0)";
 
-  private static final String FROM_NUMBER =
+  /** The runs with the numbers from ?1 to ?2, as a scalar query. */
+  public static final String RUNS =
       """
-      SELECT first_number, first_position, length, token FROM feed_run
+      (SELECT coalesce(string_agg(first_number || ' ' || first_position || ' ' || length || ' ' || token, ','), '') FROM feed_run
       WHERE first_number >= coalesce((SELECT first_number FROM feed_run WHERE first_number <= ?1 ORDER BY first_number DESC LIMIT 1), 0)
-        AND first_number <= ?2
-      ORDER BY first_number\
+      AND first_number <= ?2)\
       """;
 
   /**
@@ -74,22 +73,23 @@ public final class FeedRunTable {
 
   /** The numbers of a range that exist, in their order. */
   static List<Slot> slots(Snapshot view, long first, long last) {
-    return slotsLater(view, first, last).get();
+    return parse(view.one("SELECT " + RUNS, row -> row.text(1), first, last), first, last);
   }
 
-  public static Supplier<List<Slot>> slotsLater(Snapshot view, long first, long last) {
-    Row.Reader<List<Slot>> clipped =
-        row -> {
-          long number = row.integer(1);
-          long position = row.integer(2);
-          var token = row.text(4);
-          return LongStream.rangeClosed(
-                  Math.max(first, number), Math.min(last, number + row.integer(3) - 1))
-              .mapToObj(each -> new Slot(each, position + each - number, token))
-              .toList();
-        };
-    var runs = view.listLater(FROM_NUMBER, clipped, first, last);
-    return () -> runs.get().stream().flatMap(List::stream).toList();
+  /** The same from the result of {@link #RUNS}. */
+  public static List<Slot> parse(String runs, long first, long last) {
+    List<Slot> slots = new ArrayList<>();
+    for (var run : runs.isEmpty() ? new String[0] : runs.split(",", -1)) {
+      var columns = run.split(" ", 4);
+      long number = Long.parseLong(columns[0]);
+      long position = Long.parseLong(columns[1]);
+      long end = Math.min(last, number + Long.parseLong(columns[2]) - 1);
+      for (long each = Math.max(first, number); each <= end; each++) {
+        slots.add(new Slot(each, position + each - number, columns[3]));
+      }
+    }
+    slots.sort(Comparator.comparingLong(Slot::number));
+    return slots;
   }
 
   /**

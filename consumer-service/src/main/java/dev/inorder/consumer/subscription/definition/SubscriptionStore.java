@@ -15,6 +15,7 @@ import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.service.AuditTable;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -81,12 +82,25 @@ public final class SubscriptionStore {
   private static final String IS_RENEWED =
       "SELECT 1 FROM subscription WHERE id = ? AND renewed_at >= subscription_now() - 180000";
 
-  private static final String LAST_CHANGE =
-      "SELECT digest FROM audit ORDER BY position DESC LIMIT 1";
+  private static final String LAST_CHANGE = "SELECT digest FROM %s ORDER BY position DESC LIMIT 1";
 
-  private record Listed(Optional<String> lastChange, List<Subscription> subscriptions) {}
+  private static final String LAST_CHANGE_AND_SCHEMA =
+      "SELECT coalesce((%s), ''), current_schema()".formatted(LAST_CHANGE.formatted("audit"));
 
-  private volatile Listed listed = new Listed(Optional.empty(), List.of());
+  private static final Duration LISTED_FOR = Duration.ofMillis(100);
+
+  /**
+   * The subscriptions as of a change.
+   *
+   * @param lastChangeQuery reads the last change from any schema of the database
+   */
+  public record Listed(
+      String lastChange, String lastChangeQuery, List<Subscription> subscriptions) {
+    public static final Listed NONE = new Listed("", "", List.of());
+  }
+
+  private volatile Listed listed = Listed.NONE;
+  private volatile long listedUntil = System.nanoTime();
   private final ReplicaKindsTable replicas = new ReplicaKindsTable();
   private final Database database;
   private final InstantSource clock;
@@ -100,16 +114,32 @@ public final class SubscriptionStore {
     return database.read(view -> list(view, ""));
   }
 
-  /** The same for frequent calls that need only IDs and definitions. */
-  public List<Subscription> definitions() {
-    var known = listed;
-    if (!database.peek(LAST_CHANGE, row -> row.text(1)).equals(known.lastChange)) {
-      known =
-          database.read(
-              view -> new Listed(view.find(LAST_CHANGE, row -> row.text(1)), list(view, "")));
-      listed = known;
+  /**
+   * The same for frequent calls on PostgreSQL that need only IDs and definitions. It may be
+   * outdated, so whoever acts on it compares its last change.
+   */
+  public Listed definitions() {
+    long now = System.nanoTime();
+    if (now - listedUntil >= 0) {
+      if (!database
+          .peek(LAST_CHANGE_AND_SCHEMA, row -> row.text(1))
+          .orElseThrow()
+          .equals(listed.lastChange)) {
+        listed =
+            database.read(view -> {
+              var all = list(view, "");
+              return view.one(
+                  LAST_CHANGE_AND_SCHEMA,
+                  row ->
+                      new Listed(
+                          row.text(1),
+                          LAST_CHANGE.formatted(Dialect.identifier(row.text(2)) + ".audit"),
+                          all));
+            });
+      }
+      listedUntil = now + LISTED_FOR.toNanos();
     }
-    return known.subscriptions;
+    return listed;
   }
 
   public Optional<Subscription> find(String name) {

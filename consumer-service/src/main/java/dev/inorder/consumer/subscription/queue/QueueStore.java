@@ -9,6 +9,7 @@ import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
@@ -170,10 +171,10 @@ public final class QueueStore {
    * has caught up. Asking for the result after the commit costs no round trip.
    */
   public Supplier<List<CaughtUp>> follow(
-      Transaction tx, List<Subscription> subscriptions, List<Effect> effects) {
+      Transaction tx, SubscriptionStore.Listed listed, List<Effect> effects) {
     var results =
-        subscriptions.stream()
-            .map(each -> SubscriptionFeedTable.follow(tx, each, incarnation.get(), effects))
+        listed.subscriptions().stream()
+            .map(each -> SubscriptionFeedTable.follow(tx, each, listed, incarnation.get(), effects))
             .toList();
     return () -> results.stream().flatMap(result -> result.get().stream()).toList();
   }

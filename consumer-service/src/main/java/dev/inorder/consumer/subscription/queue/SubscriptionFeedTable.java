@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.event.Digest;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
@@ -62,6 +63,8 @@ final class SubscriptionFeedTable {
    * Queues this transaction's ?3 effects if they follow the feed's position without a hole, which
    * could be an effect that its snapshot lacks. A flow that has a queued row is left to the runner,
    * because a worker that removed the row meanwhile would make this transaction start again.
+   * Comparing the last change ensures that a kind which was added before an event was appended is
+   * known.
    */
   private static final String FOLLOW =
       """
@@ -69,6 +72,7 @@ final class SubscriptionFeedTable {
         UPDATE subscription_feed SET position = position + ?3 WHERE subscription = (
           SELECT subscription FROM subscription_feed
           WHERE subscription = ?1 AND incarnation = ?2 AND kinds = ?6 AND has_work = 0 AND position + ?3 = (SELECT max(position) FROM effect)
+          AND (%%s) = ?7
           AND NOT EXISTS (SELECT FROM unnest(?5::text[]) AS id WHERE (
             SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = id AND seq > coalesce((
               SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = id ORDER BY seq DESC LIMIT 1), 0)
@@ -180,7 +184,11 @@ final class SubscriptionFeedTable {
    * bases and erasures are not applied on arrival.
    */
   static Supplier<List<QueueStore.CaughtUp>> follow(
-      Transaction tx, Subscription subscription, String incarnation, List<Effect> effects) {
+      Transaction tx,
+      Subscription subscription,
+      SubscriptionStore.Listed listed,
+      String incarnation,
+      List<Effect> effects) {
     var kinds =
         effects.stream()
             .map(Effect::kind)
@@ -197,14 +205,15 @@ final class SubscriptionFeedTable {
             .distinct()
             .toList();
     return tx.listLater(
-        FOLLOW,
+        FOLLOW.replace("%s", listed.lastChangeQuery()),
         row -> new QueueStore.CaughtUp(subscription, row.flag(1)),
         subscription.id(),
         incarnation,
         effects.size(),
         TextArray.of(kinds, Kind::value),
         TextArray.of(flows, FlowId::value),
-        digest(subscription.definition()));
+        digest(subscription.definition()),
+        listed.lastChange());
   }
 
   /** Waits for whoever is queueing, and keeps others from it. */

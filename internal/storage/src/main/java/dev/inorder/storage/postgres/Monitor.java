@@ -190,7 +190,7 @@ final class Monitor implements AutoCloseable {
           new OpenTransaction(connection, OpenTransaction.Mode.READ_COMMITTED, Optional.of(home))) {
         if (tx.stamp().equals(continuity.verified().stamp())) {
           if (isTuningDue()) {
-            tuningFault = tuning.fault(tx.statements());
+            tuningFault = tuning.fault(tx.expecting(tx.stamp()));
             tuningCheckedAt = System.nanoTime();
           }
           work.accept(tx.statements());

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ final class OpenTransaction implements AutoCloseable {
           set_config('lock_timeout', '5s', true),
           set_config('enable_seqscan', 'off', true),
           set_config('jit', 'off', true),
+          CASE WHEN ? = 1 THEN set_config('plan_cache_mode', 'force_generic_plan', true) END,
           set_config('array_nulls', 'on', true),
           set_config('row_security', 'off', true),
           CASE WHEN current_setting('session_replication_role') = 'replica'
@@ -92,16 +94,22 @@ final class OpenTransaction implements AutoCloseable {
     this.connection = connection;
     this.mode = mode;
     this.statements = new Statements(connection, Dialect.POSTGRES);
-    this.pipeline = new Pipeline(statements);
-    if (mode != Mode.SINGLE_QUERY) {
-      pipeline.defer(mode.begin);
-    }
-    pipeline.add(
+    this.pipeline =
+        new Pipeline(
+            statements,
+            schema.map(SchemaChoice::searchPath).orElse(""),
+            reusesPlans -> opening(schema, reusesPlans));
+  }
+
+  private List<Call> opening(Optional<SchemaChoice> schema, boolean reusesPlans) {
+    var prepare =
         Call.query(
             PREPARE,
             this::begun,
             schema.map(own -> SchemaChoice.quote(own.name()) + ".identity").orElse(""),
-            schema.map(SchemaChoice::searchPath).orElse("")));
+            schema.map(SchemaChoice::searchPath).orElse(""),
+            reusesPlans);
+    return mode == Mode.SINGLE_QUERY ? List.of(prepare) : List.of(Call.of(mode.begin), prepare);
   }
 
   private void begun(Row row) {
@@ -215,11 +223,22 @@ final class OpenTransaction implements AutoCloseable {
   static final class Pipeline implements Transaction {
     private final Statements statements;
     private final List<Call> queued = new ArrayList<>();
+    private final String comment;
+    private final Function<Boolean, List<Call>> opening;
     private int roundTrips;
     private boolean reusesPlans;
 
-    Pipeline(Statements statements) {
+    /**
+     * Prepares to send.
+     *
+     * @param opening gives the statements that go first, by whether plans are to be reused
+     */
+    Pipeline(Statements statements, String searchPath, Function<Boolean, List<Call>> opening) {
       this.statements = statements;
+      this.opening = opening;
+      // PostgreSQL plans a prepared statement again whenever the search path differs, so schemas
+      // that share a connection each get their own text.
+      this.comment = " -- " + searchPath.hashCode();
     }
 
     void add(Call call) {
@@ -227,11 +246,14 @@ final class OpenTransaction implements AutoCloseable {
     }
 
     void flush() {
+      if (roundTrips == 0) {
+        queued.addAll(0, opening.apply(reusesPlans));
+      }
       if (!queued.isEmpty()) {
         var calls = List.copyOf(queued);
         queued.clear();
         roundTrips++;
-        statements.send(calls);
+        statements.send(calls, comment);
       }
     }
 
@@ -242,10 +264,10 @@ final class OpenTransaction implements AutoCloseable {
 
     @Override
     public void reusePlans() {
-      if (!reusesPlans) {
-        reusesPlans = true;
+      if (!reusesPlans && roundTrips > 0) {
         Transaction.super.reusePlans();
       }
+      reusesPlans = true;
     }
 
     @Override

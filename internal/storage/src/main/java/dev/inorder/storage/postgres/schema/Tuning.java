@@ -105,6 +105,7 @@ public final class Tuning {
 
   /** The first such change, with its remedy. */
   public Optional<String> fault(Snapshot view) {
+    view.reusePlans();
     return view.find(FAULT, row -> row.text(1), arguments);
   }
 
