@@ -74,6 +74,10 @@ peers: libraries ## compare with other outbox libraries on PostgreSQL (75 minute
 	./inorder bench peers $(if $(SCALE),--scale $(SCALE)) $(if $(ONLY),--only '$(ONLY)') \
 	  $(if $(CONTENDERS),--contenders '$(CONTENDERS)') $(if $(AGAINST),--against '$(AGAINST)')
 
+soak: libraries ## run the embedded node and Namastack for 30 minutes each, beside an old snapshot; SCALE=0.1, CONTENDERS=regex
+	mvn -q -f testing/benchmarks/peers/pom.xml compile
+	./inorder bench soak $(if $(SCALE),--scale $(SCALE)) $(if $(CONTENDERS),--contenders '$(CONTENDERS)')
+
 many: ## compare two instances of each service with one on PostgreSQL; SCALE=0.1
 	./inorder bench postgres --only replicas $(if $(SCALE),--scale $(SCALE))
 
@@ -125,4 +129,4 @@ lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers many screenshots experiment demo up dist lint libraries examples payments typescript images again licences format
+.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments typescript images again licences format

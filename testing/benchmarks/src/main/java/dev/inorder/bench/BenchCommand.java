@@ -4,6 +4,7 @@ import dev.inorder.bench.network.NetworkCosts;
 import dev.inorder.bench.postgres.PeerBuild;
 import dev.inorder.bench.postgres.PeerComparison;
 import dev.inorder.bench.postgres.PostgresCosts;
+import dev.inorder.bench.postgres.SnapshotSoak;
 import dev.inorder.bench.retention.RetentionCosts;
 import dev.inorder.bench.subscription.SubscriptionCosts;
 import dev.inorder.launcher.InorderCommand;
@@ -57,7 +58,8 @@ public final class BenchCommand {
                 "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up and idle.",
                 "retention: deletion against its targets, on both engines: soak, backlog and bytes.",
                 "timeouts: many that are due at once, and single ones: sqlite and postgres.",
-                "peers: against other outbox libraries, which make peers compiles: append, throughput, latency, idle, flush, costs, backlog and fan-out."
+                "peers: against other outbox libraries, which make peers compiles: calls, append, throughput, latency, idle, flush, costs, backlog and fan-out.",
+                "soak: 30 minutes each of the embedded node and Namastack, with a snapshot held for ten. make soak compiles them."
               })
           Optional<String> suite,
       @Option(names = "--quick", description = "Run a few short workloads (about a minute).")
@@ -71,7 +73,7 @@ public final class BenchCommand {
               names = "--contenders",
               paramLabel = "PATTERN",
               description =
-                  "With peers, run only those that contain a match of this regex: embedded, node, relay, namastack-tuned, namastack-recommended, eager-namastack, gruelbox and debezium.")
+                  "With peers or soak, run only those that contain a match of this regex: embedded, default-embedded, node, default-node, relay, namastack-tuned, namastack-recommended, eager-namastack, gruelbox and debezium.")
           Optional<Pattern> contenders,
       @Option(
               names = "--rounds",
@@ -90,7 +92,7 @@ public final class BenchCommand {
               names = "--against",
               paramLabel = "FOLDER",
               description =
-                  "Only compare throughput with another built checkout, in turns. With a SUITE, measure that checkout instead of this one. With peers, compare append and the relay with it.")
+                  "Only compare throughput with another built checkout, in turns. With a SUITE, measure that checkout instead of this one. With peers, compare calls, append, the nodes and the relay with it.")
           Optional<Path> baseline,
       @Option(
               names = "--scale",
@@ -109,8 +111,9 @@ public final class BenchCommand {
       throw wrongUse("--scale must be 0.001 to 10, but is " + scale);
     }
     Predicate<String> isSelected = only.map(Pattern::asPredicate).orElse(ignored -> true);
-    if (contenders.isPresent() && !suite.equals(Optional.of("peers"))) {
-      throw wrongUse("--contenders applies only to peers");
+    Predicate<String> isContender = contenders.map(Pattern::asPredicate).orElse(ignored -> true);
+    if (contenders.isPresent() && !suite.orElse("").matches("peers|soak")) {
+      throw wrongUse("--contenders applies only to peers and soak");
     }
     if (rounds.isPresent() && !suite.equals(Optional.of("peers"))) {
       throw wrongUse("--rounds applies only to peers");
@@ -131,10 +134,13 @@ public final class BenchCommand {
         case "timeouts" -> new TimeoutCosts(checkout, scale, System.out).run(isSelected);
         case "peers" ->
             new PeerComparison(PeerBuild.of(home, baseline), scale, rounds, System.out)
-                .run(isSelected, contenders.map(Pattern::asPredicate).orElse(ignored -> true));
+                .run(isSelected, isContender);
+        case "soak" ->
+            new SnapshotSoak(PeerBuild.of(checkout, Optional.empty()).getFirst(), scale, System.out)
+                .run(isContender);
         default ->
             throw wrongUse(
-                "SUITE must be postgres, subscriptions, network, retention, timeouts or peers, but is "
+                "SUITE must be postgres, subscriptions, network, retention, timeouts, peers or soak, but is "
                     + suite.get());
       }
       return 0;

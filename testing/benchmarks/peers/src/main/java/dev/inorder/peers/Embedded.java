@@ -17,13 +17,15 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class Embedded {
   private Embedded() {}
 
-  static Peer start() {
+  /** The profile selects the settings in embedded.properties. */
+  static Peer start(String profile) {
     if (Consumer.URLS.isEmpty()) {
       return Inorder.withLibrary(); // A node would do more than commit.
     }
     var orders =
         SpringApplication.run(
             Orders.class,
+            "--spring.profiles.active=" + profile,
             "--spring.config.name=embedded",
             "--spring.application.name=orders",
             "--spring.datasource.url=" + Producer.URL,
@@ -31,6 +33,7 @@ final class Embedded {
     for (var url : Consumer.URLS) {
       SpringApplication.run(
           Stock.class,
+          "--spring.profiles.active=" + profile,
           "--spring.config.name=embedded",
           "--spring.application.name=stock" + Consumer.URLS.indexOf(url),
           "--spring.datasource.url=" + url,

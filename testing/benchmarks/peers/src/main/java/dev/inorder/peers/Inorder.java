@@ -57,9 +57,9 @@ final class Inorder implements Peer {
     return new Inorder(new Outbox()::append);
   }
 
-  /** Also handles the events, on one thread per core. */
-  static Peer withWorker() {
-    Consumer.URLS.forEach(url -> startWorker(pool(url)));
+  /** Also handles the events, on so many threads. */
+  static Peer withWorker(int threads) {
+    Consumer.URLS.forEach(url -> startWorker(pool(url), threads));
     return withLibrary();
   }
 
@@ -67,14 +67,14 @@ final class Inorder implements Peer {
   static Peer withNotifications() {
     for (var url : Consumer.URLS) {
       var stock = pool(url);
-      var unused = Notifications.start(stock, List.of(startWorker(stock)));
+      var unused = Notifications.start(stock, List.of(startWorker(stock, 2)));
     }
     var peer = new Inorder(new Outbox()::append);
     peer.afterCommit = Notifications.start(peer.connections, List.of())::committed;
     return peer;
   }
 
-  private static Worker startWorker(HikariDataSource stock) {
+  private static Worker startWorker(HikariDataSource stock, int threads) {
     Consumer.createTables(stock);
     return Worker.builder(
             stock,
@@ -83,7 +83,7 @@ final class Inorder implements Peer {
                 Consumer.apply(
                     new JdbcTemplate(new SingleConnectionDataSource(connection, false)),
                     Step.parse(event.payload())))
-        .concurrency(2)
+        .concurrency(threads)
         .start();
   }
 

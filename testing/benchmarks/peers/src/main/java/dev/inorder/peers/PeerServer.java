@@ -42,10 +42,12 @@ public final class PeerServer {
             case "namastack-tuned" -> Namastack.start("tuned");
             case "namastack-recommended" -> Namastack.start("recommended");
             case "eager-namastack" -> Namastack.start("recommended,eager");
-            case "embedded" -> Embedded.start();
+            case "embedded" -> Embedded.start("tuned");
+            case "default-embedded" -> Embedded.start("default");
             case "debezium" -> Debezium.start();
             case "node" -> Inorder.withNotifications();
-            case "relay" -> Inorder.withWorker();
+            case "default-node" -> Inorder.withWorker(1);
+            case "relay" -> Inorder.withWorker(2);
             case "library-append" -> Inorder.withLibrary();
             case "sql-append" -> Inorder.withSql();
             case "plain-insert" -> Inorder.withPlainInsert();

@@ -78,15 +78,17 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** The same for a query that is polled, and therefore prepared only once. */
-  public Map<String, Long> numbers(String sql, long parameter) {
+  /** The same for a query that is repeated, and therefore prepared only once. */
+  public Map<String, Long> numbers(String sql, Object... parameters) {
     try {
       var statement = prepared.get(sql);
       if (statement == null) {
         statement = connection.prepareStatement(sql);
         prepared.put(sql, statement);
       }
-      statement.setLong(1, parameter);
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setObject(i + 1, parameters[i]);
+      }
       try (var rows = statement.executeQuery()) {
         return read(rows);
       }

@@ -39,6 +39,13 @@ public record Usage(
         number(read(process.resolve("io")), "\nwrite_bytes:"));
   }
 
+  /**
+   * The CPU time of a process's first thread, which is far more precise than {@link #cpuSeconds}.
+   */
+  public static long mainThreadNanos(long pid) {
+    return number(read(Path.of("/proc", Long.toString(pid), "schedstat")), "");
+  }
+
   private static long number(String text, String name) {
     var line = text.substring(text.indexOf(name) + name.length()).strip();
     return Long.parseLong(line.split("\\s", 2)[0]);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -107,6 +108,11 @@ final class Driver implements AutoCloseable {
    * first half second, in which batch sizes adapt, is left out.
    */
   Histogram latency(int perSecond, double seconds) {
+    return latencies(perSecond, seconds, 1).getFirst();
+  }
+
+  /** The same for each of some equal parts of one run, by when the calls were due. */
+  List<Histogram> latencies(int perSecond, double seconds, int parts) {
     var effects = newEffects();
     long clockOffset = nowMicros() * 1_000 - System.nanoTime();
     int wholeFlows = (int) Math.ceil(seconds / Clients.STEPS_OF_A_FLOW) * Clients.STEPS_OF_A_FLOW;
@@ -117,10 +123,13 @@ final class Driver implements AutoCloseable {
           consumers
               .getFirst()
               .numbers(effects.getFirst().select("flow_id || seq, " + Cluster.COMMITTED_MICROS));
-      var nanos = new Histogram(3);
-      for (var call : calls.subList(perSecond / 2, calls.size())) {
+      var nanos = Stream.generate(() -> new Histogram(3)).limit(parts).toList();
+      for (int i = perSecond / 2; i < calls.size(); i++) {
+        var call = calls.get(i);
         long micros = Objects.requireNonNull(applied.get(call.step().eventId()));
-        nanos.recordValue(micros * 1_000 - clockOffset - call.due());
+        nanos
+            .get((int) ((long) i * parts / calls.size()))
+            .recordValue(micros * 1_000 - clockOffset - call.due());
       }
       return nanos;
     }

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares Inorder with other outbox libraries, from the application's call to the handler's
@@ -34,14 +35,16 @@ public final class PeerComparison {
   private static final List<String> PEERS =
       List.of(
           "embedded",
+          "default-embedded",
           "node",
+          "default-node",
           "relay",
           "namastack-tuned",
           "namastack-recommended",
           "eager-namastack",
           "gruelbox",
           "debezium");
-  private static final String INORDER = "embedded|node|relay";
+  private static final String INORDER = "(default-)?(embedded|node)|relay";
   private static final String WITHOUT_RELAY = "(?!.*relay|eager).*";
 
   /** For each service, because each node's code is compiled separately. */
@@ -105,10 +108,14 @@ public final class PeerComparison {
                 isSelected.test(row.name)
                     && peers.stream().anyMatch(peer -> peer.matches(row.peers)))
             .toList();
-    if (peers.isEmpty() || (selected.isEmpty() && !isSelected.test("append"))) {
+    if (peers.isEmpty()
+        || (selected.isEmpty() && Stream.of("calls", "append").noneMatch(isSelected))) {
       throw new IllegalStateException(
-          "nothing to measure; --only selects append or among %s, and --contenders among %s"
+          "nothing to measure; --only selects calls, append or among %s, and --contenders among %s"
               .formatted(rows.stream().map(Row::name).toList(), PEERS));
+    }
+    if (isSelected.test("calls")) {
+      CallCosts.run(builds, summary, out);
     }
     if (isSelected.test("append")) {
       AppendCosts.run(builds, scale, summary, out);

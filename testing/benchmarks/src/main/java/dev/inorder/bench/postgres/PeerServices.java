@@ -31,7 +31,7 @@ final class PeerServices implements AutoCloseable {
       stand.stop(Service.PRODUCER);
     } else if (peer.equals("relay")) {
       startRelayPath();
-    } else if (peer.equals("node") && !databases.consumers().isEmpty()) {
+    } else if (peer.endsWith("node") && !databases.consumers().isEmpty()) {
       startNodes(databases);
     }
   }

@@ -15,15 +15,23 @@ final class Summary {
   private static final String NAMASTACK = "embedded / namastack";
   private static final List<Goal> GOALS =
       List.of(
-          new Goal("p50: " + NAMASTACK, 0.8, 0.4),
-          new Goal("p99: " + NAMASTACK, 1, 0.5),
+          new Goal("calls, take of 100:", 0.35, 0.15),
+          new Goal("calls, take of 1:", 0.4, 0.3),
+          new Goal("calls, empty take", 0.35, 0.2),
+          new Goal("calls, library append", 0.8, 0.67),
+          new Goal("calls, SQL append", 0.85, 0.7),
+          new Goal("costs, 200 events/s: embedded statements", 14, 8),
+          new Goal("soak: embedded p99", 2, 1.2),
+          new Goal("p50: " + NAMASTACK, 0.5, 0.25),
+          new Goal("p99: " + NAMASTACK, 0.8, 0.4),
           new Goal("idle: embedded p50", 2, 1),
-          new Goal("throughput, 64 callers: " + NAMASTACK, 1.3, 2),
+          new Goal("throughput, 64 callers: " + NAMASTACK, 1.6, 2),
+          new Goal("throughput, 4 callers: " + NAMASTACK, 1.2, 2),
+          new Goal("throughput, 64 callers: embedded / debezium", 0.6, 1),
+          new Goal("backlog: embedded / debezium", 1, 1.5),
           new Goal("fan-out, 64 callers: " + NAMASTACK, 1.3, 3),
           new Goal("backlog: " + NAMASTACK, 3, 5),
-          new Goal("costs, .*: embedded row_writes", 11, 8),
-          new Goal("append, \\d+ callers: library-append / baseline", 1, 1.2),
-          new Goal("append, \\d+ callers: sql-append / baseline", 1.15, 1.5));
+          new Goal("costs, .*: embedded row_writes", 11, 8));
 
   private final PrintStream out;
   private final List<String> ratios = new ArrayList<>();
