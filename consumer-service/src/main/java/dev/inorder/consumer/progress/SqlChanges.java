@@ -4,7 +4,6 @@ import static java.util.Comparator.comparingLong;
 
 import dev.inorder.consumer.model.ChangePage;
 import dev.inorder.consumer.model.InboxEntry.FlowSeq;
-import dev.inorder.consumer.progress.ChangeFeed.Changes;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.ProjectionTable;
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>Positions are in commit order: SQLite has one writer, and on PostgreSQL they are assigned
  * under a lock. So whoever sees a position sees every one before it.
  */
-public final class SqlChanges implements Changes {
+public final class SqlChanges {
   private static final Pattern TEXT =
       Pattern.compile("([^.]+)\\.(\\d{1,18})\\.([^.]+)\\.(\\d{1,18})");
 
@@ -52,12 +51,7 @@ public final class SqlChanges implements Changes {
   /** An effect, or the last deleted one of a flow. */
   private record EffectMark(long position, FlowSeq step, String mark) {}
 
-  @Override
-  public ChangePage read(String after, int limit) {
-    return database.poll(view -> read(view, after, limit), page -> !page.next().equals(after));
-  }
-
-  private ChangePage read(Snapshot view, String after, int limit) {
+  ChangePage read(Snapshot view, String after, int limit) {
     var known = parse(view, after);
     var from = known.orElse(Position.START);
     var effects = applied(view, from.effect, limit);

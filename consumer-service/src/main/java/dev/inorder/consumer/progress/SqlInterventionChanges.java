@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * Adds voids and evictions to the progress feed. Their cursor follows the other after an
  * underscore.
  */
-public record SqlInterventionChanges(Database database, Changes steps) implements Changes {
+public record SqlInterventionChanges(Database database, SqlChanges steps) implements Changes {
   /** Per page. A reason can take 6 kB in JSON, and the producer accepts 2 MiB. */
   private static final int LIMIT = 20;
 
@@ -23,16 +23,17 @@ public record SqlInterventionChanges(Database database, Changes steps) implement
 
   @Override
   public ChangePage read(String after, int limit) {
+    return database.poll(view -> read(view, after, limit), page -> !page.next().equals(after));
+  }
+
+  /** One snapshot has both, so no voided step is reported as applied before its void is. */
+  private ChangePage read(Snapshot view, String after, int limit) {
     var cursor = CURSOR.matcher(after);
     boolean hasOwn = cursor.matches();
     var stepsAfter = hasOwn ? cursor.group(1) : after;
-    // Read first, so that no voided step is reported as applied before its void is.
-    var page = steps.read(stepsAfter, limit);
+    var page = steps.read(view, stepsAfter, limit);
     var last = hasOwn && !page.isFromStart() ? "_" + cursor.group(2) : "";
-    var found =
-        database.poll(
-            view -> list(view, last, last.isEmpty() ? 0 : Long.parseLong(cursor.group(3))),
-            acts -> !acts.isEmpty());
+    var found = list(view, last, last.isEmpty() ? 0 : Long.parseLong(cursor.group(3)));
     var next = found.isEmpty() ? last : cursorOf(found.getLast().act());
     return found.size() < LIMIT
         ? new ChangePage(

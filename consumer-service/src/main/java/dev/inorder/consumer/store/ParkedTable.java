@@ -51,7 +51,6 @@ public final class ParkedTable {
     return view.map(FIND_ALL, row -> new FlowId(row.text(1)), ParkedTable::parked, ids(flows));
   }
 
-  /** Those of the flows that are parked. */
   public static List<ParkedFlow> list(Snapshot view, Optional<FlowId> after, int limit) {
     return view.list(LIST, ParkedTable::parked, after.map(FlowId::value).orElse(""), limit);
   }

@@ -128,7 +128,7 @@ class InboxQueryCostTest {
     check(
         "receiving " + seq,
         () -> {
-          var ledger = new SqlReceiveBatch(tx, List.of(event));
+          var ledger = new SqlReceiveBatch(tx, List.of(event), false);
           assertThat(ledger.recorded(tx, event)).isPresent();
           assertThat(ledger.holder(event)).contains(event.eventId());
         });

@@ -41,6 +41,9 @@ public record PairingRoutes(PairingStore pairings, SourceId source) {
     if (!IS_ID.test(id)) {
       throw Request.invalid(CONSUMER, ID_RULE);
     }
+    if (pairings.isPaired(id)) {
+      return;
+    }
     var pairing = pairings.current();
     if (pairing.statusOf(id) != Pairing.Status.PAIRED) {
       throw new Refused(

@@ -19,12 +19,19 @@ public record PairingStore(Database database, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(PairingStore.class);
   private static final String LIST =
       "SELECT consumer, address, status, silence_ms, seen_at FROM consumer_pairing";
+  private static final String IS_PAIRED =
+      "SELECT 1 FROM consumer_pairing WHERE consumer = ? AND status = 'paired'";
   private static final String CLEAR = "DELETE FROM consumer_pairing";
   private static final String ADD =
       """
       INSERT INTO consumer_pairing (consumer, address, status, silence_ms, seen_at)
       VALUES (?, ?, ?, ?, ?)\
       """;
+
+  /** Whether a consumer is the paired one. Every report asks, so this takes only one round trip. */
+  boolean isPaired(String consumer) {
+    return database.peek(IS_PAIRED, ignored -> true, consumer).isPresent();
+  }
 
   /** The state now. It may not have reached a standby yet. */
   public Pairing current() {

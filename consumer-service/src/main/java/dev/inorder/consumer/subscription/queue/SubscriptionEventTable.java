@@ -117,6 +117,13 @@ final class SubscriptionEventTable {
 
   private static final String COUNT_ROLLBACKS = "SELECT subscription_count_rollbacks(?)";
 
+  /**
+   * A row that is already there must not be merged into the bound before this transaction has
+   * committed.
+   */
+  private static final String HOLD_BOUND =
+      "SELECT pg_advisory_xact_lock_shared('subscription_bound'::regclass::integer, hashint8(?))";
+
   private static final String LOWER_BOUND =
       "INSERT INTO subscription_bound (subscription, version, position) VALUES (?, 0, 0) ON CONFLICT DO NOTHING";
 
@@ -174,6 +181,7 @@ final class SubscriptionEventTable {
 
   /** Has SQL workers look for ready events from the start, until the bound is next moved. */
   static void lowerBound(Transaction tx, long id) {
+    tx.defer(HOLD_BOUND, id);
     tx.defer(LOWER_BOUND, id);
   }
 

@@ -33,6 +33,8 @@ final class DispatchTables {
   /** A transaction reads the clock before it waits for the lock, so its time may be this old. */
   private static final Duration CLOCK_SLACK = Duration.ofSeconds(10);
 
+  private static final Duration WRITERS_POLL = Duration.ofMillis(500);
+
   private static final int WAKEUPS = 1_000;
   private static final int RENUMBERED = 10_000;
 
@@ -73,8 +75,8 @@ final class DispatchTables {
   /** Whether a claim might find more than one that saw a version, a cursor and a hold. */
   private static final String HAS_NEWS =
       """
-      SELECT (SELECT max(version) FROM dispatch_state) <> ?5 OR (SELECT true FROM outbox_unqueued WHERE one = 1)
-        OR ?6 = 1 AND ((SELECT min(position) FROM dispatch_wakeup) IS NOT NULL
+      SELECT (SELECT max(version) FROM dispatch_state) <> ?5
+        OR ?6 = 1 AND ((SELECT min(position) FROM dispatch_wakeup) IS NOT NULL OR (SELECT true FROM outbox_unqueued WHERE one = 1)
           OR (SELECT 1 FROM %s LIMIT 1) IS NOT NULL)
         OR ?7 = 1 AND (SELECT typed_events = 1 FROM consumer_position WHERE one = 1)\
       """
@@ -156,11 +158,7 @@ final class DispatchTables {
 
   /** Catches up with what happened outside the lock; false if a claim must not follow. */
   boolean prepareClaim() {
-    if (opened.hasUnqueued) {
-      isQueueing = UnqueuedTable.queueSome(tx);
-      var cause = isQueueing ? Optional.<String>empty() : Optional.of(AWAITS_WRITERS);
-      isChanged |= !cause.equals(failure);
-      failure = cause;
+    if (!queueAll()) {
       return false;
     }
     if (isClockSetBack()) {
@@ -187,9 +185,20 @@ final class DispatchTables {
   }
 
   /**
-   * Whether this claim has only worked on the {@link UnqueuedTable}, and the next can go on at
-   * once.
+   * Whether every unaccepted event has its pending row. If not, it takes a step towards that, and
+   * nothing else may follow.
    */
+  boolean queueAll() {
+    if (opened.hasUnqueued) {
+      isQueueing = UnqueuedTable.queueSome(tx);
+      var cause = isQueueing ? Optional.<String>empty() : Optional.of(AWAITS_WRITERS);
+      isChanged |= !cause.equals(failure);
+      failure = cause;
+    }
+    return !opened.hasUnqueued;
+  }
+
+  /** Whether {@link #queueAll} can go on at once. */
   boolean isQueueing() {
     return isQueueing;
   }
@@ -267,6 +276,9 @@ final class DispatchTables {
               askedAt,
               failure)
           .replace(tx, before);
+    }
+    if (opened.hasUnqueued && !isQueueing) {
+      return new Seen(version, cursor, holdsTyped, true, Optional.of(now.plus(WRITERS_POLL)));
     }
     // The bounds in memory may be too early once turns are taken, which costs an empty claim.
     var times = Stream.concat(turns.due().values().stream(), leases.deadlines());

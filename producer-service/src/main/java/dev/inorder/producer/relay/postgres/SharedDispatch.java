@@ -1,6 +1,7 @@
 package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.service.Loop.IdleBackoff;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.kit.service.SteadyClock.Elapsed;
@@ -127,18 +128,30 @@ public final class SharedDispatch implements Dispatch {
 
   @Override
   public ReportResult report(Report report) {
-    var reported =
-        change(schedule -> {
-          var kept = SqlOutbox.keep(schedule.tx, report.receipts(), schedule.now);
-          settlement(schedule).expireLeases();
-          settlement(schedule).report(report, kept);
-          schedule.noteReport(report);
-          schedule.close();
-          var claim = report.claim().flatMap(LeaseId::parse);
-          return new ReportResult(claim.filter(id -> id.isOver(schedule.now)).isPresent(), kept);
-        });
-    happened.raise();
-    return reported;
+    // An operator can deliver a single event without a claim.
+    for (int step = 0; step <= QUEUEING_STEPS; step++) {
+      var reported = change(schedule -> report(schedule, report));
+      if (reported.isPresent()) {
+        happened.raise();
+        return reported.get();
+      }
+    }
+    throw new StorageUnavailable(
+        "the events from the time without a relay are not queued yet; keep a relay running");
+  }
+
+  private static Optional<ReportResult> report(DispatchTables schedule, Report report) {
+    if (!schedule.queueAll()) {
+      return Optional.empty();
+    }
+    var kept = SqlOutbox.keep(schedule.tx, report.receipts(), schedule.now);
+    settlement(schedule).expireLeases();
+    settlement(schedule).report(report, kept);
+    schedule.noteReport(report);
+    schedule.close();
+    var claim = report.claim().flatMap(LeaseId::parse);
+    return Optional.of(
+        new ReportResult(claim.filter(id -> id.isOver(schedule.now)).isPresent(), kept));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.inorder.producer.relay.postgres;
 
+import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,8 +78,12 @@ public final class UnqueuedTable {
       tx.defer(NOTE_WRITERS);
     } else if (!stored.haveWritersEnded) {
       return false;
-    } else if (tx.one(QUEUE, row -> row.integer(1), PAGE) < PAGE) {
-      tx.defer(DELETE);
+    } else {
+      // A deletion would not see the new rows, which would then outlive their events.
+      DeletionTable.exclude(tx);
+      if (tx.one(QUEUE, row -> row.integer(1), PAGE) < PAGE) {
+        tx.defer(DELETE);
+      }
     }
     return true;
   }

@@ -29,6 +29,7 @@ DECLARE
   first_seqs bigint[];
   last_seqs bigint[];
   stopped pg_catalog.text;
+  rounds integer;
   -- See take_with_context.
   contexts pg_catalog.text[];
   setting pg_catalog.text;
@@ -131,6 +132,9 @@ BEGIN
       FROM (SELECT unnest(flows), unnest(first_seqs), unnest(last_seqs)) AS taken (flow, first, last)
       WHERE (SELECT true FROM subscription_event WHERE subscription = own AND flow_id = flow AND seq >= first ORDER BY seq LIMIT 1);
       EXIT WHEN stopped IS NULL;
+      -- Each round may pass over a whole batch, so a shorter one is better than many rounds.
+      rounds := coalesce(rounds, 0) + 1;
+      EXIT WHEN rounds = 3;
       wanted := wanted - cardinality(addresses);
     END IF;
 

@@ -102,12 +102,7 @@ BEGIN
     IF FOUND AND (new_position > last_given) IS NOT TRUE THEN
       new_position := append_position();
     END IF;
-    IF FOUND AND event_id IS NULL THEN
-      -- A generated ID cannot conflict, and checking for that costs a second search of the index.
-      INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, traceparent, committed_at, history)
-      VALUES (new_position, id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history);
-      EXIT;
-    ELSIF FOUND THEN
+    IF FOUND THEN
       INSERT INTO outbox_log AS own (position, event_id, flow_id, seq, body, traceparent, committed_at, history)
       VALUES (new_position, id, flow_id, seq, concat(head, seq, '}'), traceparent, now_ms, history)
       ON CONFLICT ON CONSTRAINT outbox_event_is_once DO NOTHING;
