@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
 
 /** A reader accepts, applies and queues in one transaction, or falls back to separate ones. */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
@@ -31,7 +34,7 @@ class ShortcutTest extends Network {
 
   @Test
   @EnabledIf(POSTGRES)
-  void oneTransactionWritesAllRowsInEachSourceAlsoAfterARestore() throws Exception {
+  void oneTransactionWritesAllRowsAndWakesWorkersInEachSourceAlsoAfterARestore() throws Exception {
     var orders = orders(Engine.POSTGRES);
     var shop = node(Engine.SQLITE, "shop").define("order", "").start("");
     var mail =
@@ -39,13 +42,14 @@ class ShortcutTest extends Network {
             .start(upstreams(orders.asUpstream(BEGINNING), shop.asUpstream(BEGINNING)));
     subscribe(mail, "'order.*'");
     var restore = backUp(mail);
-    awaitShortcut(orders, mail);
-    awaitShortcut(shop, mail);
+    awaitWakeUp(orders, mail);
+    awaitWakeUp(shop, mail);
 
     restore.call();
 
     assertThat(take(mail, probes)).doesNotHaveDuplicates();
-    awaitShortcut(orders, mail);
+    awaitWakeUp(orders, mail);
+    awaitWakeUp(shop, mail);
     assertThat(mail.rows("SELECT name FROM inbox.subscription WHERE paused_at IS NOT NULL"))
         .doesNotContain("stock");
   }
@@ -147,6 +151,13 @@ class ShortcutTest extends Network {
       });
       assertThat(orders.producer("/flows/A").at("/ledgers/applied").asInt()).isOne();
 
+      eventually(() ->
+          assertThat(
+                  mail.rows(
+                      "SELECT effect.xmin = inbox_log.xmin FROM inbox_orders.effect JOIN inbox_orders.inbox_log USING (event_id) WHERE event_id = 'A-2'"))
+              .as("accepted and applied by one transaction")
+              .containsExactly("t"));
+
       primary.crash();
       mail.stop();
       standby.start();
@@ -164,6 +175,19 @@ class ShortcutTest extends Network {
         node.consumer(
             "PUT", "/subscriptions/stock", "{'from':'beginning','kinds':[%s]}".formatted(kinds));
     assertThat(reply.status()).as("%s", reply).isIn(200, 201);
+  }
+
+  private void awaitWakeUp(TestNode source, TestNode reader) throws SQLException {
+    awaitShortcut(source, reader);
+    try (var listener = DriverManager.getConnection(reader.database().orElseThrow());
+        var statement = listener.createStatement()) {
+      statement.execute("LISTEN inorder_inbox");
+      awaitShortcut(source, reader);
+      eventually(() ->
+          assertThat(listener.unwrap(PGConnection.class).getNotifications())
+              .extracting(PGNotification::getParameter)
+              .contains("stock"));
+    }
   }
 
   /** Appends and handles flows until one takes the shortcut, for which the runner must be idle. */

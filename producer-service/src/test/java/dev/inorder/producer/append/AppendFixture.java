@@ -44,14 +44,18 @@ final class AppendFixture implements AutoCloseable {
   }
 
   AppendFixture(Path folder, String url) throws SQLException {
+    this(folder, url, "on");
+    progress("", "");
+  }
+
+  AppendFixture(Path folder, String url, String relay) throws SQLException {
     this.url = url;
     this.schema = url.substring(url.lastIndexOf('=') + 1);
-    this.producer = RunningProducer.in(folder, Map.of("PRODUCER_DB", url));
+    this.producer = RunningProducer.in(folder, Map.of("PRODUCER_DB", url, "PRODUCER_RELAY", relay));
     this.own = DriverManager.getConnection(url);
     connections.add(own);
     assertThat(register("order", ORDER)).isEqualTo(201);
     assertThat(register("log", "type: log")).isEqualTo(201);
-    progress("", "");
   }
 
   /** The arguments of an append. */

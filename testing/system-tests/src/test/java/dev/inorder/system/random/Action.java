@@ -21,6 +21,7 @@ enum Action {
   ADD_SOURCE(Action::addSource),
   KILL_PRODUCER(world -> restart(world.anyOf(world.added).site(), Service.PRODUCER)),
   KILL_RELAY(world -> restart(world.anyOf(world.added).site(), Service.RELAY)),
+  GO_WITHOUT_RELAY(Action::goWithoutRelay),
   KILL_CONSUMER(world -> restartConsumer(world, world.anyOf(world.sites), Map.of())),
   KILL_WORKER(world -> world.anyOf(world.workers).killAtWork()),
   KILL_WORKER_IN_TRANSACTION(world -> world.anyOf(world.workers).killInTransaction()),
@@ -70,6 +71,27 @@ enum Action {
     site.kill(service);
     site.start(service);
     site.client(service);
+  }
+
+  /**
+   * Appends leave out their pending rows for a while, as in a node, and the relay then has to queue
+   * them.
+   */
+  private static void goWithoutRelay(World world) throws Exception {
+    var site = world.anyOf(world.added).site();
+    site.kill(Service.RELAY);
+    site.kill(Service.PRODUCER);
+    // A producer with PRODUCER_RELAY=off would write this row, but its retention would not wait for
+    // the relay.
+    site.database()
+        .run(
+            "INSERT INTO %1$s.outbox_unqueued SELECT 1, coalesce(max(position), 0) FROM %1$s.outbox_log ON CONFLICT DO NOTHING"
+                .formatted(site.database().schema()));
+    world.awaitTraffic();
+    site.start(Service.PRODUCER);
+    site.client(Service.PRODUCER);
+    site.start(Service.RELAY);
+    site.client(Service.RELAY);
   }
 
   private static void restartConsumer(World world, Site site, Map<String, String> settings) {

@@ -6,10 +6,13 @@ import dev.inorder.system.experiment.CrashPoint;
 import dev.inorder.system.experiment.OutsideRule;
 import java.util.Map;
 
-/** Byteman rules that halt a reader at the transaction that stores a page with its cursor. */
+/**
+ * Byteman rules that halt a reader at the transaction that stores a page with its cursor. Except in
+ * the control, that transaction must also have applied events.
+ */
 enum CursorCrash {
-  BEFORE_COMMIT(halt("SqlPageIntake", "store")),
-  AFTER_COMMIT(halt("UpstreamStore", "keep")),
+  BEFORE_COMMIT(haltAfterApplying("SqlPageIntake", "store")),
+  AFTER_COMMIT(haltAfterApplying("UpstreamStore", "keep")),
 
   /**
    * The control: a reader commits the cursor by itself, and crashes before it stores the events.
@@ -24,7 +27,7 @@ enum CursorCrash {
       DO return
       ENDRULE
       """
-          + halt("UpstreamStore", "keep"));
+          + halt("UpstreamStore", "keep", "!$2.entries().isEmpty()"));
 
   private final String rules;
 
@@ -50,16 +53,29 @@ enum CursorCrash {
     node.awaitStart();
   }
 
-  private static String halt(String type, String method) {
+  private static String haltAfterApplying(String type, String method) {
+    return """
+    RULE note that events are applied on arrival
+    CLASS dev.inorder.consumer.apply.SqlArrivals
+    METHOD write
+    AT EXIT
+    IF !$0.effects().isEmpty()
+    DO flag(Thread.currentThread())
+    ENDRULE
+    """
+        + halt(type, method, "flagged(Thread.currentThread())");
+  }
+
+  private static String halt(String type, String method, String condition) {
     return """
     RULE halt
     CLASS dev.inorder.consumer.upstream.%s
     METHOD %s
     AT EXIT
-    IF !$2.entries().isEmpty()
+    IF %s
     DO killJVM(%d)
     ENDRULE
     """
-        .formatted(type, method, CrashPoint.CODE);
+        .formatted(type, method, condition, CrashPoint.CODE);
   }
 }
