@@ -25,6 +25,7 @@ import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
@@ -47,17 +48,23 @@ public final class UpstreamStore {
       SELECT (SELECT source FROM source WHERE one = 1), from_now, cursor, version, reported,
         (SELECT max(position) FROM act WHERE event_id IS NOT NULL), (SELECT min(flow_id) FROM parked), (%s),
         CASE WHEN erasure_cursor = cursor THEN 0 ELSE 1 END
-      FROM upstream\
+      FROM upstream ORDER BY one DESC LIMIT 1\
       """
           .formatted(KindChangeTable.LATEST);
 
-  private static final String MOVE =
-      """
-      UPDATE upstream SET cursor = ?1, version = version + 1, from_now = coalesce(from_now, ?2), lag = ?3,
-        reported = CASE WHEN ?4 < 0 THEN reported ELSE ?4 END,
-        erasure_cursor = CASE WHEN ?7 = 1 OR (?8 = 1 AND erasure_cursor = cursor) THEN ?1 ELSE '' END
-      WHERE cursor = ?5 AND version = ?6\
-      """;
+  /**
+   * An old snapshot keeps a version of the row for every page. The live one is near the end of the
+   * index.
+   */
+  private static final Sql MOVE =
+      Sql.on(
+          """
+          UPDATE upstream SET cursor = ?1, version = version + 1, from_now = coalesce(from_now, ?2), lag = ?3,
+            reported = CASE WHEN ?4 < 0 THEN reported ELSE ?4 END,
+            erasure_cursor = CASE WHEN ?7 = 1 OR (?8 = 1 AND erasure_cursor = cursor) THEN ?1 ELSE '' END
+          WHERE cursor = ?5 AND version = ?6%s\
+          """,
+          "", " AND ctid = (SELECT ctid FROM upstream ORDER BY one DESC LIMIT 1)");
 
   /** A shortcut that fails may have waited seconds for a lock, which must not recur per page. */
   private static final Duration WITHOUT_SHORTCUT = Duration.ofMinutes(1);
@@ -225,7 +232,7 @@ public final class UpstreamStore {
     // A page without a bookmark is from release 5c62a616, which knows no past types.
     boolean keepsPastTypes = page.bookmark().isPresent() && !page.hasForgotten();
     return tx.change(
-            MOVE,
+            MOVE.in(tx),
             page.cursor(),
             from == Definition.From.NOW,
             page.lag(),

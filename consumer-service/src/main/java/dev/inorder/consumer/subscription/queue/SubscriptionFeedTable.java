@@ -24,14 +24,23 @@ import java.util.function.Supplier;
 /** The table {@code subscription_feed}: how far each subscription has read the effects. */
 final class SubscriptionFeedTable {
 
+  /**
+   * An old snapshot keeps a version of the row for every page, and the live one is near the end of
+   * its index entries. With an equality, PostgreSQL would ignore the order.
+   */
+  private static final String OWN_ROW =
+      " FROM subscription_feed WHERE subscription BETWEEN ?1 AND ?1 ORDER BY subscription DESC LIMIT 1";
+
+  private static final String IS_OWN_ROW = "ctid = (SELECT ctid" + OWN_ROW + ")";
+
   private static final String FIND =
-      """
-      SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work
-      FROM subscription_feed WHERE subscription = ?\
-      """;
+      "SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work"
+          + OWN_ROW;
+
   private static final String FIND_IF_EMPTY =
-      FIND
-          + " AND (SELECT 1 FROM subscription_event WHERE subscription = ? ORDER BY flow_id LIMIT 1) IS NULL";
+      "SELECT * FROM ("
+          + FIND
+          + ") AS own WHERE (SELECT 1 FROM subscription_event WHERE subscription = ?1 ORDER BY flow_id LIMIT 1) IS NULL";
   private static final Sql LOCK = new Sql(FIND, FIND + " FOR UPDATE");
 
   /** A restored database can end before the subscription's start. */
@@ -42,8 +51,11 @@ final class SubscriptionFeedTable {
       ON CONFLICT DO NOTHING\
       """;
 
-  private static final String MOVE =
-      "UPDATE subscription_feed SET position = ? WHERE subscription = ?";
+  /** The transaction has locked the row, so its address cannot change. */
+  private static final Sql MOVE =
+      Sql.on(
+          "UPDATE subscription_feed SET position = ?2 WHERE %s", "subscription = ?1", IS_OWN_ROW);
+
   private static final String SET_KINDS =
       "UPDATE subscription_feed SET kinds = ?, subscription_name = ?, named_at = coalesce(named_at, ?), has_work = 1 WHERE subscription = ?";
   private static final String SET_HAS_WORK =
@@ -69,9 +81,9 @@ final class SubscriptionFeedTable {
   private static final String FOLLOW =
       """
       WITH moved AS (
-        UPDATE subscription_feed SET position = position + ?3 WHERE subscription = (
-          SELECT subscription FROM subscription_feed
-          WHERE subscription = ?1 AND incarnation = ?2 AND kinds = ?6 AND has_work = 0 AND position + ?3 = (SELECT max(position) FROM effect)
+        UPDATE subscription_feed SET position = position + ?3 WHERE ctid = (
+          SELECT ctid FROM subscription_feed
+          WHERE %s AND incarnation = ?2 AND kinds = ?6 AND has_work = 0 AND position + ?3 = (SELECT max(position) FROM effect)
           AND (%%s) = ?7
           AND NOT EXISTS (SELECT FROM unnest(?5::text[]) AS id WHERE (
             SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = id AND seq > coalesce((
@@ -88,7 +100,7 @@ final class SubscriptionFeedTable {
       )
       SELECT EXISTS (SELECT FROM added) FROM moved\
       """
-          .formatted(IS_HANDED_ON);
+          .formatted(IS_OWN_ROW, IS_HANDED_ON);
 
   private static final Sql IDS =
       Sql.on(
@@ -130,7 +142,7 @@ final class SubscriptionFeedTable {
 
   /** Nothing while an event is queued. */
   static Optional<Feed> peekIfEmpty(Database database, long id) {
-    return database.peek(FIND_IF_EMPTY, Feed::read, id, id);
+    return database.peek(FIND_IF_EMPTY, Feed::read, id);
   }
 
   static Optional<Feed> find(Snapshot view, long id) {
@@ -157,7 +169,7 @@ final class SubscriptionFeedTable {
 
   /** Moves past effects on which {@link SubscriptionGate} has decided. */
   static void move(Transaction tx, long id, long position) {
-    tx.defer(MOVE, position, id);
+    tx.defer(MOVE.in(tx), id, position);
   }
 
   /**

@@ -7,6 +7,8 @@ DECLARE
   head pg_catalog.record;
   oldest pg_catalog.record;
   bound pg_catalog.record;
+  feed pg_catalog.record;
+  feed_address pg_catalog.tid;
   hold bigint;
   start bigint;
 BEGIN
@@ -14,12 +16,14 @@ BEGIN
     RETURN; -- Another replica is doing it.
   END IF;
   SELECT * INTO bound FROM subscription_bound WHERE subscription = own AND version > 0 ORDER BY version DESC LIMIT 1;
+  -- Searching backwards finds the live row before the versions that an old snapshot keeps.
+  SELECT position, watched, watched_xmax INTO feed FROM subscription_feed WHERE subscription BETWEEN own AND own ORDER BY subscription DESC LIMIT 1;
   start := (SELECT * FROM subscription_lowest(own));
   -- A search of the whole queue keeps a wrong bound from lasting. It also reads every handled row that an old snapshot
   -- keeps, so it is rare while the bound rises.
   IF bound.version % 60 = 0 OR bound.position >= coalesce(
     (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 1),
-    (SELECT position + 1 FROM subscription_feed WHERE subscription = own))
+    feed.position + 1)
   THEN
     start := least(start, (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1));
   END IF;
@@ -53,10 +57,13 @@ BEGIN
   SELECT position, taker::text INTO oldest FROM (
     SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 5000
   ) AS first WHERE is_taken LIMIT 1;
-  SELECT subscription_now() + 5000 INTO hold FROM subscription_feed
-  WHERE subscription = own AND watched = oldest.position AND (watched_xmax <> oldest.taker OR bound.held_until IS NOT NULL);
-  UPDATE subscription_feed SET watched = oldest.position, watched_xmax = oldest.taker
-  WHERE subscription = own AND coalesce(watched, oldest.position) IS NOT NULL;
+  IF feed.watched = oldest.position AND (feed.watched_xmax <> oldest.taker OR bound.held_until IS NOT NULL) THEN
+    hold := subscription_now() + 5000;
+  END IF;
+  IF coalesce(feed.watched, oldest.position) IS NOT NULL THEN
+    SELECT ctid INTO feed_address FROM subscription_feed WHERE subscription BETWEEN own AND own ORDER BY subscription DESC LIMIT 1 FOR UPDATE;
+    UPDATE subscription_feed SET watched = oldest.position, watched_xmax = oldest.taker WHERE ctid = feed_address;
+  END IF;
 
   -- One statement, so that the new bound covers every row for which it removes a lowered one. Rows that are not first
   -- count too, because a worker may be removing the one before.
@@ -64,7 +71,7 @@ BEGIN
     SELECT coalesce(
       (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1
         AND position >= least(start, (SELECT * FROM subscription_lowest(own))) ORDER BY position LIMIT 1),
-      (SELECT position + 1 FROM subscription_feed WHERE subscription = own)) AS position
+      feed.position + 1) AS position
   ), added AS (
     INSERT INTO subscription_bound SELECT own, coalesce(bound.version, 0) + 1, position, hold FROM lowest
     WHERE position IS NOT NULL AND (position, hold) IS DISTINCT FROM (bound.position, bound.held_until) RETURNING 1
