@@ -101,6 +101,26 @@ class TakeBatchTest extends TakeFixture {
     }
   }
 
+  /** A skip or a replay locks that row first and the bound second, so waiting would deadlock. */
+  @Test
+  void countingRollbacksDoesNotWaitForTheFeedRow() throws SQLException {
+    queue("", logged("A", 1));
+    consumer.stop();
+    take(worker(), 1);
+    var count =
+        "SELECT set_config('lock_timeout', '5s', true), subscription_count_rollbacks(id) FROM subscription";
+    var watched = "SELECT count(watched) FROM subscription_feed";
+    try (var replay = owner();
+        var counter = owner()) {
+      query(replay, "SELECT 1 FROM subscription_feed FOR UPDATE");
+      query(counter, count);
+      assertThat(query(counter, watched)).containsExactly("0");
+      replay.commit();
+      query(counter, count);
+      assertThat(query(counter, watched)).containsExactly("1");
+    }
+  }
+
   private List<String> takeUntilCommitOf(Connection holder, Connection worker) throws Exception {
     var pid = query(worker, "SELECT pg_backend_pid()").getFirst();
     var taking = new FutureTask<>(() -> take(worker, 10));

@@ -61,7 +61,10 @@ BEGIN
     hold := subscription_now() + 5000;
   END IF;
   IF coalesce(feed.watched, oldest.position) IS NOT NULL THEN
-    SELECT ctid INTO feed_address FROM subscription_feed WHERE subscription BETWEEN own AND own ORDER BY subscription DESC LIMIT 1 FOR UPDATE;
+    -- Whoever holds this row may be waiting for the advisory lock, and the next call can note the taker as well.
+    SELECT ctid INTO feed_address FROM subscription_feed
+    WHERE ctid = (SELECT ctid FROM subscription_feed WHERE subscription BETWEEN own AND own ORDER BY subscription DESC LIMIT 1)
+    FOR UPDATE SKIP LOCKED;
     UPDATE subscription_feed SET watched = oldest.position, watched_xmax = oldest.taker WHERE ctid = feed_address;
   END IF;
 
