@@ -265,10 +265,16 @@ public record Explanation(
     var movedBy =
         delivery.silentSince().isPresent()
             ? "Start a relay, or find out why it cannot reach the producer."
-            : (delivery.failure().isPresent() ? "Fix the consumer. " : "")
+            : delivery.failure().map(Explanation::remedy).orElse("")
                 + "A relay delivers it automatically and retries until it succeeds.";
     return new Explanation(
         Holder.RELAY, seq, next.committedAt(), why.toString(), movedBy, THEN_APPLIED);
+  }
+
+  private static String remedy(String failure) {
+    return failure.equals(DeliveryStatus.AWAITS_WRITERS)
+        ? "End the oldest transactions that have a backend_xid in pg_stat_activity. "
+        : "Fix the consumer. ";
   }
 
   static Explanation blocked(Stall.Blocked blocked, FlowSituation situation) {

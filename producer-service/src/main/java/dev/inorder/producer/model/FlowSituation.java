@@ -69,5 +69,9 @@ public record FlowSituation(
       boolean inFlight,
       Optional<Instant> silentSince,
       Optional<String> failure,
-      boolean isHeld) {}
+      boolean isHeld) {
+    /** The one failure that the producer reports itself, and that is no fault of the consumer. */
+    public static final String AWAITS_WRITERS =
+        "the relay is new here, and waits for the transactions that were open on the database server at its first claim";
+  }
 }

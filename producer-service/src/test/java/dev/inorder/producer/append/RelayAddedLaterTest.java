@@ -65,8 +65,9 @@ class RelayAddedLaterTest {
     assertThat(fixture.bySql(A)).isEqualTo("2");
     deliver();
     assertThat(delivered).isEmpty();
-    assertThat(fixture.column("SELECT failure FROM dispatch_state").getFirst())
-        .contains("waits for the transactions");
+    assertThat(withRelay.get("/flows/A/explain").json().toString())
+        .contains("waits for the transactions", "pg_stat_activity")
+        .doesNotContain("Fix the consumer");
     assertThat(
             withRelay
                 .post(

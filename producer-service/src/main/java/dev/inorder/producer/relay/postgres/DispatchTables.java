@@ -1,6 +1,7 @@
 package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Dispatch.Claim.LateMark;
 import dev.inorder.producer.relay.Dispatch.Report;
@@ -37,9 +38,6 @@ final class DispatchTables {
 
   private static final int WAKEUPS = 1_000;
   private static final int RENUMBERED = 10_000;
-
-  private static final String AWAITS_WRITERS =
-      "the relay is new here, and waits for the transactions that were open on the database server at its first claim";
 
   /** A backlog outgrows the statistics, and the planner would sort all of it to find 100 rows. */
   private static final String FOLLOW_INDEXES =
@@ -191,7 +189,8 @@ final class DispatchTables {
   boolean queueAll() {
     if (opened.hasUnqueued) {
       isQueueing = UnqueuedTable.queueSome(tx);
-      var cause = isQueueing ? Optional.<String>empty() : Optional.of(AWAITS_WRITERS);
+      var cause =
+          isQueueing ? Optional.<String>empty() : Optional.of(DeliveryStatus.AWAITS_WRITERS);
       isChanged |= !cause.equals(failure);
       failure = cause;
     }

@@ -137,7 +137,7 @@ public final class SharedDispatch implements Dispatch {
       }
     }
     throw new StorageUnavailable(
-        "the events from the time without a relay are not queued yet; keep a relay running");
+        "the events from the time without a relay are not queued yet; try again, or keep a relay running");
   }
 
   private static Optional<ReportResult> report(DispatchTables schedule, Report report) {

@@ -4,6 +4,8 @@ import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The table {@code outbox_unqueued}, whose row spares appends their rows in {@code outbox_pending}
@@ -11,6 +13,8 @@ import java.time.Instant;
  * (decision 0051). All changes are made under the lock of the {@link DispatchTables}.
  */
 public final class UnqueuedTable {
+  private static final Logger LOG = LoggerFactory.getLogger(UnqueuedTable.class);
+
   /** A relay of the previous release cannot add the rows, so a recent one may still need them. */
   private static final Duration WITHOUT_RELAY = Duration.ofDays(1);
 
@@ -74,6 +78,8 @@ public final class UnqueuedTable {
     var stored = tx.one(FIND, row -> new Stored(row.flag(1), row.flag(2), row.flag(3)));
     if (!stored.isClosed) {
       tx.defer(CLOSE);
+      LOG.info(
+          "a relay is new here; its queue is built once the writing transactions that are open on the database server have ended");
     } else if (!stored.areWritersKnown) {
       tx.defer(NOTE_WRITERS);
     } else if (!stored.haveWritersEnded) {
@@ -83,6 +89,7 @@ public final class UnqueuedTable {
       DeletionTable.exclude(tx);
       if (tx.one(QUEUE, row -> row.integer(1), PAGE) < PAGE) {
         tx.defer(DELETE);
+        LOG.info("the queue for the new relay is complete");
       }
     }
     return true;
