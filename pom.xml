@@ -66,6 +66,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <axe-core.version>4.11.0</axe-core.version>
     <byteman.version>4.0.26</byteman.version>
+    <checker-qual.version>3.55.1</checker-qual.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <errorprone.version>2.52.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>

@@ -86,6 +86,13 @@
           <artifactId>launcher</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <!-- Without it, javac warns of the annotations in the PostgreSQL driver. -->
+          <groupId>org.checkerframework</groupId>
+          <artifactId>checker-qual</artifactId>
+          <version>${checker-qual.version}</version>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

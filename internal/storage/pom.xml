@@ -25,7 +25,7 @@
       <!-- Only for javac, which warns of the driver's annotations without it. -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.55.1</version>
+      <version>${checker-qual.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  * runs.
  */
 final class CallCosts implements AutoCloseable {
-  private static final int ROUNDS = 21;
-  private static final int CALLS = 150;
-  private static final int BATCHES = 5;
+  private static final int ROUNDS = 101;
+  private static final int CALLS = 60;
+  private static final int BATCHES = 3;
   private static final int BATCH = 100;
   private static final List<String> KINDS =
       List.of("step.reserved", "step.confirmed", "step.released");
@@ -79,7 +79,8 @@ final class CallCosts implements AutoCloseable {
       calls.put("SQL append", each -> each.append(SQL_APPEND, each.payload));
       calls.forEach((title, call) -> {
         summary.begin("calls, " + title);
-        all.forEach(call::applyAsDouble);
+        out.println(
+            "Warm-up: " + all.stream().map(each -> Math.round(call.applyAsDouble(each))).toList());
         var rounds =
             new Rounds<>(all, ROUNDS, "microseconds of CPU per event or empty call", call, out);
         all.stream().skip(1).forEach(baseline -> summary.ratio(rounds, all.getFirst(), baseline));
