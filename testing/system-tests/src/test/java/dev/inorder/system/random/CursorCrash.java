@@ -62,8 +62,15 @@ enum CursorCrash {
     IF !$0.effects().isEmpty()
     DO flag(Thread.currentThread())
     ENDRULE
+    RULE mark the page, because SQLite stores it on another thread
+    CLASS dev.inorder.consumer.upstream.SqlPageIntake
+    METHOD store
+    AFTER INVOKE changeEach
+    IF clear(Thread.currentThread())
+    DO flag($2)
+    ENDRULE
     """
-        + halt(type, method, "flagged(Thread.currentThread())");
+        + halt(type, method, "flagged($2)");
   }
 
   private static String halt(String type, String method, String condition) {
