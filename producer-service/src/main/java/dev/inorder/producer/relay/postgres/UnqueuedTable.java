@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * (decision 0051). All changes are made under the lock of the {@link DispatchTables}.
  */
 public final class UnqueuedTable {
-  private static final Logger LOG = LoggerFactory.getLogger(UnqueuedTable.class);
+  private static final Logger LOG = LoggerFactory.getLogger("inorder.producer");
 
   /** A relay of the previous release cannot add the rows, so a recent one may still need them. */
   private static final Duration WITHOUT_RELAY = Duration.ofDays(1);
