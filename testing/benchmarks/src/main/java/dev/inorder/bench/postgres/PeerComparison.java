@@ -272,7 +272,9 @@ public final class PeerComparison {
   private double drain(Entrant entrant) {
     long flows = Clients.flows(BACKLOG * scale);
     var outbox = new Databases(entrant.databases().producer(), List.of());
-    try (var writer = new PeerContender(builds.getFirst(), entrant.toString(), outbox)) {
+    var build = entrant.is(PeerBuild.BASELINE + ".*") ? builds.getLast() : builds.getFirst();
+    var peer = entrant.toString().substring(build.prefix().length());
+    try (var writer = new PeerContender(build, peer, outbox)) {
       writer.advance(8, flows);
     }
     var figures = entrant.turns().drain(flows * Clients.STEPS_OF_A_FLOW);
