@@ -68,7 +68,7 @@ bench: ## measure throughput and latency on an idle machine (about 70 minutes)
 microbench: ## measure parsing, serialising and deciding one event (three minutes)
 	./inorder microbench
 
-peers: libraries ## compare with other outbox libraries on PostgreSQL (75 minutes); SCALE=0.1, ONLY=regex, CONTENDERS=regex, AGAINST=checkout, GRUELBOX=version
+peers: libraries ## compare with other outbox libraries on PostgreSQL (well over an hour); SCALE=0.1, ONLY=regex, CONTENDERS=regex, AGAINST=checkout, GRUELBOX=version
 	mvn -q -f testing/benchmarks/peers/pom.xml compile -Dgruelbox.version=$(GRUELBOX) || \
 	  mvn -q -f testing/benchmarks/peers/pom.xml compile
 	./inorder bench peers $(if $(SCALE),--scale $(SCALE)) $(if $(ONLY),--only '$(ONLY)') \
