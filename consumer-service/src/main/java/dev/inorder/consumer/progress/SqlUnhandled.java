@@ -52,7 +52,8 @@ public record SqlUnhandled(Database database, InstantSource clock) {
     }
     var found =
         database.poll(
-            view -> subscriptions.stream().flatMap(each -> list(view, each)).toList(),
+            view ->
+                subscriptions.stream().flatMap(each -> list(view, each, clock.instant())).toList(),
             all -> !all.isEmpty());
     var flows = new HashSet<FlowId>();
     return found.stream()
@@ -66,8 +67,9 @@ public record SqlUnhandled(Database database, InstantSource clock) {
         .toList();
   }
 
-  private Stream<UnhandledEvent> list(Snapshot view, Subscription subscription) {
-    var now = clock.instant();
+  /** The failing flows of one subscription, and then those that are behind. */
+  static Stream<UnhandledEvent> list(Snapshot view, Subscription subscription, Instant now) {
+    view.followIndexes();
     boolean hasBound =
         view.dialect() == Dialect.POSTGRES && subscription.definition().webhook().isEmpty();
     return Stream.concat(

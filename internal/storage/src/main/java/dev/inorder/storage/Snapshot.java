@@ -27,6 +27,19 @@ public interface Snapshot {
    */
   default void reusePlans() {}
 
+  /**
+   * For transactions that read the first rows of a queue. A backlog outgrows the statistics, and
+   * PostgreSQL would read and sort all of it.
+   */
+  default void followIndexes() {
+    if (dialect() == Dialect.POSTGRES) {
+      var unused =
+          listLater(
+              "SELECT set_config('enable_sort', 'off', true), set_config('enable_bitmapscan', 'off', true)",
+              ignored -> true);
+    }
+  }
+
   /** The first row of a query, if it has one. */
   <T> Optional<T> find(String sql, Row.Reader<T> reader, Object... arguments);
 

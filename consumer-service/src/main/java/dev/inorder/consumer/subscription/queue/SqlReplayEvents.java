@@ -5,7 +5,6 @@ import dev.inorder.consumer.subscription.queue.ReplayTable.Job;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
-import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import java.util.List;
 import java.util.Optional;
@@ -44,10 +43,6 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
             AND position = (SELECT position FROM effect WHERE flow_id = miss.flow_id AND seq = miss.last_seq)
           ORDER BY miss.flow_id DESC, last_seq DESC\
           """);
-
-  /** Without statistics, as after a restore, PostgreSQL would sort all effects for each page. */
-  private static final String IN_INDEX_ORDER =
-      "SELECT set_config('enable_sort', 'off', true), set_config('enable_bitmapscan', 'off', true)";
 
   private static final int COUNTED_AT_ONCE = 10_000;
 
@@ -164,9 +159,8 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
   }
 
   private List<Candidate> candidates(Job job, int limit) {
-    if (view.dialect() == Dialect.POSTGRES) {
-      view.exists(IN_INDEX_ORDER);
-    }
+    // Without statistics, as after a restore, PostgreSQL would sort all effects for each page.
+    view.followIndexes();
     return view.list(
         job.replay().isOnlyMissed() ? MISSED : ALL,
         row ->

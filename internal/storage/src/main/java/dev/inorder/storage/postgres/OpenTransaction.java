@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class OpenTransaction implements AutoCloseable {
   /**
    * The timeouts free the locks of a frozen process. Statistics of growing tables are always stale,
-   * so the planner is told to use indexes. Without {@code row_security}, a policy that would hide
-   * rows fails the query instead.
+   * so the planner is told to use indexes. It also takes any range of a large table for large, and
+   * would start worker processes to read a few rows. Without {@code row_security}, a policy that
+   * would hide rows fails the query instead.
    */
   private static final String PREPARE =
       """
@@ -46,6 +47,7 @@ final class OpenTransaction implements AutoCloseable {
           set_config('lock_timeout', '5s', true),
           set_config('enable_seqscan', 'off', true),
           set_config('jit', 'off', true),
+          set_config('max_parallel_workers_per_gather', '0', true),
           CASE WHEN ? = 1 THEN set_config('plan_cache_mode', 'force_generic_plan', true) END,
           set_config('array_nulls', 'on', true),
           set_config('row_security', 'off', true),

@@ -32,7 +32,8 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
   private static final String LIFT_LIMITS =
       """
       SELECT set_config(name, boot_val, true) FROM pg_settings
-      WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout', 'enable_seqscan')\
+      WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout', 'enable_seqscan')
+      UNION ALL SELECT set_config(name, reset_val, true) FROM pg_settings WHERE name = 'max_parallel_workers_per_gather'\
       """;
 
   /** Other instances wait behind the lock that this holds, and calls behind those of an upgrade. */

@@ -133,6 +133,26 @@ class SetupTest {
   }
 
   @Test
+  void queryOnATableThatCountsAsLargeStartsNoParallelWorker() {
+    try (var database = open(SERVER.place())) {
+      var plan =
+          database.write(tx -> {
+            tx.defer("CREATE TABLE grown AS SELECT generate_series(1, 10000) AS position");
+            tx.defer("CREATE INDEX ON grown (position)");
+            Stream.of(
+                    "parallel_setup_cost",
+                    "parallel_tuple_cost",
+                    "min_parallel_table_scan_size",
+                    "min_parallel_index_scan_size")
+                .forEach(setting -> tx.defer("SELECT set_config(?, '0', true)", setting));
+            return tx.list(
+                "EXPLAIN SELECT count(*) FROM grown WHERE position > 1", row -> row.text(1));
+          });
+      assertThat(String.join("\n", plan)).contains("Index").doesNotContain("Gather");
+    }
+  }
+
+  @Test
   void checkWarnsWithoutPageChecksums() {
     var url = SERVER.place();
     open(url).close();

@@ -39,10 +39,6 @@ final class DispatchTables {
   private static final int WAKEUPS = 1_000;
   private static final int RENUMBERED = 10_000;
 
-  /** A backlog outgrows the statistics, and the planner would sort all of it to find 100 rows. */
-  private static final String FOLLOW_INDEXES =
-      "SELECT set_config('enable_sort', 'off', true), set_config('enable_bitmapscan', 'off', true)";
-
   private static final String OPEN =
       DispatchState.SELECT.formatted(
           """
@@ -135,7 +131,7 @@ final class DispatchTables {
     this.tx = tx;
     this.now = now;
     tx.reusePlans();
-    tx.defer(FOLLOW_INDEXES);
+    tx.followIndexes();
     tx.lock("dispatch_state");
     var farthest = now.plus(lease).plus(DispatchPolicy.IN_FLIGHT_TIMEOUT).plus(CLOCK_SLACK);
     this.opened = tx.one(OPEN, Opened::read, now.toEpochMilli(), farthest.toEpochMilli());
