@@ -236,7 +236,7 @@ public record Explanation(
         Holder.OPERATOR,
         seq,
         next.committedAt(),
-        "Seq %d (%s) is committed but held: the consumer has not announced the typed_events capability."
+        "Seq %d (%s) is committed but held: no relay has reported a consumer with the typed_events capability."
             .formatted(seq, next.eventId()),
         "Run a relay that can reach the consumer. If one is running, upgrade the consumer to a version"
             + " that supports flow types.",
@@ -273,7 +273,7 @@ public record Explanation(
 
   private static String remedy(String failure) {
     return failure.equals(DeliveryStatus.AWAITS_WRITERS)
-        ? "End the oldest transactions that have a backend_xid in pg_stat_activity. "
+        ? "Wait until those transactions have ended; they have a backend_xid in pg_stat_activity. "
         : "Fix the consumer. ";
   }
 
