@@ -6,9 +6,11 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +54,24 @@ class ShortcutTest extends Network {
     awaitWakeUp(shop, mail);
     assertThat(mail.rows("SELECT name FROM inbox.subscription WHERE paused_at IS NOT NULL"))
         .doesNotContain("stock");
+  }
+
+  /** Each page is followed by 80 ms without one, so a slow machine can only have fewer. */
+  @Test
+  @EnabledIf(POSTGRES)
+  void ownEventsWithoutASubscriberShareTheirPages() throws Exception {
+    var shop =
+        node(Engine.POSTGRES, "shop")
+            .define("audit", "")
+            .start(upstreams("shop: { from: beginning }"));
+    long start = System.nanoTime();
+
+    shop.append("audit.noted", "A", IntStream.rangeClosed(1, 60).boxed().toArray());
+
+    eventually(() -> assertThat(shop.rows("SELECT seq FROM inbox_shop.effect")).hasSize(60));
+    long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+    assertThat(shop.rows("SELECT DISTINCT xmin::text FROM inbox_shop.inbox_log"))
+        .hasSizeLessThanOrEqualTo((int) (millis / 80) + 1);
   }
 
   @Test
