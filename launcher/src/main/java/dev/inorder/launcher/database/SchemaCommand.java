@@ -75,7 +75,7 @@ public final class SchemaCommand implements Callable<Integer> {
       names = "--app",
       paramLabel = "ROLE",
       description =
-          "For a node: let this role append, subscribe and take events in SQL. Repeatable.")
+          "For a node: let this role append, read flows, subscribe and take events in SQL. Repeatable.")
   private List<String> applications = new ArrayList<>();
 
   @Option(
@@ -126,7 +126,9 @@ public final class SchemaCommand implements Callable<Integer> {
                     SchemaScript.ofNode(
                         producer.createOrUpgrade(
                             List.of(),
-                            new Callers(applications, List.of("append", "append_validated")),
+                            new Callers(
+                                applications,
+                                List.of("append", "append_validated", "read_flow", "read_events")),
                             new Callers(erasers, List.of("erase"))),
                         consumer.createOrUpgrade(
                             upstreams,

@@ -59,7 +59,8 @@ public final class ProducerSchema {
               "postgres/018-live-upgrade.sql",
               "postgres/019-positions.sql",
               "postgres/020-reader-copies.sql",
-              "postgres/021-lean-append.sql"),
+              "postgres/021-lean-append.sql",
+              "postgres/022-read-flow.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -93,7 +94,9 @@ public final class ProducerSchema {
               "append_validated",
               "append_text",
               "append",
-              "erase"),
+              "erase",
+              "read_flow",
+              "read_events"),
           Map.of("outbox_log", List.of("archive", "typed_archive", "late_mark")),
           List.of("flow_type"));
 

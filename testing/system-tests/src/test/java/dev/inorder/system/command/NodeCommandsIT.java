@@ -115,6 +115,11 @@ class NodeCommandsIT {
           .until(
               () -> sql(as("worker", owner), "SELECT source FROM inbox.take('ship')"),
               List.of("order-desk")::equals);
+      assertThat(
+              sql(
+                  as("app", owner),
+                  "SELECT kind FROM outbox.read_events('A'), outbox.read_flow('A', 'order')"))
+          .containsExactly("order.placed");
       assertThatThrownBy(() -> sql(as("app", owner), "SELECT outbox.erase('A')"))
           .hasMessageContaining("permission denied for function erase");
       assertThat(sql(as("worker", owner), "SELECT outbox.erase('A')")).containsExactly("2");
