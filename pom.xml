@@ -848,6 +848,8 @@
                   <onlyModified>true</onlyModified>
                   <excludes>
                     <exclude>dev.inorder.*.internal</exclude>
+                    <!-- japicmp takes a new annotation element for an abstract method, although it has a default. -->
+                    <exclude>dev.inorder.spring.InorderHandler#external()</exclude>
                   </excludes>
                   <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                   <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>

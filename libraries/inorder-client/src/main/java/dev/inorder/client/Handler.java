@@ -9,7 +9,8 @@ import java.sql.Connection;
 public interface Handler {
   /**
    * Handles one event. Writes on the connection take effect exactly once. Anything else that the
-   * method does may be repeated, because another event can roll back the batch.
+   * method does may be repeated, because another event can roll back the batch; see {@link
+   * Worker.Builder#external}.
    *
    * @param connection the transaction that took the event; {@code close} is ignored, and {@code
    *     commit} and {@code rollback} throw, but savepoints work

@@ -6,8 +6,10 @@ import dev.inorder.event.FlowId;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +35,10 @@ public final class Outbox {
 
   private static final String APPEND = "SELECT %s.append_validated(?, ?, ?, ?, ?, ?, ?, ?)";
   private static final String ERASE = "SELECT %s.erase(?, ?, ?, ?)";
+  private static final String READ_FLOW =
+      "SELECT seq, state, pg_catalog.array_to_string(legal, ' ') FROM %s.read_flow(?, ?)";
+  private static final String READ_EVENTS =
+      "SELECT seq, event_id, kind, schema, payload FROM %s.read_events(?, ?)";
 
   private final SchemaName schema;
   private final String sql;
@@ -123,6 +129,69 @@ public final class Outbox {
     }
   }
 
+  /**
+   * Reads a flow's seq, state and legal next events. It locks nothing, and needs no transaction.
+   *
+   * @param type the flow's type, which gives a flow without events its state
+   * @throws SQLException if the type is unknown (SQLSTATE IN400) or not the flow's (IN422), the
+   *     role lacks the grant for {@code read_flow}, or the database fails
+   */
+  public FlowState readFlow(Connection connection, String flowId, String type) throws SQLException {
+    try (var statement = prepareRead(connection, READ_FLOW, flowId)) {
+      statement.setString(2, type);
+      try (var row = statement.executeQuery()) {
+        row.next();
+        var legal = row.getString(3);
+        return new FlowState(
+            row.getLong(1),
+            row.getString(2),
+            legal == null ? null : legal.isEmpty() ? List.of() : List.of(legal.split(" ", -1)));
+      }
+    } catch (SQLException e) {
+      throw translateReading(e, "read_flow");
+    }
+  }
+
+  /**
+   * Reads all of a flow's stored events after a seq, in order. It locks nothing, and needs no
+   * transaction.
+   *
+   * @throws SQLException if one is damaged (SQLSTATE XX001), the role lacks the grant for {@code
+   *     read_events}, or the database fails
+   */
+  public List<RecordedEvent> readEvents(Connection connection, String flowId, long afterSeq)
+      throws SQLException {
+    try (var statement = prepareRead(connection, READ_EVENTS, flowId)) {
+      statement.setLong(2, afterSeq);
+      List<RecordedEvent> events = new ArrayList<>();
+      try (var row = statement.executeQuery()) {
+        while (row.next()) {
+          events.add(
+              new RecordedEvent(
+                  row.getLong(1),
+                  row.getString(2),
+                  row.getString(3),
+                  row.getInt(4),
+                  row.getString(5)));
+        }
+      }
+      return List.copyOf(events);
+    } catch (SQLException e) {
+      throw translateReading(e, "read_events");
+    }
+  }
+
+  private PreparedStatement prepareRead(Connection connection, String query, String flowId)
+      throws SQLException {
+    // The driver would replace a lone surrogate, and so name another flow.
+    if (FlowId.parse(flowId).isEmpty()) {
+      throw new SQLException("The flow ID " + FlowId.RULE, Reason.INVALID_REQUEST.sqlState);
+    }
+    var statement = connection.prepareStatement(schema.in(query));
+    statement.setString(1, flowId);
+    return statement;
+  }
+
   private static void requireTransaction(Connection connection) throws SQLException {
     if (connection.getAutoCommit()) {
       throw new SQLException(
@@ -169,6 +238,12 @@ public final class Outbox {
       }
     }
     return schema.explain(error, "producer", "erase");
+  }
+
+  private SQLException translateReading(SQLException error, String function) {
+    return String.valueOf(error.getSQLState()).startsWith("IN")
+        ? new SQLException(SqlErrors.summary(error), error.getSQLState(), error)
+        : schema.explain(error, "producer", function);
   }
 
   private static FlowType compile(String name, String definition) throws SQLException {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -123,6 +125,33 @@ public final class ProducerClient {
     return attempts.result();
   }
 
+  /**
+   * Reads a flow's seq, state and legal next events.
+   *
+   * @param type the flow's type, which gives a flow without events its state
+   * @throws IOException if the type is unknown or not the flow's, the producer refuses the request,
+   *     or it does not respond within the timeout
+   */
+  public FlowState readFlow(String flowId, String type) throws IOException, InterruptedException {
+    return new HttpFlows(this::get).readFlow(flowId, type);
+  }
+
+  /**
+   * Reads all of a flow's stored events after a seq, in order. The timeout applies to each page.
+   *
+   * @throws IOException if one is damaged, the producer refuses the request, or it does not respond
+   *     within the timeout
+   */
+  public List<RecordedEvent> readEvents(String flowId, long afterSeq)
+      throws IOException, InterruptedException {
+    return new HttpFlows(this::get).readEvents(flowId, afterSeq);
+  }
+
+  private void get(String path, Attempts attempts) throws InterruptedException {
+    var request = authorised(HttpRequest.newBuilder(URI.create(base + path))).build();
+    retry(left -> request, attempts);
+  }
+
   private void advance(NewEvent event, CheckedEvent checked, Stage stage, Attempts attempts)
       throws InterruptedException {
     var request = request(event, checked);
@@ -176,10 +205,13 @@ public final class ProducerClient {
   }
 
   private HttpRequest.Builder post(JsonNode body) {
-    var request =
+    return authorised(
         HttpRequest.newBuilder()
             .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(body.toString()));
+            .POST(BodyPublishers.ofString(body.toString())));
+  }
+
+  private HttpRequest.Builder authorised(HttpRequest.Builder request) {
     return token == null ? request : request.header("Authorization", "Bearer " + token);
   }
 

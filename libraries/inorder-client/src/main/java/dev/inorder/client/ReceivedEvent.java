@@ -1,10 +1,12 @@
 package dev.inorder.client;
 
+import dev.inorder.event.Digest;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,18 @@ public record ReceivedEvent(
   /** 1, plus the failed attempts that the consumer has counted; 0 if it is too old to tell. */
   public int attempt() {
     return ReceivedContext.of(this).attempt();
+  }
+
+  /**
+   * A key for a call to another system, which is the same in every attempt at this event and in
+   * every Inorder library. It has 32 hexadecimal digits, and also serves as a reply's event ID.
+   *
+   * @param purpose tells the calls for one event apart, such as {@code charge} and {@code mail}
+   */
+  public String idempotencyKey(String purpose) {
+    var origin = Objects.requireNonNullElse(source, "");
+    var text = String.join("\n", origin, flowId, Long.toString(seq), eventId, purpose);
+    return Digest.of(text).value().substring("sha256:".length()).substring(0, 32);
   }
 
   /**

@@ -75,7 +75,7 @@ public final class WebhookVerifier {
   private static Webhook parse(String id, String text) throws InvalidWebhookException {
     var body = WireJson.read(text);
     var event = body.path("event");
-    var payload = WireJson.cut(text, "/event/payload");
+    var payload = WireJson.cutAll(text, "/event/payload");
     if (payload.isEmpty() || !event.path("seq").isIntegralNumber()) {
       throw new InvalidWebhookException("The body is signed, but is not an Inorder event");
     }
@@ -87,7 +87,7 @@ public final class WebhookVerifier {
             event.path("event_id").asText(),
             event.path("kind").asText(),
             event.path("schema").asInt(),
-            payload.get());
+            payload.get(0));
     new ReceivedEvent.ReceivedContext(
             time(body.path("committed_at").asText()),
             body.path("traceparent").textValue(),

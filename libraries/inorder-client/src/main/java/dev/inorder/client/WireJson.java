@@ -10,7 +10,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Limits;
 import java.io.IOException;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** Reads and writes the JSON of HTTP messages. Payloads stay text, so no number is rounded. */
 final class WireJson {
@@ -37,20 +39,22 @@ final class WireJson {
     }
   }
 
-  /** The text of the object at a JSON pointer. */
-  static Optional<String> cut(String text, String pointer) {
+  /** The texts of the objects whose JSON pointers match a regular expression. */
+  static List<String> cutAll(String text, String pointers) {
+    var wanted = Pattern.compile(pointers).asMatchPredicate();
+    List<String> objects = new ArrayList<>();
     try (var parser = MAPPER.createParser(text)) {
       for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
         if (token == JsonToken.START_OBJECT
-            && parser.getParsingContext().pathAsPointer().toString().equals(pointer)) {
+            && wanted.test(parser.getParsingContext().pathAsPointer().toString())) {
           int from = offset(parser);
           parser.skipChildren();
-          return Optional.of(text.substring(from, offset(parser) + 1));
+          objects.add(text.substring(from, offset(parser) + 1));
         }
       }
-      return Optional.empty();
+      return objects;
     } catch (IOException e) {
-      return Optional.empty();
+      return List.of();
     }
   }
 

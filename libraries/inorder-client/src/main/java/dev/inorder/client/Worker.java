@@ -48,13 +48,13 @@ public final class Worker implements AutoCloseable {
             new Inbox(builder.schema, builder.subscription),
             builder.declaration(),
             builder.handler,
-            new BatchPolicy(builder.batchSize),
+            new BatchPolicy(builder.batchLimit()),
             builder.log(),
             builder.pollInterval,
             new Wakeup(),
             new Shutdown(builder.shutdownTimeout));
     for (int i = 1; i <= builder.concurrency; i++) {
-      var loop = new WorkerLoop(shared, builder.batchSize);
+      var loop = new WorkerLoop(shared, builder.batchLimit());
       var thread = new Thread(loop, "inorder-" + builder.subscription + "-" + i);
       thread.setDaemon(false);
       threads.put(thread, loop);
@@ -157,6 +157,7 @@ public final class Worker implements AutoCloseable {
     private List<String> kinds = List.of();
     private From from = From.BEGINNING;
     private boolean removesUnusedKinds;
+    private boolean isExternal;
     private int concurrency = 1;
     private int batchSize = 100;
     private Duration pollInterval = Duration.ofMillis(100);
@@ -235,6 +236,21 @@ public final class Worker implements AutoCloseable {
     public Builder batchSize(int events) {
       batchSize = Ranges.require("batch size", events, 1, Limits.BATCH_EVENTS);
       return this;
+    }
+
+    /**
+     * States that the handler calls something outside its transaction. Each transaction then has
+     * one event, whatever the batch size, so that a failure repeats no earlier event's call. Send
+     * {@link ReceivedEvent#idempotencyKey} with each call, because the failed event's own is
+     * repeated.
+     */
+    public Builder external() {
+      isExternal = true;
+      return this;
+    }
+
+    private int batchLimit() {
+      return isExternal ? 1 : batchSize;
     }
 
     /** The longest wait between two polls while idle: 1 ms to 1 hour. Default: 100 ms. */

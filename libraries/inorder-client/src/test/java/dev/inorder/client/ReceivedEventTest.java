@@ -23,6 +23,14 @@ class ReceivedEventTest {
   }
 
   @Test
+  void idempotencyKeyDependsOnThePurposeButNotOnTheAttempt() {
+    assertThat(attempt(1).idempotencyKey("charge"))
+        .isEqualTo("3bd70608c7bbe58fb86e1242bbc34f2f")
+        .isEqualTo(attempt(2).idempotencyKey("charge"))
+        .isNotEqualTo(attempt(1).idempotencyKey("mail"));
+  }
+
+  @Test
   void equalEventsKeepTheirOwnContexts() {
     var first = attempt(1);
     var second = attempt(2);

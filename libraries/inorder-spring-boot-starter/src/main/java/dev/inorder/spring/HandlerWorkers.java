@@ -50,27 +50,28 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
     traces.findBeans();
     var subscriptions = settings.enabled() ? scanner.scanAll() : scanner.scanDeclared();
     subscriptions.values().forEach(subscription -> kinds.addAll(subscription.kinds()));
-    subscriptions.forEach((name, subscription) ->
-        builders.put(
-            name,
-            Worker.builder(
-                    transactions,
-                    name,
-                    new TracedHandler(name, transactions.isolate(subscription), traces))
-                .schema(properties.inbox().schema())
-                .subscribe(
-                    settings.declare() ? subscription.kinds() : List.of(), subscription.from())
-                .concurrency(settings.concurrency())
-                .batchSize(settings.batchSize())
-                .pollInterval(settings.pollInterval())
-                .shutdownTimeout(settings.shutdownTimeout())
-                .stuckAfter(settings.stuckAfter())
-                .logger(new CommonsLogger(Worker.class))
-                .listener(metrics.listener(name))));
+    subscriptions.forEach((name, subscription) -> builders.put(name, builder(name, subscription)));
     // An instance without workers renews nothing, so the kinds that it declares must not expire.
     if (settings.enabled()) {
       builders.values().forEach(Worker.Builder::removeUnusedKinds);
     }
+  }
+
+  private Worker.Builder builder(String name, Subscription subscription) {
+    var settings = properties.handlers();
+    var handler = new TracedHandler(name, transactions.isolate(subscription), traces);
+    var builder =
+        Worker.builder(transactions, name, handler)
+            .schema(properties.inbox().schema())
+            .subscribe(settings.declare() ? subscription.kinds() : List.of(), subscription.from())
+            .concurrency(settings.concurrency())
+            .batchSize(settings.batchSize())
+            .pollInterval(settings.pollInterval())
+            .shutdownTimeout(settings.shutdownTimeout())
+            .stuckAfter(settings.stuckAfter())
+            .logger(new CommonsLogger(Worker.class))
+            .listener(metrics.listener(name));
+    return subscription.isExternal() ? builder.external() : builder;
   }
 
   Set<String> kinds() {

@@ -20,9 +20,10 @@ import java.lang.annotation.Target;
  * reads the payload into the parameter's type; a {@code String} gets the JSON text.
  *
  * <p>The method runs in the transaction that took the event, so its JDBC and JPA writes take effect
- * exactly once. Other side effects may be repeated, because a transaction holds a batch of events.
- * The JPA persistence context is flushed and cleared after each event. If the method throws, the
- * event is retried with backoff, and later events of its flow wait.
+ * exactly once. Other side effects may be repeated, because a transaction holds a batch of events
+ * unless the method is {@link #external}. The JPA persistence context is flushed and cleared after
+ * each event. If the method throws, the event is retried with backoff, and later events of its flow
+ * wait.
  *
  * <p>An event that no method handles fails too, and is never skipped. To ignore kinds, narrow the
  * subscription or add an empty method for them.
@@ -59,4 +60,10 @@ public @interface InorderHandler {
    * Where the subscription starts if it is created. It starts now if any of its methods says so.
    */
   Worker.From from() default Worker.From.BEGINNING;
+
+  /**
+   * States that the method calls something outside its transaction. Each transaction of its
+   * subscription then has one event; see {@link Worker.Builder#external}.
+   */
+  boolean external() default false;
 }

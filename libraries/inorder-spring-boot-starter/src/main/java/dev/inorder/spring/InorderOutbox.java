@@ -5,9 +5,12 @@ import static java.util.Objects.requireNonNullElseGet;
 import dev.inorder.client.AppendRefusedException;
 import dev.inorder.client.EraseRefusedException;
 import dev.inorder.client.Erasure;
+import dev.inorder.client.FlowState;
 import dev.inorder.client.NewEvent;
 import dev.inorder.client.Outbox;
+import dev.inorder.client.RecordedEvent;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.springframework.dao.DataAccessException;
@@ -106,6 +109,30 @@ public class InorderOutbox {
    */
   public long erase(Erasure erasure) {
     return eraseInTransaction(() -> erasure);
+  }
+
+  /**
+   * Reads a flow's seq, state and legal next events, in the current transaction if there is one.
+   *
+   * @param type the flow's type, which gives a flow without events its state
+   */
+  public FlowState readFlow(String flowId, String type) {
+    return read(connection -> outbox.readFlow(connection, flowId, type));
+  }
+
+  /**
+   * Reads all of a flow's stored events after a seq, in the current transaction if there is one.
+   */
+  public List<RecordedEvent> readEvents(String flowId, long afterSeq) {
+    return read(connection -> outbox.readEvents(connection, flowId, afterSeq));
+  }
+
+  private <T> T read(SpringTransactions.Read<T> read) {
+    try {
+      return transactions.read(read);
+    } catch (SQLException e) {
+      throw translate("Inorder read", e);
+    }
   }
 
   /** Converts a payload to JSON, and appends nothing. */

@@ -113,6 +113,22 @@ final class SpringTransactions implements Transactions {
     long run(Connection connection) throws SQLException;
   }
 
+  /** Calls a function of the producer that only reads. */
+  interface Read<T> {
+    T run(Connection connection) throws SQLException;
+  }
+
+  /** Reads in the current transaction, or in one of its own if there is none. */
+  <T> T read(Read<T> read) throws SQLException {
+    return complete(
+        manager.getTransaction(TransactionDefinition.withDefaults()),
+        status ->
+            read.run(
+                outboxDouble == null
+                    ? requirePostgres(current().connection())
+                    : outboxDouble.connection()));
+  }
+
   @Override
   public void run(Work work) throws Exception {
     complete(

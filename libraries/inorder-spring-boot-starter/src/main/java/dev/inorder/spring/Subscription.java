@@ -22,6 +22,7 @@ final class Subscription implements Handler {
   private final String name;
   private final Map<String, Map<Selector, HandlerMethod>> methods = new TreeMap<>();
   private Worker.From from = Worker.From.BEGINNING;
+  private boolean isExternal;
 
   /** Which events of a kind a method gets. */
   private record Selector(String source, int schema) {
@@ -59,6 +60,7 @@ final class Subscription implements Handler {
     if (annotation.from() == Worker.From.NOW) {
       from = Worker.From.NOW;
     }
+    isExternal |= annotation.external();
   }
 
   private static List<Selector> selectors(
@@ -87,6 +89,10 @@ final class Subscription implements Handler {
 
   Worker.From from() {
     return from;
+  }
+
+  boolean isExternal() {
+    return isExternal;
   }
 
   boolean covers(String kind) {

@@ -10,12 +10,14 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Just enough of JDBC to hand the real client's two statements to a {@link MemoryOutbox}, so that
- * the client's validation and exceptions are the real ones.
+ * Just enough of JDBC to hand the real client's statements to a {@link MemoryOutbox}, so that the
+ * client's validation and exceptions are the real ones.
  */
 final class FunctionCalls {
   private FunctionCalls() {}
@@ -55,11 +57,31 @@ final class FunctionCalls {
             return null;
           }
           return switch (name) {
-            case "executeQuery" -> row(call(outbox, sql, parameters));
+            case "executeQuery" -> resultSet(query(outbox, sql, parameters));
             case "close" -> null;
             default -> throw new UnsupportedOperationException(name);
           };
         });
+  }
+
+  /** A row may end before its last column, which is then NULL. */
+  private static List<List<?>> query(MemoryOutbox outbox, String sql, Parameters given)
+      throws SQLException {
+    if (sql.contains(".read_flow(")) {
+      var flow = outbox.readFlow(given.text(1), given.text(2));
+      var legal = flow.legal();
+      return List.of(
+          legal == null
+              ? List.of(flow.seq(), flow.state())
+              : List.of(flow.seq(), flow.state(), String.join(" ", legal)));
+    }
+    if (sql.contains(".read_events(")) {
+      return outbox.readEvents(given.text(1), given.get(2, Long.class)).stream()
+          .<List<?>>map(e ->
+              List.of(e.seq(), e.eventId().value(), e.kind().value(), e.schema(), e.data().text()))
+          .toList();
+    }
+    return List.of(List.of(call(outbox, sql, given)));
   }
 
   private static Object call(MemoryOutbox outbox, String sql, Parameters given)
@@ -80,16 +102,22 @@ final class FunctionCalls {
     return outbox.appendValidated(event, (String) given.values().get(8));
   }
 
-  private static ResultSet row(Object value) {
+  private static ResultSet resultSet(List<List<?>> rows) {
+    var current = new AtomicInteger(-1);
     return proxy(
         ResultSet.class,
         (name, arguments) ->
             switch (name) {
-              case "next" -> true;
-              case "getString", "getLong" -> value;
+              case "next" -> current.incrementAndGet() < rows.size();
+              case "getString", "getLong", "getInt" ->
+                  column(rows.get(current.get()), (int) arguments[0]);
               case "close" -> null;
               default -> throw new UnsupportedOperationException(name);
             });
+  }
+
+  private static @Nullable Object column(List<?> row, int number) {
+    return number <= row.size() ? row.get(number - 1) : null;
   }
 
   private static <T> T proxy(Class<T> type, Methods methods) {

@@ -1,8 +1,7 @@
 package dev.inorder.test;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.inorder.client.Erasure;
+import dev.inorder.client.FlowState;
 import dev.inorder.client.NewEvent;
 import dev.inorder.event.Data;
 import dev.inorder.event.Difference;
@@ -19,12 +18,13 @@ import dev.inorder.types.FlowType;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what the producer's SQL functions {@code append_validated} and {@code erase} do, with their
- * SQLSTATEs and in the same order. The real client calls it, and has checked the payload.
+ * Does what the producer's SQL functions do, with their SQLSTATEs and in the same order. The real
+ * client calls it, and has checked the payload.
  */
 final class MemoryOutbox implements OutboxDouble {
   private static final String ERASED = FlowType.ERASED.state();
@@ -136,14 +136,40 @@ final class MemoryOutbox implements OutboxDouble {
     if (to.isPresent() && !from.equals(ERASED)) {
       return to.get().state();
     }
-    var legal =
-        type.shape().stepsFrom(from).stream().map(Kind::value).sorted().collect(joining(", "));
+    var legal = String.join(", ", legal(type, from));
     throw refusal(
         422,
         legal.isEmpty()
             ? "flow %s is in the final state %s".formatted(request.flowId(), from)
             : "%s is not legal in state %s; the legal events are %s"
                 .formatted(request.kind(), from, legal));
+  }
+
+  private static List<String> legal(FlowType type, String state) {
+    return type.shape().stepsFrom(state).stream().map(Kind::value).sorted().toList();
+  }
+
+  FlowState readFlow(String flowId, String name) throws SQLException {
+    var type = types.own().get(name);
+    if (type == null) {
+      throw refusal(400, "the flow type \"%s\" is not registered".formatted(name));
+    }
+    var last = last(flowId);
+    if (!last.map(StoredEvent::type).orElse(type).name().equals(name)) {
+      throw refusal(422, "flow %s does not have the type %s".formatted(flowId, name));
+    }
+    var state = last.map(StoredEvent::state).orElse(type.shape().start().state());
+    var legal = legal(type, state);
+    boolean isFree = legal.isEmpty() && !type.shape().isFinal(state) && !state.equals(ERASED);
+    return new FlowState(
+        last.map(stored -> stored.event().seq()).orElse(0L), state, isFree ? null : legal);
+  }
+
+  List<Event> readEvents(String flowId, long afterSeq) {
+    return log.visible().stream()
+        .filter(stored -> stored.flowId().equals(flowId) && stored.event().seq() > afterSeq)
+        .map(StoredEvent::event)
+        .toList();
   }
 
   private static StoredEvent stored(

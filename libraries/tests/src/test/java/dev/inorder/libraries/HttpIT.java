@@ -18,7 +18,9 @@ import dev.inorder.client.AdvanceResult.Stored;
 import dev.inorder.client.AdvanceResult.Unknown;
 import dev.inorder.client.EraseResult;
 import dev.inorder.client.Erasure;
+import dev.inorder.client.FlowState;
 import dev.inorder.client.NewEvent;
+import dev.inorder.client.Outbox;
 import dev.inorder.client.ProducerClient;
 import dev.inorder.client.Stage;
 import dev.inorder.client.Violation;
@@ -30,6 +32,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +67,33 @@ class HttpIT {
   @AfterEach
   void stopServer() {
     server.stop(0);
+  }
+
+  @Test
+  void readsOverHttpEqualThoseInSql() throws Exception {
+    var id = flow + "/订单 +&?#%";
+    var outbox = new Outbox();
+    try (var connection = Stack.POOL.getConnection()) {
+      for (var name : List.of("placed", "paid", "shipped")) {
+        assertThat(producer.readFlow(id, "order"))
+            .isEqualTo(outbox.readFlow(connection, id, "order"));
+        producer.advance(NewEvent.of(id, "order." + name, "{\"total\":12.50,\"a\":\"\\u0000\"}"));
+      }
+      assertThat(producer.readFlow(id, "order")).isEqualTo(new FlowState(3, "shipped", List.of()));
+      assertThat(producer.readEvents(id, 1))
+          .hasSize(2)
+          .isEqualTo(outbox.readEvents(connection, id, 1));
+
+      assertThat(producer.readFlow(flow, "log")).isEqualTo(new FlowState(0, "open", null));
+      Stack.append("log.line", Collections.nCopies(250, flow));
+      assertThat(producer.readEvents(flow, 0))
+          .hasSize(250)
+          .isEqualTo(outbox.readEvents(connection, flow, 0));
+    }
+    assertThatThrownBy(() -> producer.readFlow(id, "log"))
+        .hasMessageContaining("does not have the type log");
+    assertThatThrownBy(() -> client(url).build().readFlow(id, "order"))
+        .hasMessageContaining("HTTP 404");
   }
 
   @Test

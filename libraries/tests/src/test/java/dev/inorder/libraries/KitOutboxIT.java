@@ -5,9 +5,11 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_SUPPORTS;
 
 import dev.inorder.client.Erasure;
 import dev.inorder.client.NewEvent;
+import dev.inorder.client.RecordedEvent;
 import dev.inorder.event.EventReader;
 import dev.inorder.spring.EventRefusedException;
 import dev.inorder.spring.FlowNotErasedException;
@@ -81,6 +83,21 @@ class KitOutboxIT {
 
     void erase(Erasure erasure) {
       call(() -> outbox().erase(erasure));
+    }
+
+    void read(String type) {
+      in(
+          PROPAGATION_SUPPORTS,
+          status -> {
+            var state = outbox().readFlow(flow, type);
+            results.add(state.seq() + state.state() + state.legal());
+          });
+    }
+
+    void readEvents(long afterSeq) {
+      var events = outbox().readEvents(flow, afterSeq);
+      results.add(events.stream().map(RecordedEvent::seq).toList().toString());
+      texts.add(events.toString());
     }
 
     void call(LongSupplier call) {
@@ -285,13 +302,45 @@ class KitOutboxIT {
             }));
   }
 
+  static Stream<Arguments> reads() {
+    return Stream.of(
+        gives(
+            "0new[parcel.packed] [] 1 2 2packed[parcel.expired, parcel.sent, parcel.weighed] [1, 2] [2] 3 3gone[]",
+            s -> {
+              s.read("parcel");
+              s.readEvents(0);
+              s.append(s.event("parcel.packed").withEventId(s.flow() + "a"));
+              s.append(s.event("parcel.weighed").withEventId(s.flow() + "b"));
+              s.read("parcel");
+              s.readEvents(0);
+              s.readEvents(1);
+              s.append("parcel.expired");
+              s.read("parcel");
+            }),
+        gives(
+            "0opennull 1 1opennull UncategorizedSQLException UncategorizedSQLException 2 2@erased[]",
+            s -> {
+              s.read("diary");
+              s.in(
+                  PROPAGATION_REQUIRED,
+                  status -> {
+                    s.append("diary.a");
+                    s.read("diary");
+                  });
+              s.read("parcel");
+              s.read("typo");
+              s.erase(Erasure.of(s.flow(), "support", "a test"));
+              s.read("diary");
+            }));
+  }
+
   private static void rolledBack(Script script, TransactionStatus status, String kind) {
     script.append(kind);
     status.setRollbackOnly();
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"refusals", "transactions"})
+  @MethodSource({"refusals", "transactions", "reads"})
   void bothOutboxesAgree(
       String expected,
       Consumer<Script> script,

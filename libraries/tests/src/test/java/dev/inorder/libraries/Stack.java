@@ -54,7 +54,7 @@ final class Stack {
     POSTGRES.query(
         """
         CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA outbox, inbox TO app; GRANT CREATE ON SCHEMA public TO app;
-        GRANT EXECUTE ON FUNCTION outbox.append, outbox.append_validated, outbox.erase, inbox.take, inbox.fail TO app
+        GRANT EXECUTE ON FUNCTION outbox.append, outbox.append_validated, outbox.erase, outbox.read_flow, outbox.read_events, inbox.take, inbox.fail TO app
         """);
     POOL.setJdbcUrl(APP_URL);
     register("log", "{\"type\":\"log\"}");
