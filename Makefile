@@ -106,8 +106,10 @@ examples: libraries payments ## build and test the example applications; needs n
 	mvn -f examples verify
 
 payments:
-	cd examples/payment-service && \
-	  { [ node_modules -nt package-lock.json ] || npm ci --no-audit --no-fund --loglevel=error; } && npm run -s build
+	build/typescript examples/payment-service
+
+packages: ## write the Python and TypeScript packages to target/packages; needs npm, and Python's build and hatchling
+	build/packages
 
 typescript: ## generate TypeScript clients and use them against the built services; needs npm
 	testing/typescript-client/run
@@ -129,4 +131,4 @@ lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type
 format: ## format every Java file
 	mvn -q -N validate -Dformat.mode=write
 
-.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments typescript images again licences format
+.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments packages typescript images again licences format

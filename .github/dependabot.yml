@@ -19,6 +19,6 @@ updates:
     schedule:
       interval: weekly
   - package-ecosystem: npm
-    directories: [/build/lint, /examples/payment-service]
+    directories: [/build/lint, /libraries/typescript, /examples/agent, /examples/payment-service]
     schedule:
       interval: monthly

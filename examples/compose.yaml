@@ -35,7 +35,7 @@ services:
       stock-db: {condition: service_healthy}
 
   payment-service:
-    build: payment-service
+    build: {context: .., dockerfile: examples/payment-service/Dockerfile}
     restart: unless-stopped
     environment:
       DATABASE_URL: &payments postgres://payments:example@payment-db/payments

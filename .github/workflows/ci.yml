@@ -57,6 +57,36 @@ jobs:
           path: "**/target/*-reports/"
           retention-days: 7
 
+  packages:
+    name: Python ${{ matrix.python }} and Node.js ${{ matrix.node }}
+    runs-on: ubuntu-24.04 # It has Maven and PostgreSQL.
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { python: "3.10", node: 20 }
+          - { python: "3.14", node: 24 }
+    env:
+      CI: "true"
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-python@v6
+        with:
+          python-version: ${{ matrix.python }}
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - run: pip install './libraries/python[postgres,webhooks]' build hatchling opentelemetry-sdk pytest 'sqlalchemy[asyncio]'
+      - run: make packages
+      - run: mvn -B verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test=PackagesIT,WorkerContractIT
+
   lint:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
@@ -67,7 +97,7 @@ jobs:
       - name: Install the linters that the runner lacks
         run: |
           python3 -m venv "$RUNNER_TEMP/linters"
-          "$RUNNER_TEMP/linters/bin/pip" install 'ruff==0.16.*' 'mypy==2.3.*' 'psycopg==3.3.*'
+          "$RUNNER_TEMP/linters/bin/pip" install 'ruff==0.16.*' 'mypy==2.3.*' sqlalchemy './libraries/python[postgres,webhooks]'
           GOBIN=$RUNNER_TEMP/linters/bin go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
           echo "$RUNNER_TEMP/linters/bin" >>"$GITHUB_PATH"
       - run: make lint

@@ -38,6 +38,42 @@ jobs:
         # The libraries, their dependencies and their parents are the public artifacts.
         run: mvn -B -T1 deploy -Prelease -Dquick -pl :inorder-spring-boot-embedded,:inorder-test -am
 
+  # PyPI and npm trust this workflow's identity, so neither needs a token.
+  pypi:
+    needs: maven
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    environment: release
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: pipx run build --outdir dist libraries/python
+      - uses: pypa/gh-action-pypi-publish@release/v1
+
+  npm:
+    needs: maven
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    environment: release
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: npm ci --no-audit --no-fund && npm publish
+        working-directory: libraries/typescript
+
   images:
     needs: maven
     runs-on: ubuntu-24.04

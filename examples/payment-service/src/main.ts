@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage } from 'node:http';
+import { transaction, Worker } from 'inorder';
 import pg from 'pg';
-import { consume, transaction } from './inorder.js';
-import { handlers, pay } from './payments.js';
+import { addHandlers, pay } from './payments.js';
 
-// Without timeouts, a database that stops answering would hold the worker forever.
+// Without timeouts, a database that stops answering would hold a request forever.
 const pool = new pg.Pool({
   connectionString: process.env.DATABASE_URL, connectionTimeoutMillis: 5_000, query_timeout: 30_000,
 });
@@ -29,8 +29,8 @@ const server = createServer(async (request, response) => {
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
 }).listen(Number(process.env.PORT ?? 8080), process.env.HOST ?? '127.0.0.1');
 
-const stop = new AbortController();
-process.once('SIGTERM', () => stop.abort()).once('SIGINT', () => stop.abort());
-await consume(pool, 'payments', handlers, stop.signal);
+// No handler calls anything outside its transaction, so events can share one.
+const worker = new Worker({ connectionString: process.env.DATABASE_URL }, 'payments', { batchSize: 100 });
+await addHandlers(worker).run();
 await new Promise(closed => server.close(closed));
 await pool.end();

@@ -1,12 +1,5 @@
+import { append, type Worker } from 'inorder';
 import type { PoolClient } from 'pg';
-import { append, type Handlers } from './inorder.js';
-
-interface Payloads {
-  'order.placed': { order: number; cents: number };
-  'order.cancelled': { order: number };
-  'customer.saved': { email: string };
-  'customer.@erased': object;
-}
 
 interface Invoice {
   order_id: string; // a bigint
@@ -16,29 +9,25 @@ interface Invoice {
   traceparent: string | null;
 }
 
-export const handlers: Handlers<Payloads> = {
-  async 'order.placed'(db, { payload, traceparent }) {
-    await db.query(
+/** The payloads' types are this service's claim; the flow type's schemas are what is checked. */
+export function addHandlers(worker: Worker): Worker {
+  return worker
+    .on<{ order: number; cents: number }>('order.placed', ({ payload, traceparent }, db) => db.query(
       'INSERT INTO invoice (order_id, cents, traceparent) VALUES ($1, $2, $3)',
-      [payload.order, payload.cents, traceparent]);
-  },
+      [payload.order, payload.cents, traceparent]))
 
-  async 'order.cancelled'(db, { payload: { order } }) {
-    const { rows: [invoice] } = await db.query<Invoice>(
-      'UPDATE invoice SET cancelled = true WHERE order_id = $1 RETURNING *', [order]);
-    if (invoice?.paid) await book(db, invoice, 'payment.refunded');
-  },
+    .on<{ order: number }>('order.cancelled', async ({ payload: { order } }, db) => {
+      const { rows: [invoice] } = await db.query<Invoice>(
+        'UPDATE invoice SET cancelled = true WHERE order_id = $1 RETURNING *', [order]);
+      if (invoice?.paid) await book(db, invoice, 'payment.refunded');
+    })
 
-  async 'customer.saved'(db, { flow_id, payload }) {
-    await db.query(
+    .on<{ email: string }>('customer.saved', ({ flowId, payload }, db) => db.query(
       'INSERT INTO customer VALUES ($1, $2) ON CONFLICT (flow_id) DO UPDATE SET email = $2',
-      [flow_id, payload.email]);
-  },
+      [flowId, payload.email]))
 
-  async 'customer.@erased'(db, { flow_id }) {
-    await db.query('DELETE FROM customer WHERE flow_id = $1', [flow_id]);
-  },
-};
+    .on('customer.@erased', ({ flowId }, db) => db.query('DELETE FROM customer WHERE flow_id = $1', [flowId]));
+}
 
 /**
  * Records that an order's money has arrived, which cannot be refused. A retry changes nothing. The invoice's lock
@@ -60,6 +49,6 @@ async function book(db: PoolClient, invoice: Invoice, kind: 'payment.received' |
   const order = Number(invoice.order_id);
   await db.query('INSERT INTO ledger VALUES ($1, $2)', [order, kind === 'payment.received' ? cents : -cents]);
   // A refund has two possible causes, so the ID that makes it repeatable after a restore is derived from the order.
-  await append(db, { flowId: `payment:${order}`, kind, payload: { order }, eventId: `${kind}:${order}`, traceparent });
+  await append(db, `payment:${order}`, kind, { order }, { eventId: `${kind}:${order}`, traceparent });
   console.log(`[${traceparent ?? 'no trace'}] Order ${order}: ${kind}`);
 }

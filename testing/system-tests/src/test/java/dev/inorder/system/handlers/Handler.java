@@ -5,26 +5,31 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A worker or a {@link Receiver} in a JVM of its own. The process prints a line when it begins to
- * handle events, and ends when its standard input closes.
+ * A worker or a {@link Receiver} in a process of its own. The process prints a line when it begins
+ * to handle events, and ends when its standard input closes.
  */
 public final class Handler implements AutoCloseable {
   static final String BUSY = "busy";
   static final String HOLDING = "holding";
+  static final String CALL = "call ";
 
   private final Process process;
   private final AtomicLong activity = new AtomicLong();
+  private final List<String> calls = new CopyOnWriteArrayList<>();
   private volatile boolean isHolding;
   private volatile String lastException = "";
 
   public Handler(Class<?> main, Object... arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx64m"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    this(java(main), arguments);
+  }
+
+  public Handler(List<String> program, Object... arguments) {
+    List<String> command = new ArrayList<>(program);
     List.of(arguments).forEach(argument -> command.add(argument.toString()));
     try {
       this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -32,6 +37,26 @@ public final class Handler implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     Thread.ofPlatform().daemon().start(() -> process.inputReader().lines().forEach(this::read));
+  }
+
+  /** The command that runs a class of the tests. */
+  public static List<String> java(Class<?> main) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx64m"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    return command;
+  }
+
+  /** The seq and the idempotency key of each external call that it has made. */
+  public List<String> calls() {
+    return List.copyOf(calls);
+  }
+
+  /** Sends SIGTERM. */
+  public CompletableFuture<Process> terminate() {
+    process.toHandle().destroy();
+    return process.onExit();
   }
 
   /** How often it has begun to handle events. */
@@ -74,6 +99,8 @@ public final class Handler implements AutoCloseable {
         System.out.println("handler | " + line);
         if (line.startsWith("Exception in thread")) {
           lastException = line;
+        } else if (line.startsWith(CALL)) {
+          calls.add(line.substring(CALL.length()));
         }
       }
     }

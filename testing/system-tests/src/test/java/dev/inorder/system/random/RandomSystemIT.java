@@ -44,7 +44,7 @@ class RandomSystemIT {
         TestSize.of(2 * CYCLE, CYCLE),
         rounds -> {
           world.start(Service.values());
-          world.startLibraryWorker();
+          world.startLibraryWorkers();
           world.startSqlWorker(SqlWorker.Mode.ONE_TRANSACTION);
           for (var round : Play.plan(List.of(Action.values()), CYCLE, rounds, world.random)) {
             play.act(world, round, action -> action.run(world));

@@ -198,8 +198,13 @@ abstract class Stage {
 
   /** The subscriptions are joined by commas. */
   Slot startWorker(Class<?> main, Database database, String subscriptions, String mode) {
+    return startWorker(Handler.java(main), database, subscriptions, mode);
+  }
+
+  Slot startWorker(List<String> program, Database database, String subscriptions, String mode) {
     var url = database.url("app");
-    workers.add(own(new Slot(random, seed -> new Handler(main, url, subscriptions, seed, mode))));
+    workers.add(
+        own(new Slot(random, seed -> new Handler(program, url, subscriptions, seed, mode))));
     return workers.getLast();
   }
 

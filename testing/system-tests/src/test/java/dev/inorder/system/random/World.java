@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.fixtures.Prerequisite;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.system.handlers.LibraryWorker;
 import dev.inorder.system.handlers.SqlWorker;
 import dev.inorder.system.wire.FaultProxy;
+import dev.inorder.system.workers.Packages;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -144,8 +146,15 @@ final class World extends Stage {
     assertThat(consumerDb.run(sql, FILTERED, filter)).singleElement().isIn("created", "updated");
   }
 
-  void startLibraryWorker() {
+  /** One for each language. */
+  void startLibraryWorkers() {
     startWorker(LibraryWorker.class, consumerDb, ALL + "," + FILTERED, "");
+    if (Packages.areBuilt()) {
+      startWorker(Packages.pythonWorker(), consumerDb, ALL + "," + FILTERED, "");
+      startWorker(Packages.typeScriptWorker(), consumerDb, ALL + "," + FILTERED, "");
+    } else {
+      Prerequisite.reportMissing(Packages.NEEDED);
+    }
   }
 
   void startSqlWorker(SqlWorker.Mode mode) {

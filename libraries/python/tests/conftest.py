@@ -1,0 +1,98 @@
+"""The tests need the node that PackagesIT starts, in DATABASE_URL, PRODUCER_URL and CONSUMER_URL."""
+
+import base64
+import hmac
+import importlib.util
+import os
+import sys
+import threading
+import time
+import types
+import uuid
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import httpx
+import psycopg
+import pytest
+
+
+class StandInWebhook:
+    """Takes the place of the Standard Webhooks library, which conda-forge lacks, unless that is installed."""
+
+    def __init__(self, secret):
+        self.key = base64.b64decode(secret.removeprefix("whsec_"))
+
+    def verify(self, body, headers):
+        signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
+        signature = "v1," + base64.b64encode(hmac.digest(self.key, signed, "sha256")).decode()
+        assert signature in headers["webhook-signature"].split()
+        assert abs(time.time() - int(headers["webhook-timestamp"])) <= 300
+
+
+if not importlib.util.find_spec("standardwebhooks"):
+    sys.modules["standardwebhooks"] = types.SimpleNamespace(Webhook=StandInWebhook)
+
+
+@pytest.fixture
+def url():
+    return os.environ["DATABASE_URL"]
+
+
+@pytest.fixture
+def db(url):
+    with psycopg.connect(url, autocommit=True) as connection:
+        yield connection
+
+
+@pytest.fixture
+def consumer():
+    with httpx.Client(base_url=os.environ["CONSUMER_URL"]) as client:
+        yield client
+
+
+@pytest.fixture
+def name(consumer):
+    """Names the test's flow, table and subscription."""
+    name = f"t{uuid.uuid4().hex}"
+    yield name
+    consumer.delete(f"/subscriptions/{name}")
+
+
+@pytest.fixture
+def eventually():
+    def wait(condition):
+        deadline = time.monotonic() + 120
+        while not (result := condition()):
+            assert time.monotonic() < deadline
+            time.sleep(0.02)
+        return result
+
+    return wait
+
+
+@pytest.fixture
+def serve():
+    """Serves `respond(body, headers)`, which returns a status, a body and headers, or None to hang up."""
+    servers = []
+
+    def start(respond):
+        class Handler(BaseHTTPRequestHandler):
+            def do_POST(self):
+                if response := respond(self.rfile.read(int(self.headers.get("content-length", 0))), self.headers):
+                    status, body, headers = response
+                    self.send_response_only(status)
+                    for header in headers.items():
+                        self.send_header(*header)
+                    self.end_headers()
+                    self.wfile.write(body)
+
+            do_GET = do_POST
+
+        servers.append(ThreadingHTTPServer(("127.0.0.1", 0), Handler))
+        threading.Thread(target=servers[-1].serve_forever, args=[0.02]).start()
+        return f"http://127.0.0.1:{servers[-1].server_port}"
+
+    yield start
+    for server in servers:
+        server.shutdown()
+        server.server_close()

@@ -1,0 +1,53 @@
+import { format } from 'node:util';
+
+/** The base class of this package's errors. */
+export class InorderError extends Error {
+  override readonly name: string = this.constructor.name;
+}
+
+/** The producer refused a request, and wrote nothing. */
+export class Refused extends InorderError {}
+
+/** A value is invalid, or the flow type or schema version is unknown. */
+export class InvalidRequest extends Refused {}
+
+/** A different event has this ID. `readEvents` shows what was recorded. */
+export class Conflict extends Refused {}
+
+/** The flow is not at `expectedSeq`. Read it, and decide again. */
+export class Stale extends Refused {}
+
+/** The event is not legal in the flow's state, or the flow has another type. */
+export class InvalidTransition extends Refused {}
+
+/** The producer cannot take the request at present. Retry later. */
+export class Unavailable extends Refused {}
+
+/** The event may be committed. Send it again with `eventId`. */
+export class OutcomeUnknown extends InorderError {
+  constructor(message: string, readonly eventId: string) {
+    super(message);
+  }
+}
+
+/** The request is not a correctly signed event. Respond with 401. */
+export class InvalidWebhook extends InorderError {}
+
+/** The key is the HTTP status, which the SQLSTATE has after "IN". */
+export const REFUSALS: Record<string, typeof Refused> = {
+  400: InvalidRequest, 409: Conflict, 412: Stale, 413: InvalidRequest, 422: InvalidTransition, 503: Unavailable,
+};
+
+export function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : '';
+}
+
+/** Returns an error on one line, with its cause. */
+export function describe(error: unknown): string {
+  const cause = error instanceof Error && !(error instanceof Refused) && error.cause ? `; ${inspect(error.cause)}` : '';
+  return (inspect(error) + cause).slice(0, 1000).replace(/\p{Cc}+/gu, ' ');
+}
+
+function inspect(error: unknown): string {
+  return error instanceof Error ? `${error.name}: ${error.message || codeOf(error)}` : format('%s', error);
+}

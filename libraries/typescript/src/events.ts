@@ -1,0 +1,101 @@
+import { createHash } from 'node:crypto';
+import { InvalidRequest } from './errors.js';
+
+/** Where a flow stands. */
+export interface Flow {
+  seq: number;
+  state: string;
+  /** The kinds that may come next, or null if any may. */
+  legal: string[] | null;
+}
+
+/** A committed event, as its producer stores it. */
+export interface RecordedEvent<Payload = Record<string, unknown>> {
+  seq: number;
+  eventId: string;
+  kind: string;
+  schema: number;
+  payload: Payload;
+}
+
+/** An event for a handler. */
+export interface Event<Payload = Record<string, unknown>> extends RecordedEvent<Payload> {
+  flowId: string;
+  source: string | null;
+  /** The payload's exact text. `payload` rounds its numbers as `JSON.parse` does. */
+  json: string;
+  committedAt: Date | null;
+  traceparent: string | null;
+  attempt: number;
+  /** Returns a key that is the same in every attempt. `purpose` tells the calls for one event apart. */
+  idempotencyKey(purpose: string): string;
+}
+
+export interface AppendOptions {
+  /** Repeating an ID with the same event returns its seq, and writes nothing. */
+  eventId?: string;
+  /** The seq that the flow must be at; 0 for a new one. */
+  expectedSeq?: number;
+  /** The version of the payload's schema. Default: 1. */
+  schema?: number;
+  /** Default: the active OpenTelemetry span, or else the trace of the event that is being handled. */
+  traceparent?: string | null;
+}
+
+/** An event with the names that SQL and HTTP use. */
+export type WireEvent = Omit<RecordedEvent, 'eventId'> & { event_id: string; flow_id: string };
+
+interface WireContext {
+  source?: string | null;
+  committed_at?: string | null;
+  traceparent?: string | null;
+  attempt: number;
+}
+
+export function recorded({ seq, event_id, kind, schema, payload }: WireEvent): RecordedEvent {
+  return { seq, eventId: event_id, kind, schema, payload };
+}
+
+export function received(event: WireEvent & WireContext, json: string): Event {
+  const { source = null, traceparent = null, committed_at, attempt } = event;
+  return {
+    ...recorded(event), flowId: event.flow_id, source, json, traceparent, attempt,
+    committedAt: committed_at ? new Date(committed_at) : null,
+    idempotencyKey: purpose => hash([source, event.flow_id, event.seq, event.event_id, purpose].join('\n')),
+  };
+}
+
+export function hash(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 32);
+}
+
+export function checkedId(name: string, id: unknown): string {
+  const text = Number.isSafeInteger(id) ? String(id) : id;
+  if (typeof text === 'string' && /^(?!\.\.?$)[^\p{Cc}\p{Cs}]{1,255}$/u.test(text)) return text;
+  throw new InvalidRequest(`${name} must be a string of 1 to 255 characters without control characters`);
+}
+
+/** Returns the values of an append, in SQL or over HTTP. A string as the payload is taken as JSON text. */
+export function checkedEvent(flowId: string, payload: object | string, options: AppendOptions) {
+  const { eventId, expectedSeq, schema, traceparent, ...unknown } = options;
+  // A misspelt eventId would make a retry a second event, and JSON would turn NaN into "any seq".
+  if (Object.keys(unknown).length > 0) throw new TypeError(`Unknown option: ${Object.keys(unknown).join(', ')}`);
+  if (!Number.isSafeInteger(expectedSeq ?? 0)) throw new InvalidRequest('expectedSeq must be a whole number');
+  // Other text could add members to an HTTP request, and UTF-8 would replace a lone surrogate.
+  if (typeof payload === 'string' && (parse(payload) === undefined || /\p{Cs}/u.test(payload))) {
+    throw new InvalidRequest('the payload is not JSON');
+  }
+  return {
+    flowId: checkedId('flowId', flowId), eventId: eventId == null ? undefined : checkedId('eventId', eventId),
+    json: typeof payload === 'string' ? payload : JSON.stringify(payload), expectedSeq, schema, traceparent,
+  };
+}
+
+/** Returns undefined if the text is not JSON. */
+export function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { append, Conflict, InvalidRequest, InvalidTransition, readEvents, readFlow, Stale, transaction } from 'inorder';
+import { newName, pool } from './support.mjs';
+
+test('an event commits and rolls back with the transaction', async t => {
+  const flow = newName(t);
+  await assert.rejects(transaction(pool, db => append(db, flow, 'order.placed').then(() => assert.fail('rolled back'))));
+  assert.deepEqual(await readFlow(pool, flow, 'order'), { seq: 0, state: 'new', legal: ['order.placed'] });
+
+  const seq = await transaction(pool, db => append(db, flow, 'order.placed', { a: 'é\0' }, { eventId: flow, expectedSeq: 0 }));
+
+  assert.equal(seq + 1, 2);
+  assert.deepEqual(await readEvents(pool, flow), [{ seq: 1, eventId: flow, kind: 'order.placed', schema: 1, payload: { a: 'é\0' } }]);
+});
+
+test('a pool or a client outside a transaction is refused', async t => {
+  const flow = newName(t);
+  const client = await pool.connect();
+  t.after(() => client.release());
+  for (const db of [pool, client]) await assert.rejects(append(db, flow, 'order.placed'), /in a transaction/);
+  await client.query('BEGIN');
+  assert.equal(await append(client, flow, 'order.placed'), 1);
+  await client.query('COMMIT');
+});
+
+test('a refusal has its own type', async t => {
+  const flow = newName(t);
+  await transaction(pool, db => append(db, flow, 'order.placed', {}, { eventId: flow }));
+  for (const [error, kind, options] of [
+    [InvalidRequest, 'typo.placed', {}],
+    [InvalidRequest, 'order.paid', { eventId: '\ud800' }],
+    [InvalidRequest, 'order.paid', { expectedSeq: NaN }],
+    [Conflict, 'order.paid', { eventId: flow }],
+    [Stale, 'order.paid', { expectedSeq: 0 }],
+    [InvalidTransition, 'order.placed', {}],
+    [TypeError, 'order.paid', { event_id: 'misspelt' }],
+  ]) {
+    await assert.rejects(transaction(pool, db => append(db, flow, kind, {}, options)), error);
+  }
+});
+
+test('nothing commits if the work ends the transaction or swallows an error', async t => {
+  const flow = newName(t);
+  const ignore = () => undefined;
+  for (const [misuse, message] of [
+    [db => db.query('SELECT 1; COMMIT'), /Return to commit/],
+    [db => db.query('COMMIT').catch(ignore).then(() => db.query(`SELECT outbox.append('${flow}', 'job.a')`)), /has ended/],
+    [db => db.query('ROLLBACK').then(() => db.query(`SELECT outbox.append('${flow}', 'job.a')`)), /has ended/],
+    [db => db.query('ROLLBACK; BEGIN'), /was ended/],
+    [db => append(db, flow, 'order.placed').catch(ignore), /was caught/],
+  ]) {
+    await assert.rejects(transaction(pool, db => append(db, flow, 'job.a').then(() => misuse(db))), message);
+  }
+  assert.deepEqual(await readEvents(pool, flow), []);
+});
+
+test('a connection that outlives its transaction refuses queries', async () => {
+  const leaked = await transaction(pool, async db => db);
+  assert.throws(() => leaked.query('SELECT 1'), /await every query/);
+});

@@ -1,0 +1,78 @@
+import assert from 'node:assert/strict';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { append, InvalidWebhook, transaction, Webhooks } from 'inorder';
+import { Webhook } from 'standardwebhooks';
+import { consumer, eventually, newName, pool, serve } from './support.mjs';
+
+const SECRET = `whsec_${'A'.repeat(32)}`;
+const LATER = '2031-01-01T00:00:00.000Z';
+const folder = await mkdtemp(join(tmpdir(), 'inorder-'));
+after(() => rm(folder, { recursive: true }));
+
+function signed(seq, members = {}, sent = new Date()) {
+  const event = { event_id: `e${seq}`, flow_id: 'A', kind: 'job.a', payload: {}, schema: 1, seq };
+  const body = JSON.stringify({ source: 'app', event, committed_at: '2030-01-01T00:00:00.000Z', ...members });
+  const id = `msg_${seq}${members.replayed_at}`;
+  const signature = new Webhook(SECRET).sign(id, sent, body);
+  return [body, new Headers({ 'webhook-id': id, 'webhook-timestamp': Math.floor(sent / 1000), 'webhook-signature': signature })];
+}
+
+for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: pool })) {
+  const receiver = (name, handler = async () => undefined) =>
+    new Webhooks(store, name, { secrets: [`whsec_${'B'.repeat(32)}`, SECRET] }).on('job.*', handler);
+
+  test(`with ${place}, a node's webhook is retried until its handler succeeds`, async t => {
+    const name = newName(t);
+    const events = [];
+    const url = await serve(t, receiver(name, async event => assert.ok(events.push(event) > 1)).listener);
+    await consumer('PUT', `/subscriptions/${name}`, { kinds: [`job.${name}`], webhook: { url, secrets: [SECRET] } });
+    const payload = '{"a":1.50,"payload":"é","schema":2}';
+    await transaction(pool, db => append(db, name, `job.${name}`, payload, { eventId: `${name},"payload":` }));
+
+    await eventually(() => events.length === 2);
+
+    assert.deepEqual(events.map(event => [event.source, event.seq, event.json, event.attempt]), [['app', 1, payload, 1], ['app', 1, payload, 2]]);
+    assert.equal(events[0].idempotencyKey('a'), events[1].idempotencyKey('a'));
+    await eventually(async () => JSON.parse(await consumer('GET', `/subscriptions/${name}`)).lag === 0);
+  });
+
+  test(`with ${place}, only new and replayed events are handled after a restart`, async t => {
+    const name = newName(t);
+    for (const [request, isNew] of [
+      [signed(1), true],
+      [signed(3), true],
+      [signed(3), false],
+      [signed(1), false],
+      [signed(1, { source: 'other' }), true],
+      [signed(2, { replayed_at: LATER }), true],
+      [signed(2, { replayed_at: LATER }), false],
+      [signed(3), false],
+      [signed(1, { committed_at: LATER }), true],
+      [signed(1, { committed_at: LATER }), false],
+      [signed(2), true],
+      [signed(1, { committed_at: LATER }), false],
+    ]) {
+      assert.equal(await receiver(name).receive(...request), isNew, request[0]);
+    }
+  });
+
+  test(`with ${place}, concurrent repeats are handled once`, async t => {
+    let calls = 0;
+    const webhooks = receiver(newName(t), () => setTimeout(50, calls++));
+    await Promise.all([1, 1, 1, 1].map(seq => webhooks.receive(...signed(seq))));
+    assert.equal(calls, 1);
+  });
+}
+
+test('an unsigned, changed or old request is refused', async t => {
+  const webhooks = new Webhooks(folder, 'a', { secrets: SECRET }).on('*', () => assert.fail('handled'));
+  const [body, headers] = signed(1);
+  for (const request of [[body, {}], [`${body} `, headers], signed(1, {}, new Date(Date.now() - 400_000))]) {
+    await assert.rejects(webhooks.receive(...request), InvalidWebhook);
+  }
+  assert.equal((await fetch(await serve(t, webhooks.listener), { method: 'POST', body })).status, 401);
+});

@@ -1,0 +1,95 @@
+// WorkerContractIT has the scenarios that the workers of all languages share.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { trace } from '@opentelemetry/api';
+import { append, transaction, Worker } from 'inorder';
+import { consumer, DATABASE_URL, eventually, newName, pool } from './support.mjs';
+
+function setUp(t, options) {
+  const name = newName(t);
+  const logged = [];
+  const worker = new Worker(DATABASE_URL, name, { log: message => logged.push(message), ...options });
+  return {
+    name, worker, logged,
+    add: (kind, ...rest) => transaction(pool, db => append(db, name, `job.${name}.${kind}`, ...rest)),
+    async runUntil(condition) {
+      const running = worker.run();
+      await eventually(condition).finally(() => worker.stop());
+      await running;
+    },
+    failed: async message => (await consumer('GET', `/projection/${name}?source=app`)).includes(message),
+  };
+}
+
+test('the worker subscribes, and the most specific handler gets the parsed payload', async t => {
+  const { name, worker, add, runUntil } = setUp(t);
+  const seen = [];
+  worker.on(`job.${name}.*`, async event => seen.push([event.seq + 1, event.json, event.committedAt > new Date(0)]));
+  worker.on(`job.${name}.priced`, async event => seen.push(event.payload), { parse: payload => payload.total });
+  await add('priced', { total: 12 });
+  await add('other', '{"a":1.50}');
+
+  await runUntil(() => seen.length === 2);
+
+  assert.deepEqual(seen, [12, [3, '{"a":1.50}', true]]);
+});
+
+test('whatever a handler throws is recorded as text', async t => {
+  const { name, worker, add, runUntil, failed } = setUp(t);
+  worker.on(`job.${name}.a`, () => Promise.reject({ status: 'a\0b' }));
+  await add('a');
+  await runUntil(() => failed('status:'));
+});
+
+test('a wildcard handler does not get an erasure', async t => {
+  const { name, worker, add, runUntil, failed } = setUp(t);
+  await consumer('PUT', `/subscriptions/${name}`, { kinds: ['job.@erased'] });
+  worker.on(['*', 'job.*'], async () => undefined);
+  await add('a');
+  await pool.query('SELECT outbox.erase($1)', [name]);
+  await runUntil(() => failed('no handler for job.@erased'));
+});
+
+test('a handler that outlasts the shutdown timeout is rolled back', async t => {
+  const { name, worker, add, runUntil, logged } = setUp(t, { shutdownTimeoutMs: 100 });
+  let release;
+  worker.on(`job.${name}.a`, () => new Promise(resolve => (release = resolve)));
+  await add('a');
+
+  await runUntil(() => release);
+  release();
+
+  await eventually(() => logged.join().includes('failed'));
+  assert.match(logged[0], /roll back/);
+  assert.equal((await pool.query('SELECT FROM inbox.peek($1)', [name])).rowCount, 1);
+});
+
+test('a handler runs in a child of the appending span', async t => {
+  const { name, worker, add, runUntil } = setUp(t);
+  const parents = [];
+  const startActiveSpan = (title, options, context, run) => run({ end: () => parents.push(trace.getSpanContext(context)) });
+  trace.setGlobalTracerProvider({ getTracer: () => ({ startActiveSpan }) });
+  t.after(() => trace.disable());
+  worker.on(`job.${name}.a`, async () => undefined);
+  await add('a', {}, { traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01` });
+
+  await runUntil(() => parents.length);
+
+  assert.deepEqual(parents, [{ traceId: 'a'.repeat(32), spanId: 'b'.repeat(16), traceFlags: 1, isRemote: true }]);
+});
+
+test('mistakes in the set-up are refused at once', async () => {
+  const handler = async () => undefined;
+  for (const mistake of [
+    () => new Worker(pool, 'a'),
+    () => new Worker(undefined, 'a'),
+    () => new Worker(DATABASE_URL, 'two words'),
+    () => new Worker(DATABASE_URL, 'a', { batchSize: 0 }),
+    () => new Worker(DATABASE_URL, 'a').on('job*', handler),
+    () => new Worker(DATABASE_URL, 'a').on('job.a', { external: true }, handler),
+    () => new Worker(DATABASE_URL, 'a').on(['job.a', 'job.a'], handler),
+  ]) {
+    assert.throws(mistake);
+  }
+  await assert.rejects(new Worker(DATABASE_URL, 'a').run(), /needs a handler/);
+});

@@ -1,0 +1,97 @@
+package dev.inorder.system.workers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.system.Needed;
+import dev.inorder.system.StackTest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The archives of {@code make packages}, installed once in a folder outside the checkout. */
+public final class Packages extends Needed {
+  public static final String NEEDED =
+      "the Python and TypeScript packages (make packages), and their tools (see CONTRIBUTING.md)";
+
+  private static final Path HOME = StackTest.HOME.toAbsolutePath().normalize();
+  private static final String PYTHON = System.getenv().getOrDefault("INORDER_PYTHON", "python3");
+
+  private static final Path ARCHIVES = HOME.resolve("target/packages");
+  private static Optional<Path> installed = Optional.empty();
+
+  public Packages() {
+    super(NEEDED);
+  }
+
+  @Override
+  protected boolean isThere() {
+    return areBuilt();
+  }
+
+  public static boolean areBuilt() {
+    return Files.exists(ARCHIVES)
+        && succeeds("npm", "--version")
+        && succeeds(PYTHON, "-c", "import httpx, opentelemetry, psycopg, pydantic");
+  }
+
+  /** The commands that start the two workers of {@code src/test/workers}. */
+  public static List<String> pythonWorker() {
+    return List.of(PYTHON, folder().resolve("worker.py").toString());
+  }
+
+  public static List<String> typeScriptWorker() {
+    return List.of("node", folder().resolve("worker.mjs").toString());
+  }
+
+  /**
+   * Programs in this folder find both packages. It also has the workers and the packages' tests.
+   */
+  static synchronized Path folder() {
+    if (installed.isEmpty()) {
+      try {
+        installed = Optional.of(install(Files.createTempDirectory("inorder-packages")));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return installed.get();
+  }
+
+  private static Path install(Path folder) {
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> run(folder, "rm -rf \"$PWD\"", Map.of())));
+    run(
+        folder,
+        """
+        "$PYTHON" -m pip install --quiet --no-index --no-deps --target . "$CHECKOUT"/target/packages/python/*.whl
+        echo '{"private": true}' > package.json
+        npm install --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
+        cp -R "$CHECKOUT"/{testing/system-tests/src/test/workers/*,libraries/python/tests,libraries/typescript/test} .
+        """,
+        Map.of());
+    return folder;
+  }
+
+  /**
+   * Returns the output of a script that must succeed. It has {@code $CHECKOUT} and {@code $PYTHON}.
+   */
+  static String run(Path folder, String script, Map<String, String> variables) {
+    var builder = new ProcessBuilder("bash", "-ec", script).directory(folder.toFile());
+    builder.environment().putAll(variables);
+    builder.environment().putAll(Map.of("CHECKOUT", HOME.toString(), "PYTHON", PYTHON));
+    try {
+      var process = builder.redirectErrorStream(true).start();
+      process.getOutputStream().close();
+      var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+      assertThat(process.onExit().join().exitValue()).as("%s%n%s", script, output).isZero();
+      return output;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.inorder.system.workers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the packages' own tests on the installed archives, and the example that uses a package. */
+@Tag("proof")
+@ExtendWith(Packages.class)
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class PackagesIT {
+  @Test
+  void installedPackagesPassTheirTests(@TempDir Path folder) throws IOException {
+    try (var node = new ApplicationNode(folder)) {
+      var variables =
+          Map.of(
+              "DATABASE_URL", node.appUrl.substring("jdbc:".length()),
+              "PRODUCER_URL", node.app.producer().url().toString(),
+              "CONSUMER_URL", node.app.consumer().url().toString());
+
+      assertThat(Packages.run(Packages.folder(), "\"$PYTHON\" -m pytest -q tests", variables))
+          .containsPattern("\\d+ passed")
+          .doesNotContain("skipped");
+      assertThat(
+              Packages.run(
+                  Packages.folder(), "node --test --test-reporter=tap test/*.test.mjs", variables))
+          .containsPattern("# pass [1-9]")
+          .contains("# skipped 0");
+    }
+  }
+
+  @Test
+  void pythonPackageInstallsFromAGitUrl(@TempDir Path folder) {
+    var script =
+        """
+        mkdir -p origin/libraries && cp -R "$CHECKOUT/libraries/python" origin/libraries
+        git -C origin init --quiet && git -C origin add . && git -C origin -c user.name=test -c user.email=test commit --quiet -m test
+        "$PYTHON" -m pip install --quiet --no-index --no-deps --no-build-isolation --target . \\
+          "inorder @ git+file://$PWD/origin#subdirectory=libraries/python"
+        "$PYTHON" -c 'import inorder; print(inorder.Worker.__name__, inorder.__file__)'
+        """;
+
+    assertThat(Packages.run(folder, script, Map.of()))
+        .containsPattern("Worker .*/inorder/__init__");
+    assertThat(folder.resolve("inorder/py.typed")).exists();
+  }
+
+  @Test
+  void agentResumesAndEachStepTakesEffectOnceAndInOrder(@TempDir Path folder) {
+    var output = Packages.run(folder, "\"$CHECKOUT/examples/agent/run\"", Map.of());
+
+    assertThat(output)
+        .containsSubsequence(
+            "starts at seq 0",
+            "refused: booking.payment_requested is not legal in state held",
+            "kills the agent and the executor",
+            "starts at seq",
+            "charge is called again with the same key, and does nothing",
+            "The flow: room_requested, approval_requested, approval_expired, approval_requested",
+            "approved, payment_requested, receipt_requested\n",
+            "The tool's effects: hold, charge, mail\n")
+        .containsOnlyOnce("starts at seq 0");
+  }
+}

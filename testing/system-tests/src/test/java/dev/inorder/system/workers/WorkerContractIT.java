@@ -1,0 +1,313 @@
+package dev.inorder.system.workers;
+
+import static dev.inorder.system.StackTest.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.client.ReceivedEvent;
+import dev.inorder.launcher.client.Client;
+import dev.inorder.system.handlers.ContractWorker;
+import dev.inorder.system.handlers.Handler;
+import dev.inorder.system.handlers.Jdbc;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The scenarios that the Java, Python and TypeScript workers must all pass, against a real node.
+ */
+@Tag("proof")
+@ExtendWith(Packages.class)
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+class WorkerContractIT {
+  private static final String TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
+
+  /** A handler waits after it has written seq 5, while the test holds the lock. */
+  private static final String TRIGGERS =
+      """
+      CREATE FUNCTION app.check_row() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        IF TG_NAME = 'at_commit' THEN RAISE 'a deferred check'; END IF;
+        PERFORM pg_advisory_xact_lock_shared(5); RETURN NULL;
+      END $$;
+      CREATE TRIGGER gate AFTER INSERT ON app.handled FOR EACH ROW WHEN (NEW.seq = 5) EXECUTE FUNCTION app.check_row();
+      CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON app.handled INITIALLY DEFERRED
+      FOR EACH ROW WHEN (NEW.body LIKE '%deferred%') EXECUTE FUNCTION app.check_row()\
+      """;
+
+  enum Language {
+    JAVA(() -> Handler.java(ContractWorker.class)),
+    PYTHON(Packages::pythonWorker),
+    TYPESCRIPT(Packages::typeScriptWorker);
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Supplier<List<String>> command;
+
+    Language(Supplier<List<String>> command) {
+      this.command = command;
+    }
+  }
+
+  private final List<Handler> workers = new ArrayList<>();
+  private ApplicationNode node;
+  private Client consumer;
+  private Connection owner;
+  private int tests;
+
+  /** The test's subscription, which also starts its flows' IDs. */
+  private String name = "";
+
+  @BeforeAll
+  void startNode(@TempDir Path folder) throws IOException, SQLException {
+    node = new ApplicationNode(folder);
+    consumer = node.app.consumer();
+    owner = DriverManager.getConnection(node.server.url());
+    sql(TRIGGERS);
+  }
+
+  @AfterAll
+  void stopNode() throws SQLException {
+    owner.close();
+    node.close();
+  }
+
+  @BeforeEach
+  void subscribe() {
+    name = "test" + ++tests;
+    assertThat(consumer.put("/subscriptions/" + name, "{\"kinds\":[\"job.*\"]}").status())
+        .isEqualTo(201);
+  }
+
+  @AfterEach
+  void unsubscribe() throws SQLException {
+    workers.forEach(Handler::close);
+    workers.clear();
+    sql("SELECT pg_advisory_unlock_all()");
+    consumer.send("DELETE", "/subscriptions/" + name, Optional.empty());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void workerThatIsKilledInItsTransactionLosesAndRepeatsNothing(Language language)
+      throws SQLException {
+    startAndHoldAtSeq5(language).close();
+    start(language, "");
+    openGate();
+
+    awaitLag(0);
+    assertThat(handled("app", "A")).isEqualTo(seqs(10));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void workerReconnectsAfterLosingItsConnectionsInATransactionAndWhileIdle(Language language)
+      throws SQLException {
+    var worker = startAndHoldAtSeq5(language);
+    var terminate = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'app'";
+    sql(terminate);
+    openGate();
+    awaitLag(0);
+    sql(terminate);
+    append("A", "noted", 1);
+
+    await().untilAsserted(() -> assertThat(handled("app", "A")).isEqualTo(seqs(11)));
+    worker.requireAlive();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void sigtermLetsTheRunningTransactionCommit(Language language) throws SQLException {
+    var worker = startAndHoldAtSeq5(language);
+    var exit = worker.terminate();
+    openGate();
+
+    assertThat(exit.join().exitValue()).isEqualTo(language == Language.JAVA ? 143 : 0);
+    var handled = handled("app", "A");
+    assertThat(handled).contains("5").isEqualTo(seqs(handled.size()));
+    awaitLag(10 - handled.size());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void poisonedEventStallsOnlyItsFlowUntilItIsSkipped(Language language) throws SQLException {
+    var poisons = List.of("poisoned", "committing", "swallowing", "noted");
+    append("before", "noted", 20);
+    for (var kind : poisons) {
+      append(kind, "noted", 1);
+      // This payload fails the commit.
+      var payload = kind.equals("noted") ? "{\"deferred\":true}" : "{}";
+      sql("SELECT outbox.append(?, ?, ?)", name + kind, "job." + kind, payload);
+      append(kind, "noted", 1);
+    }
+    append("after", "noted", 20);
+    awaitLag(40 + 3 * poisons.size());
+    start(language, "");
+
+    awaitLag(2 * poisons.size());
+    assertThat(List.of(handled("app", "before"), handled("app", "after"))).containsOnly(seqs(20));
+    await()
+        .untilAsserted(() ->
+            assertThat(
+                    consumer
+                        .get("/projection/%spoisoned?source=app".formatted(name))
+                        .body()
+                        .toString())
+                .contains("a test"));
+    for (var flow : poisons) {
+      assertThat(handled("app", flow)).as(flow).isEqualTo(seqs(1));
+      var skip = "/subscriptions/%s/flows/%<s%s/skip?source=app".formatted(name, flow);
+      await()
+          .until(() ->
+              consumer.post(skip, "{\"actor\":\"test\",\"reason\":\"test\",\"seq\":2}").status()
+                  == 200);
+    }
+    awaitLag(0);
+    for (var flow : poisons) {
+      assertThat(handled("app", flow)).as(flow).containsExactly("1", "3");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void failureInOneSourceLeavesTheSameFlowOfAnotherAlone(Language language) throws SQLException {
+    append("A", "noted", 3);
+    for (var kind : List.of("noted", "poisoned", "noted")) {
+      var path = "/flows/%sA/advance?event_id=new".formatted(name);
+      assertThat(node.other.producer().post(path, "{\"kind\":\"job." + kind + "\"}").status())
+          .isEqualTo(201);
+    }
+    awaitLag(6);
+    start(language, "");
+
+    awaitLag(2);
+    assertThat(handled("app", "A")).isEqualTo(seqs(3));
+    assertThat(handled("other", "A")).isEqualTo(seqs(1));
+    await()
+        .untilAsserted(() ->
+            assertThat(
+                    consumer.get("/projection/%sA?source=other".formatted(name)).body().toString())
+                .contains("a test"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void externalCallIsRepeatedOnlyBeforeTheNextAndWithTheSameKey(Language language)
+      throws SQLException {
+    append("A", "called", 17);
+    awaitLag(17);
+    var worker = start(language, "external");
+    awaitLag(0);
+
+    var ids = sql("SELECT event_id FROM outbox.read_events(?)", name + "A");
+    var expected =
+        IntStream.rangeClosed(1, 17)
+            .mapToObj(seq -> seq + " " + key(seq, ids.get(seq - 1), "call"))
+            .toList();
+    await().until(() -> worker.calls().contains(expected.getLast()));
+    var calls = worker.calls();
+    assertThat(calls).hasSizeGreaterThanOrEqualTo(19);
+    assertThat(
+            IntStream.range(0, calls.size())
+                .filter(i -> i == 0 || !calls.get(i).equals(calls.get(i - 1)))
+                .mapToObj(calls::get))
+        .isEqualTo(expected);
+    assertThat(handled("app", "A")).isEqualTo(seqs(17));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void wokenWorkerRepliesInTheSameTrace(Language language) throws SQLException {
+    start(language, "woken");
+    append("first", "noted", 1);
+    await().until(() -> !handled("app", "first").isEmpty());
+    await()
+        .until(() ->
+            !sql("SELECT 1 FROM pg_stat_activity WHERE usename = 'app' AND query LIKE 'LISTEN%'")
+                .isEmpty());
+
+    sql(
+        "SELECT outbox.append(?, 'job.asked', event_id => ?, traceparent => ?)",
+        name + "A",
+        name,
+        "00-" + TRACE_ID + "-00f067aa0ba902b7-01");
+
+    var reply =
+        "SELECT event_id || ' ' || split_part(traceparent, '-', 2) FROM outbox.outbox WHERE flow_id = ?";
+    await()
+        .untilAsserted(() ->
+            assertThat(sql(reply, "reply:" + name + "A"))
+                .containsExactly(key(1, name, "reply") + " " + TRACE_ID));
+  }
+
+  private String key(int seq, String eventId, String purpose) {
+    return new ReceivedEvent("app", name + "A", seq, eventId, "job.any", 1, "{}")
+        .idempotencyKey(purpose);
+  }
+
+  private Handler start(Language language, String mode) {
+    workers.add(new Handler(language.command.get(), node.appUrl, name, 0, mode));
+    return workers.getLast();
+  }
+
+  private Handler startAndHoldAtSeq5(Language language) throws SQLException {
+    sql("SELECT pg_advisory_lock(5)");
+    append("A", "noted", 10);
+    awaitLag(10);
+    var worker = start(language, "");
+    await().until(() -> !sql("SELECT 1 FROM pg_locks WHERE objid = 5 AND NOT granted").isEmpty());
+    return worker;
+  }
+
+  private void openGate() throws SQLException {
+    sql("SELECT pg_advisory_unlock(5)");
+  }
+
+  private void append(String flow, String event, int count) throws SQLException {
+    sql(
+        "SELECT outbox.append(?, ?) FROM generate_series(1, ?)",
+        name + flow,
+        "job." + event,
+        count);
+  }
+
+  private void awaitLag(int events) {
+    await()
+        .until(
+            () -> consumer.get("/subscriptions/" + name).body().path("lag").asInt(-1),
+            lag -> lag == events);
+  }
+
+  /** The seqs in the order in which the handler wrote them. */
+  private List<String> handled(String source, String flow) throws SQLException {
+    return sql(
+        "SELECT seq FROM app.handled WHERE source = ? AND flow_id = ? ORDER BY position",
+        source,
+        name + flow);
+  }
+
+  private static List<String> seqs(int last) {
+    return IntStream.rangeClosed(1, last).mapToObj(Integer::toString).toList();
+  }
+
+  private List<String> sql(String statement, Object... arguments) throws SQLException {
+    return Jdbc.run(owner, statement, arguments);
+  }
+}
