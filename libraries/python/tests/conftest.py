@@ -60,8 +60,8 @@ def name(consumer):
 
 @pytest.fixture
 def eventually():
-    def wait(condition):
-        deadline = time.monotonic() + 120
+    def wait(condition, timeout=120):
+        deadline = time.monotonic() + timeout
         while not (result := condition()):
             assert time.monotonic() < deadline
             time.sleep(0.02)

@@ -34,6 +34,19 @@ def test_event_commits_and_rolls_back_with_the_transaction(url, db, name):
     ]
 
 
+def test_read_does_not_turn_the_next_transaction_block_into_a_savepoint(url, db, name):
+    with psycopg.connect(url) as own:
+        inorder.read_flow(own, name, "order")
+        with own.transaction():
+            inorder.append(own, name, "order.placed")
+        assert inorder.read_flow(db, name, "order").seq == 1
+
+
+def test_missing_schema_is_reported_with_its_remedy(db):
+    with pytest.raises(inorder.InorderError, match="Start a current Inorder node"):
+        inorder.read_flow(db, "A", "order", outbox="missing")
+
+
 def test_autocommit_is_refused_outside_a_transaction_block(url, db, name):
     with Session(sqlalchemy.create_engine(alchemy(url), isolation_level="AUTOCOMMIT")) as session:
         for each in (db, session):

@@ -68,6 +68,8 @@ def test_lost_response_is_retried_with_the_same_body_and_after_retry_after(produ
         ([None, (412, b'{"code":"stale"}', {})], inorder.Stale),
         ([None, (401, b'{"code":"unauthorized"}', {})], inorder.OutcomeUnknown),
         ([(503, b"", {"Retry-After": "Fri, 01 Jan 2100 00:00:00 GMT"})], inorder.OutcomeUnknown),
+        ([None, (412, b'{"code":"stale","base_seq":1}', {})], inorder.OutcomeUnknown),
+        ([(503, b'{"code":"restored"}', {"Retry-After": "3600"})], inorder.Unavailable),
         ([(200, b"<html>", {})], inorder.OutcomeUnknown),
     ],
 )
@@ -81,6 +83,11 @@ def test_refusal_is_reported_only_if_no_attempt_can_have_committed(serve, respon
 def test_wrong_address_is_not_taken_for_a_new_flow(serve):
     with pytest.raises(inorder.Refused, match="not from an Inorder producer"):
         inorder.Producer(serve(lambda *_: (404, b"", {}))).read_flow("A", "order")
+    consumer = inorder.Producer(os.environ["CONSUMER_URL"])
+    for call in (lambda: consumer.read_flow("A", "order"), lambda: consumer.advance("A", "order.placed")):
+        with pytest.raises(inorder.Refused) as raised:
+            call()
+        assert raised.type is inorder.Refused
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         with pytest.raises(inorder.Unavailable):

@@ -1,9 +1,11 @@
 import base64
+import contextlib
 import hmac
 import json
+import sqlite3
 import time
-from concurrent.futures import ThreadPoolExecutor
 
+import psycopg
 import pytest
 
 import inorder
@@ -12,10 +14,10 @@ SECRET = "whsec_" + "A" * 32
 OTHER_SECRET = "whsec_" + "B" * 32
 
 
-def signed(seq, *, at="2030-01-01T00:00:00.000Z", age=0, **members):
+def signed(seq, *, origin="", age=0, **members):
     event = {"event_id": f"e{seq}", "flow_id": "A", "kind": "job.a", "payload": {}, "schema": 1, "seq": seq}
-    body = json.dumps({"source": "app", "event": event, "committed_at": at, **members}, separators=",:").encode()
-    message_id, second = f"msg_{seq}{members.get('replayed_at')}", str(int(time.time()) - age)
+    body = json.dumps({"source": "app", "event": event, **members}, separators=",:").encode()
+    message_id, second = f"msg_{seq}{origin}", str(int(time.time()) - age)
     signature = hmac.digest(base64.b64decode(SECRET[6:]), f"{message_id}.{second}.".encode() + body, "sha256")
     return body, {
         "Webhook-Id": message_id,
@@ -56,28 +58,44 @@ def test_webhook_of_a_node_is_handled_and_its_repeat_is_not(receiver, serve, con
     assert [(event.source, event.flow_id, event.seq, event.json) for event in events] == [("app", name, 1, payload)]
 
 
-def test_only_new_and_replayed_events_are_handled_after_a_restart(receiver):
-    later = "2031-01-01T00:00:00.000Z"
+def test_each_event_is_handled_once_across_restarts_even_if_its_seq_is_lower(receiver):
     for request, is_new in [
         (signed(1), True),
         (signed(3), True),
         (signed(3), False),
-        (signed(1), False),
-        (signed(1, source="other"), True),
-        (signed(2, replayed_at=later), True),
-        (signed(2, replayed_at=later), False),
-        (signed(3), False),
-        (signed(1, at=later), True),
-        (signed(1, at=later), False),
+        (signed(1, committed_at="2031-01-01T00:00:00.000Z"), False),
         (signed(2), True),
-        (signed(1, at=later), False),
+        (signed(2, origin="a replay, or a recreated producer"), True),
+        (signed(2, origin="a replay, or a recreated producer"), False),
     ]:
         assert receiver(lambda event: None).receive(*request) == is_new
 
 
+def rollback_block(db):
+    with db:
+        raise KeyError
+
+
+def rollback_signal(db):
+    raise psycopg.Rollback
+
+
+@pytest.mark.parametrize(
+    "end", [lambda db: db.commit(), lambda db: db.execute("ROLLBACK"), rollback_block, rollback_signal]
+)
+def test_handler_that_ends_the_transaction_fails(receiver, end):
+    def handle(event, db):
+        with contextlib.suppress(KeyError):
+            end(db)
+
+    with pytest.raises((RuntimeError, psycopg.Error, psycopg.Rollback, sqlite3.Error)):
+        receiver(handle).receive(*signed(1))
+    assert receiver(lambda event: None).receive(*signed(1))
+
+
 def test_failed_handler_rolls_back_its_writes_and_gets_the_retry(receiver, name):
     def handle(event, db):
-        db.execute(f"INSERT INTO {name} VALUES ({event.attempt})")
+        db.execute(f"WITH own AS (SELECT {event.attempt}) INSERT INTO {name} SELECT * FROM own")
         assert db.execute(f"SELECT * FROM {name}").fetchall() == [(2,)]
 
     receiver(lambda event, db: db.execute(f"CREATE TABLE {name} (attempt integer)")).receive(*signed(1))
@@ -86,17 +104,24 @@ def test_failed_handler_rolls_back_its_writes_and_gets_the_retry(receiver, name)
     assert receiver(handle).receive(*signed(2, attempt=2))
 
 
-def test_concurrent_repeats_are_handled_once(receiver):
-    calls = []
-    webhooks = receiver(lambda event: (calls.append(event.seq), time.sleep(0.05)))
-    with ThreadPoolExecutor(4) as threads:
-        assert sum(threads.map(lambda _: webhooks.receive(*signed(1)), range(4))) == 1
-    assert calls == [1]
+def test_retry_is_refused_while_the_first_request_is_running(receiver):
+    def handle(event):
+        with pytest.raises(RuntimeError, match="still being handled"):
+            webhooks.receive(*signed(1))
+
+    webhooks = receiver(handle)
+    assert webhooks.receive(*signed(1))
+    assert not webhooks.receive(*signed(1))
 
 
 def test_unsigned_changed_or_old_request_is_refused(receiver):
     body, headers = signed(1)
     webhooks = receiver(lambda event: pytest.fail("handled"))
-    for request in [(body, {}), (body + b" ", headers), (body, headers | {"Webhook-Signature": "x"}), signed(1, age=400)]:
+    for request in [
+        (body, {}),
+        (body + b" ", headers),
+        (body, headers | {"Webhook-Signature": "x"}),
+        signed(1, age=400),
+    ]:
         with pytest.raises(inorder.InvalidWebhook):
             webhooks.receive(*request)

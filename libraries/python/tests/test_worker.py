@@ -3,6 +3,7 @@
 import asyncio
 import sys
 import threading
+from concurrent.futures import Future
 from dataclasses import dataclass
 from decimal import Decimal
 
@@ -54,22 +55,30 @@ def test_worker_subscribes_and_the_most_specific_handler_gets_a_typed_payload(wo
         seen.append(event.payload)
 
     @worker.on(f"job.{name}.named")
-    async def named(event: "Event[Named]", db):
+    async def named(event: "Event[Named]", db: "Unimported", default=1):  # noqa: F821
         await asyncio.sleep(0)
         seen.append(event.payload)
 
     worker.on(f"job.{name}.*")(lambda event: seen.append((event.seq + 1, event.json, event.committed_at.year > 2000)))
-    append("priced", Priced(Decimal("12.50")))
+    append("priced", Priced(Decimal("1.123456789012345678")))
     append("named", Named(name="a"))
     append("other", '{"a":1.50}')
 
     with worker:
         eventually(lambda: len(seen) == 3)
-    assert seen == [Priced(Decimal("12.50")), Named(name="a"), (4, '{"a":1.50}', True)]
+    assert seen == [Priced(Decimal("1.123456789012345678")), Named(name="a"), (4, '{"a":1.50}', True)]
 
 
 def invalid_payload(event: Event[Named]):
     pass
+
+
+async def leaves_a_task(event):
+    async def task():
+        await asyncio.sleep(0)
+        raise ValueError("the task ran")
+
+    asyncio.create_task(task())
 
 
 def generator(event):
@@ -82,8 +91,11 @@ def generator(event):
         (invalid_payload, "validation error for Named"),
         (generator, "instead of finishing its work"),
         (lambda event: sys.exit("a \0 test"), "SystemExit: a   test"),
-        (lambda event, db: db.execute("SELECT 1; COMMIT"), "Only the worker may commit"),
-        (lambda event, db: db.rollback(), "ended the transaction"),
+        (lambda event, db: db.execute("SELECT 1; COMMIT"), "Only Inorder may commit"),
+        (lambda event, db: db.execute("ROLLBACK"), "ended the transaction"),
+        (lambda event, db: db.rollback(), "rollback() forbidden"),
+        (lambda event: Future(), "instead of finishing its work"),
+        (leaves_a_task, "the task ran"),
     ],
 )
 def test_event_fails_unless_its_handler_finishes_in_the_transaction(worker, append, name, fails_with, handler, message):
@@ -112,10 +124,14 @@ def test_sqlalchemy_session_commits_with_the_event(url, db, append, name, eventu
         session.execute(sqlalchemy.text(f"INSERT INTO {name} VALUES ({event.attempt})"))
         if event.attempt == 1:
             session.commit()
+        if event.attempt == 2:
+            session.rollback()
+            session.execute(sqlalchemy.text(f"INSERT INTO {name} VALUES (0)"))
+            session.commit()
 
     append("a")
     with worker:
-        assert eventually(lambda: db.execute(f"TABLE {name}").fetchall()) == [(2,)]
+        assert eventually(lambda: db.execute(f"TABLE {name}").fetchall()) == [(3,)]
 
 
 def test_autocommit_connection_takes_nothing(url, db, append, name, eventually):
@@ -126,6 +142,26 @@ def test_autocommit_connection_takes_nothing(url, db, append, name, eventually):
     with worker:
         assert "autocommit" in str(eventually(lambda: worker.outage))
         assert eventually(lambda: db.execute("SELECT seq FROM inbox.peek(%s)", [name]).fetchall()) == [(1,)]
+
+
+def test_worker_subscribes_again_if_it_loses_its_connections_during_a_handler(
+    url, append, db, name, consumer, eventually
+):
+    worker = inorder.Worker(f"{url}&application_name={name}", name)
+
+    @worker.on(f"job.{name}.a", f"job.{name}.b")
+    def undo_a_kind_as_a_restore_would(event):
+        if event.attempt == 1:
+            consumer.put(f"/subscriptions/{name}", json={"kinds": [event.kind], "from": "beginning"}).raise_for_status()
+            db.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = %s", [name])
+            restored.set()
+
+    restored = threading.Event()
+    append("a")
+    with worker:
+        assert restored.wait(120)
+        # The timeout is shorter than the time to the next renewal.
+        eventually(lambda: f"job.{name}.b" in consumer.get(f"/subscriptions/{name}").text, timeout=50)
 
 
 def test_shutdown_leaves_a_hanging_handler_after_the_timeout(url, append, name, caplog):
@@ -158,6 +194,7 @@ def test_mistakes_in_the_set_up_are_refused_at_once(url, worker):
         lambda: worker.on(takes_the_payload),
         lambda: worker.on("job.b")(takes_the_payload),
         lambda: worker.on("job.a")(lambda event: None),
+        lambda: worker.on("job.b")(lambda event, *, db: None),
         lambda: worker.on("job*"),
         lambda: inorder.Worker(url, "two words"),
         lambda: inorder.Worker(url, "a", batch_size=0),

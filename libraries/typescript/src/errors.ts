@@ -38,13 +38,25 @@ export const REFUSALS: Record<string, typeof Refused> = {
   400: InvalidRequest, 409: Conflict, 412: Stale, 413: InvalidRequest, 422: InvalidTransition, 503: Unavailable,
 };
 
+const START = 'Start a current Inorder node once on this database, or name the schema that it uses';
+const REMEDIES: Record<string, string> = {
+  '3F000': START, 42883: START, 42501: 'Give the role the grants in docs/develop/packages.md',
+};
+
+/** Gives an error of one of Inorder's SQL functions its type or its remedy. */
+export function translated(cause: unknown): unknown {
+  const [code, { message }] = [codeOf(cause), Object(cause) as Error];
+  if (code.startsWith('IN')) return new (REFUSALS[code.slice(2)] ?? Refused)(message, { cause });
+  return REMEDIES[code] ? new InorderError(`${message}. ${REMEDIES[code]}`, { cause }) : cause;
+}
+
 export function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 
 /** Returns an error on one line, with its cause. */
 export function describe(error: unknown): string {
-  const cause = error instanceof Error && !(error instanceof Refused) && error.cause ? `; ${inspect(error.cause)}` : '';
+  const cause = error instanceof Error && !(error instanceof InorderError) && error.cause ? `; ${inspect(error.cause)}` : '';
   return (inspect(error) + cause).slice(0, 1000).replace(/\p{Cc}+/gu, ' ');
 }
 

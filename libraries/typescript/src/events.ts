@@ -87,8 +87,16 @@ export function checkedEvent(flowId: string, payload: object | string, options: 
   }
   return {
     flowId: checkedId('flowId', flowId), eventId: eventId == null ? undefined : checkedId('eventId', eventId),
-    json: typeof payload === 'string' ? payload : JSON.stringify(payload), expectedSeq, schema, traceparent,
+    json: typeof payload === 'string' ? payload : JSON.stringify(payload, faithful), expectedSeq, schema, traceparent,
   };
+}
+
+/** Refuses the values that JSON would turn into {} or null, such as a promise that was not awaited. */
+function faithful(key: string, value: unknown): unknown {
+  const isLost = [Promise, Map, Set].some(type => value instanceof type) || typeof value === 'bigint'
+    || (typeof value === 'number' && !Number.isFinite(value));
+  if (isLost) throw new InvalidRequest(`the payload has ${String(value)} at "${key}", which JSON cannot hold`);
+  return value;
 }
 
 /** Returns undefined if the text is not JSON. */

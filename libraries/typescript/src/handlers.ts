@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import type { Event } from './events.js';
 import { traced } from './tracing.js';
 
@@ -8,7 +9,7 @@ export interface HandlerOptions<Payload> {
   /** States that the handler calls something outside its transaction. */
   external?: boolean;
   /** Validates the payload and gives it its type, like the `parse` of a Zod schema. */
-  parse?: (payload: unknown) => Payload;
+  parse?: (payload: unknown) => Payload | Promise<Payload>;
 }
 
 /** The handlers of one subscription. */
@@ -27,6 +28,7 @@ export class Handlers<Db> {
   on<Payload = Record<string, unknown>>(
     kinds: string | string[], handler: Handler<Payload, Db>, { external, parse }: HandlerOptions<Payload> = {},
   ): this {
+    if (parse && typeof parse !== 'function') throw new TypeError('parse must be a function, such as schema.parse');
     for (const kind of [kinds].flat()) {
       if (!/^(\*|[\w.@-]+(\.\*)?)$/.test(kind)) throw new TypeError(`${kind} must be like order.placed, order.* or *`);
       if (typeof handler !== 'function' || this.isRunning || this.routes.has(kind)) {
@@ -48,6 +50,10 @@ export class Handlers<Db> {
       const kinds = [...this.routes.keys()].join(', ');
       throw new Error(`Subscription ${this.subscription} has no handler for ${event.kind}, only for ${kinds}`);
     }
-    await traced(this.subscription, event, () => handler(event, db));
+    await traced(this.subscription, event, async () => {
+      const result = await handler(event, db);
+      if (types.isGeneratorObject(result)) throw new TypeError(`The handler of ${event.kind} is a generator`);
+      if (Array.isArray(result)) await Promise.all(result);
+    });
   }
 }

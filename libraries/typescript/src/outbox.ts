@@ -1,5 +1,5 @@
 import type { ClientBase, Pool } from 'pg';
-import { REFUSALS, codeOf } from './errors.js';
+import { translated } from './errors.js';
 import { checkedEvent, checkedId, recorded, type AppendOptions, type Flow, type RecordedEvent } from './events.js';
 import { currentTraceparent } from './tracing.js';
 import { appended, quoted } from './transaction.js';
@@ -15,7 +15,8 @@ export async function append(
   { outbox = 'outbox', ...options }: AppendOptions & Schema = {},
 ): Promise<number> {
   if (!['T', 'E'].includes(db.getTransactionStatus?.() ?? '')) {
-    throw new Error('append needs a client of pg 8.21 or newer in a transaction, so that the event commits with your changes');
+    throw new Error("append needs a client in a transaction: a handler's db, that of transaction(pool, db => ...), "
+      + "or one of pg 8.21 or newer after BEGIN. A pool or an ORM's transaction is none of these");
   }
   const event = checkedEvent(flowId, payload, options);
   const [seq] = await select(db, `${quoted(outbox)}.append($1, $2, $3::text, $4, $5, $6::integer, $7)`, [
@@ -47,7 +48,6 @@ async function select(db: ClientBase | Pool, call: string, values: unknown[]): P
     const { rows } = await db.query<{ json: string }>(`SELECT to_json(result)::text AS json FROM ${call} AS result`, values);
     return rows.map(row => row.json);
   } catch (cause) {
-    const Refusal = codeOf(cause).startsWith('IN') && REFUSALS[codeOf(cause).slice(2)];
-    throw Refusal ? new Refusal((cause as Error).message, { cause }) : cause;
+    throw translated(cause);
   }
 }

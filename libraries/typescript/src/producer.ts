@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import {
-  describe, InorderError, InvalidRequest, InvalidTransition, OutcomeUnknown, REFUSALS, Refused, codeOf, Unavailable,
+  codeOf, describe, InorderError, InvalidRequest, InvalidTransition, OutcomeUnknown, REFUSALS, Refused, Unavailable,
 } from './errors.js';
 import {
   checkedEvent, checkedId, parse, recorded, type AppendOptions, type Flow, type RecordedEvent, type WireEvent,
@@ -29,6 +29,7 @@ interface Rules {
 
 /** The producer checks these after looking for the event, so they prove that no earlier attempt stored it. */
 const CONCLUSIVE = ['conflict', 'stale', 'invalid_transition'];
+const NOT_WRITTEN = ['restored', 'storage_unavailable'];
 const NOT_CONNECTED = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN'];
 
 /** A client of a producer's HTTP API, on any database. It retries with the same event ID until its timeout. */
@@ -58,16 +59,19 @@ export class Producer {
       headers: { ...this.#headers, 'content-type': 'application/json', ...(/^[\w-]+$/.test(traceparent) && { traceparent }) },
     });
     if (reply.status < 300 && reply.body.event?.event_id === eventId) return reply.body.event.seq;
-    if (!reply.mayBeStored || CONCLUSIVE.includes(reply.body.code ?? '')) throw refusal(reply);
+    const isConclusive = CONCLUSIVE.includes(reply.body.code ?? '') && !('base_seq' in reply.body); // It may be deleted.
+    if (!reply.mayBeStored || isConclusive) throw refusal(reply);
     throw new OutcomeUnknown(`event ${eventId} may be committed: ${refusal(reply).message}`, eventId);
   }
 
   /** Returns a flow's seq, state and legal next events. A flow without events is at seq 0. */
   async readFlow(flowId: string, type: string): Promise<Flow> {
     const reply = await this.#send<Flow & { type: string }>(`/flows/${encodeURIComponent(checkedId('flowId', flowId))}`);
-    if (reply.status !== 200 && reply.status !== 404) throw refusal(reply);
-    // This request fails at a wrong URL, whose 404 must not be taken for a new flow.
-    const { initial = 'open', states } = await this.#get<Rules>(`/flow-types/${encodeURIComponent(checkedId('type', type))}`);
+    // This fails at a wrong URL, whose 404 must not be taken for a new flow.
+    if (reply.status === 404) await this.#get('/flows?limit=1');
+    else if (reply.status !== 200) throw refusal(reply);
+    const path = `/flow-types/${encodeURIComponent(checkedId('type', type))}`;
+    const { initial = 'open', states } = await this.#get<Rules>(path, InvalidRequest);
     const { seq = 0 } = reply.body;
     if (seq > 0 && reply.body.type !== type) throw new InvalidTransition(`flow ${flowId} does not have the type ${type}`);
     const state = seq > 0 ? String(reply.body.state) : initial;
@@ -90,9 +94,11 @@ export class Producer {
     }
   }
 
-  async #get<Body>(path: string): Promise<Partial<Body>> {
+  async #get<Body>(path: string, ifMissing = Refused): Promise<Partial<Body>> {
     const reply = await this.#send<Body>(path);
-    if (reply.status !== 200 || Object.keys(reply.body).length === 0) throw refusal(reply);
+    if (reply.status !== 200 || Object.keys(reply.body).length === 0) {
+      throw refusal(reply, reply.status === 404 ? ifMissing : Refused);
+    }
     return reply.body;
   }
 
@@ -105,11 +111,12 @@ export class Producer {
         const signal = AbortSignal.timeout(Math.round(Math.min(10_000, Math.max(50, deadline - performance.now()))));
         const response = await fetch(this.#url + path, { ...request, signal, redirect: 'manual' });
         [reply.status, reply.body] = [response.status, Object(parse(await response.text()))];
-        reply.mayBeStored ||= reply.status < 300 || reply.status >= 500 || reply.body.code === 'damaged_event';
+        reply.mayBeStored ||= reply.status < 300 || reply.body.code === 'damaged_event'
+          || (reply.status >= 500 && !NOT_WRITTEN.includes(reply.body.code ?? ''));
         const after = response.headers.get('retry-after') ?? '0';
         pause = Math.max(pause, (/^\d+$/.test(after) ? 1000 * Number(after) : Date.parse(after) - Date.now()) || 0);
       } catch (error) {
-        [reply.status, reply.body] = [0, Object({ detail: describe(error) })];
+        [reply.status, reply.body] = [0, Object({ detail: `no response from ${this.#url}: ${describe(error)}` })];
         reply.mayBeStored ||= !NOT_CONNECTED.includes(codeOf((error as Error).cause));
       }
       if (!isTransient(reply.status) || performance.now() + pause >= deadline) return reply;
@@ -122,7 +129,7 @@ function isTransient(status: number): boolean {
   return [0, 408, 429].includes(status) || status >= 500;
 }
 
-function refusal({ status, body }: Reply<object>): Refused {
-  const Refusal = isTransient(status) ? Unavailable : body.code === 'not_found' ? InvalidRequest : REFUSALS[status] ?? Refused;
+function refusal({ status, body }: Reply<object>, Default = Refused): Refused {
+  const Refusal = isTransient(status) ? Unavailable : REFUSALS[status] ?? Default;
   return new Refusal(body.detail ?? `HTTP ${status}: the response is not from an Inorder producer`);
 }

@@ -2,12 +2,12 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { isSpanContextValid, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api';
 import type { Event } from './events.js';
 
-/** Passes the trace on in an application that has no OpenTelemetry SDK. */
-const handling = new AsyncLocalStorage<string | null>();
+/** The event that is being handled. It passes the trace on in an application that has no OpenTelemetry SDK. */
+export const handling = new AsyncLocalStorage<Event>();
 
 export function currentTraceparent(): string | null {
   const span = trace.getActiveSpan()?.spanContext();
-  if (!span || !isSpanContextValid(span)) return handling.getStore() ?? null;
+  if (!span || !isSpanContextValid(span)) return handling.getStore()?.traceparent ?? null;
   return `00-${span.traceId}-${span.spanId}-${span.traceFlags.toString(16).padStart(2, '0')}`;
 }
 
@@ -21,7 +21,7 @@ export function traced(subscription: string, event: Event, handle: () => Promise
   const options = { kind: SpanKind.CONSUMER, attributes };
   return trace.getTracer('inorder').startActiveSpan(`handle ${subscription}`, options, parent, async span => {
     try {
-      await handling.run(event.traceparent, handle);
+      await handling.run(event, handle);
     } catch (error) {
       span.setStatus({ code: SpanStatusCode.ERROR });
       throw error;

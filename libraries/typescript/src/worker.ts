@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import pg from 'pg';
-import { describe, codeOf } from './errors.js';
+import { codeOf, describe, translated } from './errors.js';
 import { received, type Event } from './events.js';
 import { Handlers } from './handlers.js';
 import { quoted, transaction } from './transaction.js';
@@ -47,7 +47,7 @@ export class Worker extends Handlers<pg.PoolClient> {
   /** This many events are taken singly, to find the one that failed a batch. */
   #suspects = 0;
   #mustSubscribe = true;
-  #hasSubscribed = false;
+  #subscribedAt = 0;
 
   /** The worker opens its own connections, so that it does not compete for the application's. */
   constructor(database: string | pg.ClientConfig, subscription: string, options: WorkerOptions = {}) {
@@ -110,14 +110,17 @@ export class Worker extends Handlers<pg.PoolClient> {
       try {
         if (this.#mustSubscribe) await this.#subscribe(pool);
         const isIdle = !await this.#handleBatch(pool);
+        // A pooler can hide a restore or a failover.
+        if (performance.now() > this.#subscribedAt + 60_000) await this.#subscribe(pool);
         if (this.outage) this.#log('takes events again');
         [this.outage, backoff] = [undefined, 0];
         if (isIdle) await pause(this.#options.pollIntervalMs, woken);
       } catch (error) {
-        if (describe(error) !== this.outage) this.#log(`cannot take events, and will retry: ${describe(error)}`);
-        // A restore may have undone the subscription, but one that an operator has deleted stays deleted.
-        this.#mustSubscribe ||= !(this.#hasSubscribed && codeOf(error) === NO_SUBSCRIPTION);
-        [this.outage, backoff] = [describe(error), Math.min(Math.max(2 * backoff, 100), 5000)];
+        const outage = describe(translated(error));
+        if (outage !== this.outage) this.#log(`cannot take events, and will retry: ${outage}`);
+        // An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
+        this.#mustSubscribe ||= !(this.#subscribedAt && codeOf(error) === NO_SUBSCRIPTION);
+        [this.outage, backoff] = [outage, Math.min(Math.max(2 * backoff, 100), 5000)];
         await pause(backoff, this.#stopping.signal);
       }
     }
@@ -132,7 +135,7 @@ export class Worker extends Handlers<pg.PoolClient> {
       db.on('notice', warn);
       await db.query(`SELECT ${this.#inbox}.subscribe($1, $2, $3)`, values).finally(() => db.off('notice', warn));
     });
-    [this.#mustSubscribe, this.#hasSubscribed] = [false, true];
+    [this.#mustSubscribe, this.#subscribedAt] = [false, performance.now()];
   }
 
   /** Returns whether there were events. */
@@ -180,6 +183,8 @@ export class Worker extends Handlers<pg.PoolClient> {
       stopping.addEventListener('abort', end, { signal: ended.signal });
       client.on('error', end).on('notification', ({ payload }) => payload === this.subscription && this.#wake());
       void client.connect().then(async () => {
+        // The pool replaces a broken connection unnoticed, so the other loops may not see an outage.
+        client.once('error', () => (this.#mustSubscribe = true));
         // A pooler announces a process ID of its own, and would lend the listening session to other clients.
         const direct = await client.query('SELECT WHERE pg_backend_pid() = $1', [Reflect.get(client, 'processID')]);
         if (direct.rowCount) await client.query('LISTEN inorder_inbox');

@@ -40,6 +40,21 @@ test('a refusal has its own type', async t => {
   }
 });
 
+test('a payload that JSON would change is refused', async t => {
+  for (const payload of [Promise.resolve({}), { a: new Map() }, { a: [NaN] }, { a: 1n }, '{"a":"\ud800"}']) {
+    await assert.rejects(transaction(pool, db => append(db, newName(t), 'job.a', payload)), InvalidRequest);
+  }
+});
+
+test('a missing schema is reported with its remedy', async () => {
+  await assert.rejects(readFlow(pool, 'A', 'order', { outbox: 'missing' }), /Start a current Inorder node/);
+});
+
+test('a transaction can have another isolation level', async () => {
+  const { rows } = await transaction(pool, db => db.query('SHOW transaction_isolation'), 'serializable');
+  assert.deepEqual(rows, [{ transaction_isolation: 'serializable' }]);
+});
+
 test('nothing commits if the work ends the transaction or swallows an error', async t => {
   const flow = newName(t);
   const ignore = () => undefined;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import * as inorder from 'inorder';
-import { newName, pool, PRODUCER_URL, serve } from './support.mjs';
+import { CONSUMER_URL, newName, pool, PRODUCER_URL, serve } from './support.mjs';
 
 const producer = new inorder.Producer(`${PRODUCER_URL}/`);
 
@@ -69,6 +69,8 @@ test('a refusal is reported only if no attempt can have committed', async t => {
     ['Stale', undefined, [412, '{"code":"stale"}']],
     ['OutcomeUnknown', undefined, [401, '{"code":"unauthorized"}']],
     ['OutcomeUnknown', [503, '', { 'retry-after': 'Fri, 01 Jan 2100 00:00:00 GMT' }]],
+    ['OutcomeUnknown', undefined, [412, '{"code":"stale","base_seq":1}']],
+    ['Unavailable', [503, '{"code":"restored"}', { 'retry-after': '3600' }]],
     ['OutcomeUnknown', [200, '<html>']],
   ]) {
     await assert.rejects(new inorder.Producer(await scripted(t, () => responses.shift())).advance('A', 'job.a'), { name });
@@ -79,4 +81,5 @@ test('a refusal is reported only if no attempt can have committed', async t => {
 test('a wrong address is not taken for a new flow', async t => {
   const url = await scripted(t, () => [404, '']);
   await assert.rejects(new inorder.Producer(url).readFlow('A', 'order'), /not from an Inorder producer/);
+  await assert.rejects(new inorder.Producer(CONSUMER_URL).readFlow('A', 'order'), { name: 'Refused' });
 });

@@ -23,8 +23,8 @@ export function newName(test) {
   return name;
 }
 
-export async function eventually(condition) {
-  for (const deadline = performance.now() + 120_000; ; await setTimeout(20)) {
+export async function eventually(condition, timeoutMs = 120_000) {
+  for (const deadline = performance.now() + timeoutMs; ; await setTimeout(20)) {
     const result = await condition();
     if (result) return result;
     assert.ok(performance.now() < deadline, String(condition));

@@ -3,20 +3,18 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { setTimeout } from 'node:timers/promises';
 import { append, InvalidWebhook, transaction, Webhooks } from 'inorder';
 import { Webhook } from 'standardwebhooks';
 import { consumer, eventually, newName, pool, serve } from './support.mjs';
 
 const SECRET = `whsec_${'A'.repeat(32)}`;
-const LATER = '2031-01-01T00:00:00.000Z';
 const folder = await mkdtemp(join(tmpdir(), 'inorder-'));
 after(() => rm(folder, { recursive: true }));
 
-function signed(seq, members = {}, sent = new Date()) {
+function signed(seq, { origin = '', ...members } = {}, sent = new Date()) {
   const event = { event_id: `e${seq}`, flow_id: 'A', kind: 'job.a', payload: {}, schema: 1, seq };
-  const body = JSON.stringify({ source: 'app', event, committed_at: '2030-01-01T00:00:00.000Z', ...members });
-  const id = `msg_${seq}${members.replayed_at}`;
+  const body = JSON.stringify({ source: 'app', event, ...members });
+  const id = `msg_${seq}${origin}`;
   const signature = new Webhook(SECRET).sign(id, sent, body);
   return [body, new Headers({ 'webhook-id': id, 'webhook-timestamp': Math.floor(sent / 1000), 'webhook-signature': signature })];
 }
@@ -40,31 +38,27 @@ for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: po
     await eventually(async () => JSON.parse(await consumer('GET', `/subscriptions/${name}`)).lag === 0);
   });
 
-  test(`with ${place}, only new and replayed events are handled after a restart`, async t => {
+  test(`with ${place}, each event is handled once across restarts, even if its seq is lower`, async t => {
     const name = newName(t);
     for (const [request, isNew] of [
       [signed(1), true],
       [signed(3), true],
       [signed(3), false],
-      [signed(1), false],
-      [signed(1, { source: 'other' }), true],
-      [signed(2, { replayed_at: LATER }), true],
-      [signed(2, { replayed_at: LATER }), false],
-      [signed(3), false],
-      [signed(1, { committed_at: LATER }), true],
-      [signed(1, { committed_at: LATER }), false],
+      [signed(1, { committed_at: '2031-01-01T00:00:00.000Z' }), false],
       [signed(2), true],
-      [signed(1, { committed_at: LATER }), false],
+      [signed(2, { origin: 'replay' }), true],
+      [signed(2, { origin: 'replay' }), false],
     ]) {
       assert.equal(await receiver(name).receive(...request), isNew, request[0]);
     }
   });
 
-  test(`with ${place}, concurrent repeats are handled once`, async t => {
-    let calls = 0;
-    const webhooks = receiver(newName(t), () => setTimeout(50, calls++));
-    await Promise.all([1, 1, 1, 1].map(seq => webhooks.receive(...signed(seq))));
-    assert.equal(calls, 1);
+  test(`with ${place}, a retry is refused while the first request is running`, async t => {
+    const name = newName(t);
+    const retry = () => (store === pool ? receiver(name) : webhooks).receive(...signed(1));
+    const webhooks = receiver(name, () => assert.rejects(retry(), /still being handled/));
+    assert.equal(await webhooks.receive(...signed(1)), true);
+    assert.equal(await retry(), false);
   });
 }
 

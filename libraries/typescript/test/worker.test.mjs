@@ -34,11 +34,34 @@ test('the worker subscribes, and the most specific handler gets the parsed paylo
   assert.deepEqual(seen, [12, [3, '{"a":1.50}', true]]);
 });
 
-test('whatever a handler throws is recorded as text', async t => {
-  const { name, worker, add, runUntil, failed } = setUp(t);
-  worker.on(`job.${name}.a`, () => Promise.reject({ status: 'a\0b' }));
-  await add('a');
-  await runUntil(() => failed('status:'));
+for (const [message, handler] of Object.entries({
+  'status:': () => Promise.reject({ status: 'a\0b' }),
+  'is a generator': async function* () { yield; },
+  'in an array': async () => [Promise.reject(new Error('in an array'))],
+})) {
+  test(`an event fails unless its handler finishes: ${message}`, async t => {
+    const { name, worker, add, runUntil, failed } = setUp(t);
+    worker.on(`job.${name}.a`, handler);
+    await add('a');
+    await runUntil(() => failed(message));
+  });
+}
+
+test('the worker subscribes again after its idle connections were replaced', async t => {
+  const name = newName(t);
+  const worker = new Worker({ connectionString: DATABASE_URL, application_name: name }, name, { log: () => undefined });
+  const running = worker.on([`job.${name}.a`, `job.${name}.b`], async () => undefined).run();
+  t.after(() => worker.stop() ?? running);
+  const hasKind = async () => (await consumer('GET', `/subscriptions/${name}`)).includes(`job.${name}.b`);
+  const sessions = 'FROM pg_stat_activity WHERE application_name = $1';
+  await eventually(async () => await hasKind() && (await pool.query(`SELECT ${sessions} AND query LIKE 'LISTEN%'`, [name])).rowCount);
+
+  // A restore would undo the kind too.
+  await consumer('PUT', `/subscriptions/${name}`, { kinds: [`job.${name}.a`], from: 'beginning' });
+  await pool.query(`SELECT pg_terminate_backend(pid) ${sessions}`, [name]);
+
+  // The timeout is shorter than the time to the next renewal.
+  await eventually(hasKind, 50_000);
 });
 
 test('a wildcard handler does not get an erasure', async t => {

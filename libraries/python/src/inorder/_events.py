@@ -4,16 +4,17 @@ import re
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
-from typing import Any, Generic, TypedDict, TypeVar
+from typing import Any, Generic, TypedDict
 from uuid import UUID
 
 from pydantic import TypeAdapter
 from pydantic_core import to_json, to_jsonable_python
+from typing_extensions import TypeVar
 
 from ._errors import InvalidRequest
 
 Id = str | UUID | int
-Payload_co = TypeVar("Payload_co", covariant=True)
+Payload_co = TypeVar("Payload_co", covariant=True, default=Any)
 _ANY: TypeAdapter[Any] = TypeAdapter(Any)
 
 
@@ -70,7 +71,11 @@ class Event(Generic[Payload_co]):
 
 def checked_id(name: str, value: Id) -> str:
     text = str(value)
-    if isinstance(value, Id) and text not in (".", "..") and re.fullmatch("[^\0-\x1f\x7f-\x9f\ud800-\udfff]{1,255}", text):
+    if (
+        isinstance(value, Id)
+        and text not in (".", "..")
+        and re.fullmatch("[^\0-\x1f\x7f-\x9f\ud800-\udfff]{1,255}", text)
+    ):
         return text
     raise InvalidRequest(f"{name} is {value!r:.300}, but must be 1 to 255 characters without control characters")
 
@@ -78,19 +83,39 @@ def checked_id(name: str, value: Id) -> str:
 def payload_json(payload: object) -> str:
     """Serialises a dict, a dataclass or a Pydantic model. A string is taken as JSON text."""
     try:
-        text = payload if isinstance(payload, str) else _json(_ANY.dump_python(payload, by_alias=True))
+        text = (
+            payload
+            if isinstance(payload, str)
+            else _json(_ANY.dump_python({} if payload is None else payload, by_alias=True))
+        )
         json.loads(text.encode())  # Other text could add members to an HTTP request.
     except ValueError as error:
         raise InvalidRequest(f"the payload is not JSON: {error}") from error
     return text
 
 
+class _ExactFloat(float):
+    """Pydantic makes a Decimal from a float's `str`."""
+
+    def __init__(self, text: str) -> None:
+        self._text = text
+
+    def __str__(self) -> str:
+        return str(self._text)
+
+
+def parsed_payload(adapter: TypeAdapter[Any], text: str) -> Any:
+    if re.search(r"[:,\[]-?(?=\d+\.)[\d.]{17}", text):  # Pydantic's own parser would round this number.
+        return adapter.validate_python(json.loads(text, parse_float=_ExactFloat), strict=False)
+    return adapter.validate_json(text)
+
+
 def _json(value: object) -> str:
     # Pydantic would write a Decimal as a string, which a schema's "type: number" refuses.
     if isinstance(value, Decimal):
-        return str(value)
+        return f"{value:f}"
     if isinstance(value, dict):
-        members = (f"{json.dumps(str(to_jsonable_python(key)))}:{_json(item)}" for key, item in value.items())
+        members = (f"{_json(str(to_jsonable_python(key)))}:{_json(item)}" for key, item in value.items())
         return "{" + ",".join(members) + "}"
     if isinstance(value, list | tuple):
         return "[" + ",".join(map(_json, value)) + "]"

@@ -3,18 +3,21 @@
 import asyncio
 import inspect
 import re
-from collections.abc import Callable
+from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
+from concurrent.futures import Future
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar, get_args, get_origin
+from types import SimpleNamespace
+from typing import Any, TypeVar, get_args, get_origin, get_type_hints
 
 from opentelemetry import trace
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 from pydantic import TypeAdapter
 
-from ._events import Event
+from ._events import Event, parsed_payload
 
-Handler = TypeVar("Handler", bound=Callable[..., object])
+Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
+Route = tuple[Callable[..., object], TypeAdapter[Any], int]  # A handler, its payload's type and its parameter count
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
 _W3C = TraceContextTextMapPropagator()
 
@@ -40,6 +43,28 @@ def note_append() -> None:
         call.has_appended = True
 
 
+def _route_to(handler: Callable[..., object]) -> Route:
+    required = [each for each in inspect.signature(handler).parameters.values() if each.default is each.empty]
+    if len(required) in (1, 2) and all(each.kind <= each.POSITIONAL_OR_KEYWORD for each in required):
+        # The other annotations may name what is imported only for type checking.
+        event = SimpleNamespace(__annotations__={"event": required[0].annotation})
+        hint = get_type_hints(event, getattr(inspect.unwrap(handler), "__globals__", {}))["event"]
+        if (get_origin(hint) or hint) in (Event, Any, inspect.Parameter.empty):
+            return handler, TypeAdapter(next(iter(get_args(hint)), Any)), len(required)
+    raise TypeError(f"{handler} must take (event) or (event, db), where event is an Event such as Event[Model]")
+
+
+async def _with_its_tasks(handler: Awaitable[object]) -> object:
+    """Finishes the tasks that the end of the event loop would cancel, such as a client's clean-up."""
+    result = await handler
+    while tasks := asyncio.all_tasks() - {asyncio.current_task()}:
+        done, pending = await asyncio.wait(tasks, timeout=5)
+        if pending:
+            raise RuntimeError(f"The handler returned, but left {pending} running; await or cancel its tasks")
+        await asyncio.gather(*(task for task in done if not task.cancelled()))
+    return result
+
+
 class Handlers:
     """The handlers of one subscription."""
 
@@ -47,7 +72,7 @@ class Handlers:
         if not re.fullmatch("[A-Za-z0-9][A-Za-z0-9_-]{0,63}", subscription):
             raise ValueError("The subscription's name must have 1 to 64 letters, digits, _ or -")
         self.subscription = subscription
-        self._routes: dict[str, tuple[Callable[..., object], TypeAdapter[Any], int]] = {}
+        self._routes: dict[str, Route] = {}
         self._is_external = self._is_running = False
 
     def on(self, *kinds: str, external: bool = False) -> Callable[[Handler], Handler]:
@@ -60,14 +85,9 @@ class Handlers:
             raise ValueError(f"The kinds are {kinds}, but must be like order.placed, order.* or *")
 
         def register(handler: Handler) -> Handler:
-            parameters = list(inspect.signature(handler, eval_str=True).parameters.values())
-            if not parameters or self._is_running or self._routes.keys() & kinds:
-                raise ValueError(f"{kinds} needs one handler, which takes the event and is added before the start")
-            hint = parameters[0].annotation
-            if (get_origin(hint) or hint) not in (Event, Any, inspect.Parameter.empty):
-                raise TypeError(f"The first parameter of the handler of {kinds} must be an Event, such as Event[Model]")
-            payload = TypeAdapter(next(iter(get_args(hint)), Any))
-            self._routes |= dict.fromkeys(kinds, (handler, payload, len(parameters)))
+            if self._is_running or self._routes.keys() & kinds:
+                raise ValueError(f"{kinds} can have only one handler, which is added before the start")
+            self._routes |= dict.fromkeys(kinds, _route_to(handler))
             self._is_external |= external
             return handler
 
@@ -81,17 +101,19 @@ class Handlers:
         tracer = trace.get_tracer("inorder")
         token = _running.set(call := _Call(event.traceparent))
         try:
-            with tracer.start_as_current_span(f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes):
-                result = handler(*(replace(event, payload=payload.validate_json(event.json)), db)[:parameters])
+            with tracer.start_as_current_span(
+                f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
+            ):
+                result = handler(*(replace(event, payload=parsed_payload(payload, event.json)), db)[:parameters])
                 if inspect.iscoroutine(result):
-                    result = asyncio.run(result)
-                if inspect.isawaitable(result) or inspect.isgenerator(result) or inspect.isasyncgen(result):
+                    result = asyncio.run(_with_its_tasks(result))
+                if isinstance(result, Awaitable | Future | Generator | AsyncGenerator):
                     raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
         finally:
             _running.reset(token)
         return call.has_appended
 
-    def _route(self, kind: str) -> tuple[Callable[..., object], TypeAdapter[Any], int]:
+    def _route(self, kind: str) -> Route:
         # An erasure must not count as handled by a function that was written for other events.
         parts = [] if ".@" in kind else kind.split(".")
         for pattern in (kind, *(".".join([*parts[:end], "*"]) for end in reversed(range(len(parts))))):

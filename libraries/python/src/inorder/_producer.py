@@ -13,8 +13,10 @@ from ._errors import REFUSALS, InorderError, InvalidRequest, InvalidTransition, 
 from ._events import Flow, Id, Options, RecordedEvent, checked_id
 from ._outbox import arguments
 
-# The producer checks these after looking for the event, so they prove that no earlier attempt stored it.
+# The producer checks these after looking for the event, so they prove that no earlier attempt stored it, unless
+# events are deleted.
 _CONCLUSIVE = ("conflict", "stale", "invalid_transition")
+_NOT_WRITTEN = ("restored", "storage_unavailable")
 
 
 class Producer:
@@ -28,7 +30,7 @@ class Producer:
         self._url, self._timeout, self._client = url.rstrip("/"), timeout, client or httpx.Client()
         self._headers = {"authorization": f"Bearer {token.strip()}"} if token else {}
 
-    def advance(self, flow_id: Id, kind: str, payload: object = "{}", **options: Unpack[Options]) -> int:
+    def advance(self, flow_id: Id, kind: str, payload: object = None, **options: Unpack[Options]) -> int:
         """Commits an event, and returns its seq. Raises `Refused` or `OutcomeUnknown`."""
         event = arguments(flow_id, kind, payload, **options)
         event_id = event["event_id"] = event["event_id"] or f"{time.time_ns():x}-{secrets.token_hex(8)}"
@@ -39,17 +41,18 @@ class Producer:
         status, body, may_be_stored = self._send("POST", path, f'{members[:-1]},"payload":{text}}}', headers)
         if status in (200, 201) and body.get("event", {}).get("event_id") == event_id:
             return int(body["event"]["seq"])
-        if may_be_stored and body.get("code") not in _CONCLUSIVE:
+        if may_be_stored and (body.get("code") not in _CONCLUSIVE or "base_seq" in body):
             raise OutcomeUnknown(f"event {event_id} may be committed: {_refusal(status, body)}", event_id)
         raise _refusal(status, body)
 
     def read_flow(self, flow_id: Id, flow_type: str) -> Flow:
         """Returns a flow's seq, state and legal next events. A flow without events is at seq 0."""
         status, flow, _ = self._send("GET", f"/flows/{quote(checked_id('flow_id', flow_id), safe='')}")
-        if status not in (200, 404):
+        if status == 404:
+            self._get("/flows?limit=1")  # This fails at a wrong URL, whose 404 must not be taken for a new flow.
+        elif status != 200:
             raise _refusal(status, flow)
-        # This request fails at a wrong URL, whose 404 must not be taken for a new flow.
-        rules = self._get(f"/flow-types/{quote(checked_id('flow_type', flow_type), safe='')}")
+        rules = self._get(f"/flow-types/{quote(checked_id('flow_type', flow_type), safe='')}", InvalidRequest)
         seq = flow.get("seq", 0)
         if seq and flow.get("type") != flow_type:
             raise InvalidTransition(f"flow {flow_id} does not have the type {flow_type}")
@@ -72,10 +75,10 @@ class Producer:
             if not page["next_cursor"]:
                 return events
 
-    def _get(self, path: str) -> dict[str, Any]:
+    def _get(self, path: str, if_missing: type[Refused] = Refused) -> dict[str, Any]:
         status, body, _ = self._send("GET", path)
         if status != 200 or not body:
-            raise _refusal(status, body)
+            raise _refusal(status, body, if_missing if status == 404 else Refused)
         return body
 
     def _send(
@@ -92,9 +95,10 @@ class Producer:
                     method, self._url + path, content=content, headers=headers, timeout=timeout, follow_redirects=False
                 )
                 status, body, pause = response.status_code, _json(response), max(pause, _retry_after(response))
-                may_be_stored |= status < 300 or status >= 500 or body.get("code") == "damaged_event"
+                may_be_stored |= status < 300 or body.get("code") == "damaged_event"
+                may_be_stored |= status >= 500 and body.get("code") not in _NOT_WRITTEN
             except httpx.RequestError as error:
-                status, body = 0, {"detail": repr(error)}
+                status, body = 0, {"detail": f"no response from {httpx.URL(self._url).netloc.decode()}: {error!r}"}
                 may_be_stored |= not isinstance(error, httpx.ConnectError | httpx.ConnectTimeout)
             if not _is_transient(status) or time.monotonic() + pause >= deadline:
                 return status, body, may_be_stored
@@ -106,10 +110,8 @@ def _is_transient(status: int) -> bool:
     return status in (0, 408, 429) or status >= 500
 
 
-def _refusal(status: int, body: dict[str, Any]) -> Refused:
-    kind = Unavailable if _is_transient(status) else REFUSALS.get(status, Refused)
-    if body.get("code") == "not_found":
-        kind = InvalidRequest
+def _refusal(status: int, body: dict[str, Any], default: type[Refused] = Refused) -> Refused:
+    kind = Unavailable if _is_transient(status) else REFUSALS.get(status, default)
     return kind(body.get("detail") or f"HTTP {status}: the response is not from an Inorder producer")
 
 

@@ -1,27 +1,28 @@
 import json
 import os
+import re
 import sqlite3
-import threading
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
+from decimal import Decimal
 from typing import Any
-from weakref import WeakValueDictionary
 
 from ._errors import InvalidWebhook
+from ._events import payload_json
 from ._handlers import EVENT, Handlers
-from ._sql import Connections, query
+from ._sql import ENDED, Connections, query, transaction
 
-_CREATE = "CREATE TABLE IF NOT EXISTS inorder_webhook (key text PRIMARY KEY, seq bigint NOT NULL, latest text NOT NULL)"
-_FIND = "SELECT 1 FROM inorder_webhook WHERE key = :key AND seq >= :seq AND latest >= :at"
-_STORE = """INSERT INTO inorder_webhook AS own VALUES (:key, :seq, :at) ON CONFLICT (key) DO UPDATE
-    SET seq = :seq, latest = CASE WHEN own.latest < :at THEN :at ELSE own.latest END
-    WHERE own.seq < :seq OR own.latest < :at RETURNING 1"""
+_CREATE = """CREATE TABLE IF NOT EXISTS inorder_webhook (subscription text, id text,
+    handled_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (subscription, id))"""
+_FIND = "SELECT 1 FROM inorder_webhook WHERE subscription = :subscription AND id = :id"
+_STORE = "INSERT INTO inorder_webhook (subscription, id) VALUES (:subscription, :id)"
+_BUSY = "An earlier request for this flow is still being handled"
 
 
 class Webhooks(Handlers):
     """Verifies a subscription's webhooks, and passes each event to its handler unless it is a repeat.
 
-    `database` is a PostgreSQL URL or the path of a SQLite file. Each flow's last seq is stored there, in the
+    `database` is a PostgreSQL URL or the path of a SQLite file. Each handled event is recorded there, in the
     transaction that the handler gets as `db`.
     """
 
@@ -34,12 +35,17 @@ class Webhooks(Handlers):
             raise ValueError("Pass at least one secret; each must be like whsec_...")
         self._verifiers = [Webhook(secret.strip()) for secret in secrets]
         self._path = os.fspath(database)
-        self._postgres = Connections(self._path) if "://" in self._path else None
-        self._locks: WeakValueDictionary[str, Any] = WeakValueDictionary()
-        self._lock = threading.Lock()
-        with self._transaction("") as db:
-            if not self._postgres or query(db, "SELECT to_regclass('inorder_webhook')") == [None]:
-                db.execute(_CREATE)
+        if self._path in ("", ":memory:") or self._path.startswith("sqlite:"):
+            raise ValueError("Pass the path of a SQLite file, or a PostgreSQL URL")
+        self._postgres = Connections(self._path) if re.search(r"://|^\w+ *=", self._path) else None
+        self._running: dict[str, object] = {}
+        if self._postgres:
+            with self._postgres.open() as db:
+                if query(db, "SELECT to_regclass('inorder_webhook')") == [None]:
+                    db.execute(_CREATE)
+        else:
+            with closing(sqlite3.connect(self._path, timeout=30)) as file:
+                file.execute(_CREATE)
 
     def receive(self, body: bytes, headers: Any) -> bool:
         """Handles a request, given its unchanged body. Respond with 2xx if this returns; False means a repeat.
@@ -48,22 +54,21 @@ class Webhooks(Handlers):
         """
         headers = {name.lower(): value for name, value in headers.items()}
         self._verify(body, headers)
-        text = body.decode()
-        message = json.loads(text)
-        payload = text[text.index(',"payload":') + len(',"payload":') : text.rindex(',"schema":')]
-        event = EVENT.validate_python(message | message["event"] | {"json": payload})
+        message = json.loads(body, parse_float=Decimal)
+        event = EVENT.validate_python(message | message["event"] | {"json": payload_json(message["event"]["payload"])})
         flow = f"{self.subscription}\n{event.source or ''}\n{event.flow_id}"
-        # A replayed event has its old seq. One that was committed after all handled ones is new too, whatever its
-        # seq: its producer has been restored or recreated.
-        key = f"{flow}\n{headers['webhook-id']}" if "replayed_at" in message else flow
-        position = {"key": key, "seq": event.seq, "at": message.get("committed_at", "")}
-        with self._transaction(flow) as db:
-            if self._query(db, _FIND, position):
-                return False
-            self._handle(event, db)
-            if not self._query(db, _STORE, position):
-                raise RuntimeError(f"Another process has handled seq {event.seq} of flow {event.flow_id} meanwhile")
-        return True
+        # The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new here.
+        key = {"subscription": self.subscription, "id": headers["webhook-id"]}
+        # A request that has timed out may still be running when its retry arrives.
+        if self._running.setdefault(flow, event) is not event:
+            raise RuntimeError(_BUSY)
+        try:
+            with self._in_postgres(self._postgres, flow, key) if self._postgres else self._in_sqlite(key) as db:
+                if db is not None:
+                    self._handle(event, db)
+                return db is not None
+        finally:
+            del self._running[flow]
 
     def _verify(self, body: bytes, headers: dict[str, str]) -> None:
         if not isinstance(body, bytes):
@@ -74,18 +79,26 @@ class Webhooks(Handlers):
                 return
         raise InvalidWebhook("No signature matches, or the timestamp is over 5 minutes off; check the secret")
 
-    def _query(self, db: Any, sql: str, values: dict[str, Any]) -> list[Any]:
-        return query(db, sql, **values) if self._postgres else db.execute(sql, values).fetchall()
+    @contextmanager
+    def _in_postgres(self, connect: Connections, flow: str, key: dict[str, str]) -> Iterator[Any]:
+        """Yields the handler's connection, or None for a repeat."""
+        with connect() as db, transaction(db):
+            if query(db, "SELECT pg_try_advisory_xact_lock(hashtextextended(:flow, 0))", flow=flow) != [True]:
+                raise RuntimeError(_BUSY)
+            yield db if query(db, _STORE + " ON CONFLICT DO NOTHING RETURNING 1", **key) else None
 
     @contextmanager
-    def _transaction(self, flow: str) -> Iterator[Any]:
-        """Locks the flow, because a request that has timed out may still be running when its retry arrives."""
-        if self._postgres:
-            with self._postgres() as db, db.transaction():
-                query(db, "SELECT pg_advisory_xact_lock(hashtextextended(:flow, 0))", flow=flow)
-                yield db
-        else:
-            with self._lock:
-                lock = self._locks.setdefault(flow, threading.Lock())
-            with lock, closing(sqlite3.connect(self._path, timeout=30)) as db, db:
-                yield db
+    def _in_sqlite(self, key: dict[str, str]) -> Iterator[Any]:
+        """Does the same, but writes last, so that a slow handler does not hold the file's one write lock."""
+        with closing(sqlite3.connect(self._path, timeout=30, isolation_level=None)) as db:
+            if db.execute(_FIND, key).fetchall():
+                yield None
+                return
+            db.execute("BEGIN")
+            db.set_authorizer(lambda action, *_: sqlite3.SQLITE_DENY * (action == sqlite3.SQLITE_TRANSACTION))
+            yield db
+            db.set_authorizer(lambda *_: sqlite3.SQLITE_OK)
+            if not db.in_transaction:
+                raise RuntimeError(ENDED)
+            db.execute(_STORE, key)
+            db.execute("COMMIT")

@@ -11,14 +11,10 @@ from typing_extensions import Self
 
 from ._events import Event
 from ._handlers import EVENT, Handlers
-from ._sql import Connections, query, quoted, sqlstate
+from ._sql import Connections, query, quoted, sqlstate, transaction
 
 log = logging.getLogger("inorder")
 
-# A commit evaluates this cursor and fails, so only the worker, which closes it first, can mark events as handled.
-# Closing it fails if the handler has rolled back or swallowed an SQL error.
-_GUARD = """DECLARE inorder_guard CURSOR WITH HOLD FOR
-    SELECT concat('Only the worker may commit. Return from the handler instead, and turn autocommit off')::integer"""
 _TAKE = """SELECT to_json(event)::text FROM (
     SELECT source, flow_id, seq, event_id, kind, schema, NULL AS payload, payload::text AS json,
         committed_at, traceparent, attempt
@@ -54,9 +50,11 @@ class Worker(Handlers):
         self._inbox, self._start, self._batch_size = quoted(inbox), start, batch_size
         self._poll_interval, self._shutdown_timeout = poll_interval, shutdown_timeout
         self._stopping, self._woken = threading.Event(), threading.Event()
-        self._threads = [threading.Thread(target=job, daemon=True) for job in [self._listen] + [self._work] * concurrency]
+        self._threads = [
+            threading.Thread(target=job, daemon=True) for job in [self._listen] + [self._work] * concurrency
+        ]
         self._suspects = 0  # This many events are taken singly, to find the one that failed a batch.
-        self._must_subscribe, self._has_subscribed = True, False
+        self._must_subscribe, self._subscribed_at = True, 0.0
 
     def run(self) -> None:
         """Handles events until SIGTERM, SIGINT or `stop`. Call it on the main thread."""
@@ -99,6 +97,8 @@ class Worker(Handlers):
                 if self._must_subscribe:
                     self._subscribe()
                 is_idle = not self._handle_batch()
+                if time.monotonic() > self._subscribed_at + 60:  # A pooler can hide a restore or a failover.
+                    self._subscribe()
                 if self.outage:
                     log.warning("%s: takes events again", self.subscription)
                 self.outage, backoff = None, 0
@@ -107,8 +107,8 @@ class Worker(Handlers):
             except Exception as error:  # noqa: BLE001 - every outage is retried
                 if str(error) != str(self.outage):
                     log.error("%s: cannot take events, and will retry: %s", self.subscription, error)
-                # A restore may have undone the subscription, but one that an operator has deleted stays deleted.
-                self._must_subscribe |= not (self._has_subscribed and sqlstate(error) == _NO_SUBSCRIPTION)
+                # An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
+                self._must_subscribe |= not (self._subscribed_at and sqlstate(error) == _NO_SUBSCRIPTION)
                 self.outage, backoff = error, min(max(2 * backoff, 0.1), 5)
 
     def _subscribe(self) -> None:
@@ -117,7 +117,7 @@ class Worker(Handlers):
             if query(db, _MAY_SUBSCRIBE, function=f"{self._inbox}.subscribe(text, text[], text)")[0]:
                 sql = _SUBSCRIBE.format(self._inbox)
                 query(db, sql, name=self.subscription, kinds=list(self._routes), start=self._start)
-        self._must_subscribe, self._has_subscribed = False, True
+        self._must_subscribe, self._subscribed_at = False, time.monotonic()
 
     def _handle_batch(self) -> bool:
         """Returns whether there were events."""
@@ -125,11 +125,10 @@ class Worker(Handlers):
         events: list[Event[Any]] = []
         try:
             with self._connect() as db:
-                query(db, _GUARD)
-                rows = query(db, _TAKE.format(self._inbox), name=self.subscription, size=size)
-                events = [EVENT.validate_json(row) for row in rows]
-                appends = [self._handle(event, db) for event in events]
-                _commit(db)
+                with transaction(db):
+                    rows = query(db, _TAKE.format(self._inbox), name=self.subscription, size=size)
+                    events = [EVENT.validate_json(row) for row in rows]
+                    appends = [self._handle(event, db) for event in events]
                 if any(appends):
                     with suppress(Exception):  # The producer polls too.
                         query(db, "NOTIFY inorder_outbox")
@@ -153,7 +152,9 @@ class Worker(Handlers):
         with self._connect() as db:
             query(db, "SET LOCAL lock_timeout = '5s'")  # Another worker may have taken the event by now.
             sql = _FAIL.format(self._inbox)
-            query(db, sql, name=self.subscription, flow_id=event.flow_id, seq=event.seq, error=text, source=event.source)
+            query(
+                db, sql, name=self.subscription, flow_id=event.flow_id, seq=event.seq, error=text, source=event.source
+            )
             db.commit()
 
     def _listen(self) -> None:
@@ -164,18 +165,10 @@ class Worker(Handlers):
                     return  # A pooler would lend the listening session to other clients.
                 db.execute("LISTEN inorder_inbox")
                 self._woken.set()
-                while not self._stopping.is_set():
-                    for notification in db.notifies(timeout=0.25):
-                        if notification.payload == self.subscription:
-                            self._woken.set()
+                with suppress(Exception):
+                    while not self._stopping.is_set():
+                        for notification in db.notifies(timeout=0.25):
+                            if notification.payload == self.subscription:
+                                self._woken.set()
+                self._must_subscribe = True  # A thread that is busy with a handler does not see the outage.
             self._stopping.wait(1)
-
-
-def _commit(db: Any) -> None:
-    try:
-        query(db, "CLOSE inorder_guard")
-    except Exception as error:
-        if sqlstate(error) in ("25P02", "34000"):
-            raise RuntimeError("The handler caught an SQL error or ended the transaction; use a savepoint") from error
-        raise
-    db.commit()

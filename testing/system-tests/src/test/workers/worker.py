@@ -37,7 +37,13 @@ def create(name):
             threading.Event().wait()
         db.execute(
             "INSERT INTO app.handled (subscription, source, flow_id, seq, body) VALUES (%s, %s, %s, %s, %s)",
-            [name, event.source, event.flow_id, event.seq, f"{event.event_id} {event.kind} {event.schema} {event.json}"],
+            [
+                name,
+                event.source,
+                event.flow_id,
+                event.seq,
+                f"{event.event_id} {event.kind} {event.schema} {event.json}",
+            ],
         )
 
     @worker.on("*", "ledger.@erased")

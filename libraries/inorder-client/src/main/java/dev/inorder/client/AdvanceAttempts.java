@@ -59,8 +59,10 @@ final class AdvanceAttempts implements Attempts {
     }
     mayBeStored |= status / 100 == 2 || status >= 500 || code.equals("damaged_event");
     isFinal = status < 500 && status != 408 && status != 429;
-    // A rejected token, for example, says nothing about an earlier attempt.
-    if (!isFinal || (mayBeStored && !CONCLUSIVE.contains(code))) {
+    // A rejected token, for example, says nothing about an earlier attempt. Nor does a stale seq
+    // whose event is deleted.
+    boolean isConclusive = CONCLUSIVE.contains(code) && !body.has("base_seq");
+    if (!isFinal || (mayBeStored && !isConclusive)) {
       inconclusive("HTTP %d %s: %s".formatted(status, code, detail));
     } else if (code.equals("stale")) {
       result = new Stale(body.path("current_seq").asLong());

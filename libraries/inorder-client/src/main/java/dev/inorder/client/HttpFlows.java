@@ -21,21 +21,20 @@ record HttpFlows(Transport transport) {
 
   FlowState readFlow(String flowId, String type) throws IOException, InterruptedException {
     var path = "/flows/" + checked(flowId).encoded();
-    // The type is read first, so that the 404 of a wrong URL is not taken for a new flow.
-    var typePath = "/flow-types/" + encode(type);
-    var definition = get(typePath).json();
     var response = get(path);
+    if (response.status == 404) {
+      // This fails at a wrong URL, whose 404 must not be taken for a new flow.
+      get("/flows?limit=1").json();
+    }
     long seq = response.status == 404 ? 0 : response.json().path("seq").asLong();
+    var definition = get("/flow-types/" + encode(type)).json();
     if (seq == 0) {
       return stateOf(definition, 0, definition.path("initial").asText("open"));
     }
     if (!response.json().path("type").asText().equals(type)) {
       throw new IOException("flow %s does not have the type %s".formatted(flowId, type));
     }
-    var state = response.json().path("state").asText();
-    // The state is unknown if the type has gained it since the first request.
-    return stateOf(
-        definition.path("states").has(state) ? definition : get(typePath).json(), seq, state);
+    return stateOf(definition, seq, response.json().path("state").asText());
   }
 
   private static FlowState stateOf(JsonNode definition, long seq, String state) {

@@ -92,7 +92,7 @@ class HttpIT {
     }
     assertThatThrownBy(() -> producer.readFlow(id, "log"))
         .hasMessageContaining("does not have the type log");
-    assertThatThrownBy(() -> client(url).build().readFlow(id, "order"))
+    assertThatThrownBy(() -> client(Stack.CONSUMER).build().readFlow(id, "order"))
         .hasMessageContaining("HTTP 404");
   }
 
@@ -146,6 +146,8 @@ class HttpIT {
     "500 internal, 403 forbidden, Unknown",
     "429 backlog_full, 401 unauthorized, Refused",
     "503 commit_unknown, 422 invalid_transition, Refused",
+    "lose, 412 stale, Stale",
+    "lose, 412 deleted, Unknown",
     "429 backlog_full, 409 damaged_event, Unknown",
     "429 backlog_full, 200 not_inorder, Unknown",
     "202 committed, 401 unauthorized, Committed",
@@ -327,7 +329,9 @@ class HttpIT {
               step[0].equals("202")
                   ? "{\"event\":{\"event_id\":\"%s\",\"seq\":1},\"reached\":\"%s\"}"
                       .formatted(flow, step[1])
-                  : "{\"code\":\"%s\"}".formatted(step[1]));
+                  : step[1].equals("deleted")
+                      ? "{\"code\":\"stale\",\"base_seq\":1}"
+                      : "{\"code\":\"%s\"}".formatted(step[1]));
         });
   }
 
