@@ -42,6 +42,16 @@ def test_read_does_not_turn_the_next_transaction_block_into_a_savepoint(url, db,
         assert inorder.read_flow(db, name, "order").seq == 1
 
 
+def test_failed_read_leaves_another_tasks_write_on_an_autocommit_connection(url, db, name):
+    async def main():
+        async with await psycopg.AsyncConnection.connect(url, autocommit=True) as shared:
+            write = shared.execute("SELECT outbox.append(%s, 'job.a')", [name])
+            await asyncio.gather(inorder.read_flow_async(shared, name, "typo"), write, return_exceptions=True)
+
+    asyncio.run(main())
+    assert inorder.read_flow(db, name, "job").seq == 1
+
+
 def test_missing_schema_is_reported_with_its_remedy(db):
     with pytest.raises(inorder.InorderError, match="Start a current Inorder node"):
         inorder.read_flow(db, "A", "order", outbox="missing")

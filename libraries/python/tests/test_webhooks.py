@@ -4,6 +4,7 @@ import hmac
 import json
 import sqlite3
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import psycopg
 import pytest
@@ -14,8 +15,8 @@ SECRET = "whsec_" + "A" * 32
 OTHER_SECRET = "whsec_" + "B" * 32
 
 
-def signed(seq, *, origin="", age=0, **members):
-    event = {"event_id": f"e{seq}", "flow_id": "A", "kind": "job.a", "payload": {}, "schema": 1, "seq": seq}
+def signed(seq, *, flow="A", origin="", age=0, **members):
+    event = {"event_id": f"e{seq}", "flow_id": flow, "kind": "job.a", "payload": {}, "schema": 1, "seq": seq}
     body = json.dumps({"source": "app", "event": event, **members}, separators=",:").encode()
     message_id, second = f"msg_{seq}{origin}", str(int(time.time()) - age)
     signature = hmac.digest(base64.b64decode(SECRET[6:]), f"{message_id}.{second}.".encode() + body, "sha256")
@@ -102,6 +103,28 @@ def test_failed_handler_rolls_back_its_writes_and_gets_the_retry(receiver, name)
     with pytest.raises(AssertionError):
         receiver(handle).receive(*signed(2, attempt=1))
     assert receiver(handle).receive(*signed(2, attempt=2))
+
+
+def test_sqlite_handler_cannot_write_after_an_error_has_rolled_back(tmp_path):
+    webhooks = inorder.Webhooks(tmp_path / "db", "a", secrets=SECRET)
+
+    @webhooks.on("*")
+    def handle(event, db):
+        with contextlib.suppress(sqlite3.IntegrityError):
+            db.execute("INSERT OR ROLLBACK INTO inorder_webhook VALUES ('a', 'b', NULL)")
+        db.execute("CREATE TABLE leaked (a)")
+
+    with pytest.raises(RuntimeError, match="ended the transaction"):
+        webhooks.receive(*signed(1))
+    assert sqlite3.connect(tmp_path / "db").execute("PRAGMA table_info(leaked)").fetchall() == []
+
+
+def test_concurrent_flows_whose_handlers_read_all_succeed(receiver):
+    webhooks = receiver(
+        lambda event, db: db.execute("SELECT count(*) FROM inorder_webhook").fetchall() and time.sleep(0.02)
+    )
+    with ThreadPoolExecutor(8) as threads:
+        assert all(threads.map(lambda seq: webhooks.receive(*signed(seq, flow=str(seq))), range(1, 9)))
 
 
 def test_retry_is_refused_while_the_first_request_is_running(receiver):

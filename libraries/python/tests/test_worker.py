@@ -94,7 +94,7 @@ def generator(event):
         (lambda event, db: db.execute("SELECT 1; COMMIT"), "Only Inorder may commit"),
         (lambda event, db: db.execute("ROLLBACK"), "ended the transaction"),
         (lambda event, db: db.rollback(), "rollback() forbidden"),
-        (lambda event: Future(), "instead of finishing its work"),
+        (lambda event, db=None, **more: db and [Future()], "instead of finishing its work"),
         (leaves_a_task, "the task ran"),
     ],
 )

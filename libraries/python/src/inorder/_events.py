@@ -82,12 +82,9 @@ def checked_id(name: str, value: Id) -> str:
 
 def payload_json(payload: object) -> str:
     """Serialises a dict, a dataclass or a Pydantic model. A string is taken as JSON text."""
+    payload = {} if payload is None else payload
     try:
-        text = (
-            payload
-            if isinstance(payload, str)
-            else _json(_ANY.dump_python({} if payload is None else payload, by_alias=True))
-        )
+        text = payload if isinstance(payload, str) else _json(_ANY.dump_python(payload, by_alias=True))
         json.loads(text.encode())  # Other text could add members to an HTTP request.
     except ValueError as error:
         raise InvalidRequest(f"the payload is not JSON: {error}") from error
@@ -105,15 +102,16 @@ class _ExactFloat(float):
 
 
 def parsed_payload(adapter: TypeAdapter[Any], text: str) -> Any:
-    if re.search(r"[:,\[]-?(?=\d+\.)[\d.]{17}", text):  # Pydantic's own parser would round this number.
+    payload = adapter.validate_json(text)
+    if re.search(r"[:,\[]-?(?=\d+\.)[\d.]{17}", text):  # Pydantic's own parser has rounded this number.
         return adapter.validate_python(json.loads(text, parse_float=_ExactFloat), strict=False)
-    return adapter.validate_json(text)
+    return payload
 
 
 def _json(value: object) -> str:
     # Pydantic would write a Decimal as a string, which a schema's "type: number" refuses.
     if isinstance(value, Decimal):
-        return f"{value:f}"
+        return f"{value:f}" if abs(value.adjusted()) < 1000 else str(value)
     if isinstance(value, dict):
         members = (f"{_json(str(to_jsonable_python(key)))}:{_json(item)}" for key, item in value.items())
         return "{" + ",".join(members) + "}"

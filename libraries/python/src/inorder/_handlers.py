@@ -19,6 +19,7 @@ from ._events import Event, parsed_payload
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
 Route = tuple[Callable[..., object], TypeAdapter[Any], int]  # A handler, its payload's type and its parameter count
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
+_UNFINISHED = (Awaitable, Future, Generator, AsyncGenerator)
 _W3C = TraceContextTextMapPropagator()
 
 
@@ -44,7 +45,9 @@ def note_append() -> None:
 
 
 def _route_to(handler: Callable[..., object]) -> Route:
-    required = [each for each in inspect.signature(handler).parameters.values() if each.default is each.empty]
+    parameters = inspect.signature(handler).parameters.values()
+    named = [each for each in parameters if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)]
+    required = [each for each in named if each.default is each.empty or each.name == "db"]
     if len(required) in (1, 2) and all(each.kind <= each.POSITIONAL_OR_KEYWORD for each in required):
         # The other annotations may name what is imported only for type checking.
         event = SimpleNamespace(__annotations__={"event": required[0].annotation})
@@ -107,7 +110,7 @@ class Handlers:
                 result = handler(*(replace(event, payload=parsed_payload(payload, event.json)), db)[:parameters])
                 if inspect.iscoroutine(result):
                     result = asyncio.run(_with_its_tasks(result))
-                if isinstance(result, Awaitable | Future | Generator | AsyncGenerator):
+                if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):
                     raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
         finally:
             _running.reset(token)

@@ -59,12 +59,15 @@ async def query_async(db: Any, sql: str, **values: object) -> list[Any]:
 
 def reading(db: Any) -> Any:
     """Ends a transaction that only a read has begun. Otherwise the caller's next block would be a mere savepoint."""
-    return db.transaction() if is_psycopg(db) and db.info.transaction_status.name == "IDLE" else nullcontext()
+    would_begin = is_psycopg(db) and not db.autocommit and db.info.transaction_status.name == "IDLE"
+    return db.transaction() if would_begin else nullcontext()
 
 
 @contextmanager
 def transaction(db: Any) -> Iterator[None]:
     """Commits at the end of the block, or raises. The drivers' own blocks refuse further work after a rollback."""
+    if not is_psycopg(db) and db.in_transaction():
+        raise TypeError("connect must not begin a transaction; pass a sessionmaker or engine.connect")
     is_intact = False
     with db.transaction() if is_psycopg(db) else db.begin():
         query(db, _GUARD)

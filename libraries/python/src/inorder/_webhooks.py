@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any
 
 from ._errors import InvalidWebhook
-from ._events import payload_json
+from ._events import Event, payload_json
 from ._handlers import EVENT, Handlers
 from ._sql import ENDED, Connections, query, transaction
 
@@ -16,6 +16,7 @@ _CREATE = """CREATE TABLE IF NOT EXISTS inorder_webhook (subscription text, id t
     handled_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (subscription, id))"""
 _FIND = "SELECT 1 FROM inorder_webhook WHERE subscription = :subscription AND id = :id"
 _STORE = "INSERT INTO inorder_webhook (subscription, id) VALUES (:subscription, :id)"
+_DENIED = {True: sqlite3.SQLITE_DENY, False: sqlite3.SQLITE_OK}
 _BUSY = "An earlier request for this flow is still being handled"
 
 
@@ -42,7 +43,7 @@ class Webhooks(Handlers):
         if self._postgres:
             with self._postgres.open() as db:
                 if query(db, "SELECT to_regclass('inorder_webhook')") == [None]:
-                    db.execute(_CREATE)
+                    query(db, _CREATE)
         else:
             with closing(sqlite3.connect(self._path, timeout=30)) as file:
                 file.execute(_CREATE)
@@ -63,7 +64,7 @@ class Webhooks(Handlers):
         if self._running.setdefault(flow, event) is not event:
             raise RuntimeError(_BUSY)
         try:
-            with self._in_postgres(self._postgres, flow, key) if self._postgres else self._in_sqlite(key) as db:
+            with self._in_postgres(self._postgres, flow, key) if self._postgres else self._in_sqlite(event, key) as db:
                 if db is not None:
                     self._handle(event, db)
                 return db is not None
@@ -88,17 +89,24 @@ class Webhooks(Handlers):
             yield db if query(db, _STORE + " ON CONFLICT DO NOTHING RETURNING 1", **key) else None
 
     @contextmanager
-    def _in_sqlite(self, key: dict[str, str]) -> Iterator[Any]:
-        """Does the same, but writes last, so that a slow handler does not hold the file's one write lock."""
-        with closing(sqlite3.connect(self._path, timeout=30, isolation_level=None)) as db:
+    def _in_sqlite(self, event: Event[Any], key: dict[str, str]) -> Iterator[Any]:
+        """Does the same. Only a handler that takes the connection holds the file's one write lock while it runs."""
+        with closing(sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0)) as db:
             if db.execute(_FIND, key).fetchall():
                 yield None
                 return
-            db.execute("BEGIN")
-            db.set_authorizer(lambda action, *_: sqlite3.SQLITE_DENY * (action == sqlite3.SQLITE_TRANSACTION))
-            yield db
-            db.set_authorizer(lambda *_: sqlite3.SQLITE_OK)
+            *_, parameters = self._route(event.kind)
+            db.execute("BEGIN IMMEDIATE" if parameters == 2 else "BEGIN")
+            # SQLite itself rolls back after some errors, and later statements would then commit on their own.
+            db.set_authorizer(lambda action, *_: _DENIED[action == sqlite3.SQLITE_TRANSACTION or not db.in_transaction])
+            try:
+                yield db
+            except sqlite3.DatabaseError as error:
+                if str(error) == "not authorized":
+                    raise RuntimeError(ENDED) from error
+                raise
             if not db.in_transaction:
                 raise RuntimeError(ENDED)
+            db.set_authorizer(lambda *_: sqlite3.SQLITE_OK)
             db.execute(_STORE, key)
             db.execute("COMMIT")
