@@ -58,7 +58,7 @@ final class AdvanceAttempts implements Attempts {
       return;
     }
     mayBeStored |= status / 100 == 2 || status >= 500 || code.equals("damaged_event");
-    isFinal = status < 500 && status != 408 && status != 429;
+    isFinal = !Attempts.isTransient(status);
     // A rejected token, for example, says nothing about an earlier attempt. Nor does a stale seq
     // whose event is deleted.
     boolean isConclusive = CONCLUSIVE.contains(code) && !body.has("base_seq");

@@ -46,7 +46,7 @@ final class EraseAttempts implements Attempts {
     var body = WireJson.read(text);
     var code = body.path("code").asText();
     var detail = body.path("detail").asText("the response is not from an Inorder producer");
-    isFinal = status < 500 && status != 408 && status != 429;
+    isFinal = !Attempts.isTransient(status);
     mayBeStored |= status / 100 == 2 || status >= 500;
     if (status == 200 && body.path("flow_id").asText().equals(erasure.flowId())) {
       result = succeeded(body);

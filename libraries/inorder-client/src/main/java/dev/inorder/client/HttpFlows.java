@@ -109,7 +109,7 @@ record HttpFlows(Transport transport) {
 
     @Override
     public boolean isFinal() {
-      return status > 0 && status < 500 && status != 408 && status != 429;
+      return status > 0 && !Attempts.isTransient(status);
     }
 
     JsonNode json() throws IOException {

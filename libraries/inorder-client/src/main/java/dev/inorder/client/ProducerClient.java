@@ -313,5 +313,10 @@ public final class ProducerClient {
 
     /** Whether another attempt would not help. */
     boolean isFinal();
+
+    /** Whether the retry rules say to send the request again after this status. */
+    static boolean isTransient(int status) {
+      return status >= 500 || status == 408 || status == 429;
+    }
   }
 }
