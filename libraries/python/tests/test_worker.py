@@ -81,6 +81,16 @@ async def leaves_a_task(event):
     asyncio.create_task(task())
 
 
+async def outlives_a_failed_task(event):
+    async def task(message):
+        raise ValueError(message)
+
+    with pytest.raises(ValueError):
+        await asyncio.create_task(task("awaited and caught"))
+    asyncio.create_task(task("failed unnoticed"))
+    await asyncio.sleep(0)
+
+
 def generator(event):
     yield
 
@@ -96,6 +106,7 @@ def generator(event):
         (lambda event, db: db.rollback(), "rollback() forbidden"),
         (lambda event, db=None, **more: db and [Future()], "instead of finishing its work"),
         (leaves_a_task, "the task ran"),
+        (outlives_a_failed_task, "failed unnoticed"),
     ],
 )
 def test_event_fails_unless_its_handler_finishes_in_the_transaction(worker, append, name, fails_with, handler, message):

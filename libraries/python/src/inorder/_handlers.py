@@ -58,13 +58,21 @@ def _route_to(handler: Callable[..., object]) -> Route:
 
 
 async def _with_its_tasks(handler: Awaitable[object]) -> object:
-    """Finishes the tasks that the end of the event loop would cancel, such as a client's clean-up."""
+    """Finishes the tasks that the handler starts, and raises any error of theirs that it has not looked at."""
+    tasks: list[asyncio.Task[Any]] = []
+
+    def create_task(loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any) -> asyncio.Task[Any]:
+        tasks.append(asyncio.Task(coroutine, loop=loop, **options))
+        return tasks[-1]
+
+    asyncio.get_running_loop().set_task_factory(create_task)
     result = await handler
-    while tasks := asyncio.all_tasks() - {asyncio.current_task()}:
-        done, pending = await asyncio.wait(tasks, timeout=5)
-        if pending:
+    while running := asyncio.all_tasks() - {asyncio.current_task()}:
+        if pending := (await asyncio.wait(running, timeout=5))[1]:
             raise RuntimeError(f"The handler returned, but left {pending} running; await or cancel its tasks")
-        await asyncio.gather(*(task for task in done if not task.cancelled()))
+    for task in tasks:
+        if task._log_traceback:  # asyncio has no public way to tell that an exception was never retrieved.
+            task.result()
     return result
 
 

@@ -118,7 +118,7 @@ def _refusals() -> Iterator[None]:
 
 
 class Connections:
-    """Opens psycopg connections, and keeps those that have ended a transaction without an error."""
+    """Opens psycopg connections, and reuses those that still work."""
 
     def __init__(self, url: str) -> None:
         from psycopg.conninfo import conninfo_to_dict
