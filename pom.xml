@@ -18,6 +18,7 @@
     <module>testing/fixtures/kafka</module>
     <module>internal/service-kit</module>
     <module>internal/service-client</module>
+    <module>internal/kafka-settings</module>
     <module>internal/console</module>
     <module>internal/storage</module>
     <module>internal/flow-types</module>
@@ -140,6 +141,11 @@
       <dependency>
         <groupId>dev.inorder</groupId>
         <artifactId>service-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inorder</groupId>
+        <artifactId>kafka-settings</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

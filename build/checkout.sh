@@ -9,7 +9,7 @@ lock=$home/launcher/target/lock
 is_built() {
   local module jar
   for module in event-contract libraries/flow-rules launcher \
-    internal/{checker,console,flow-types,node-api,node-file,service-client,service-kit,storage} "${services[@]}" "$@"; do
+    internal/{checker,console,flow-types,kafka-settings,node-api,node-file,service-client,service-kit,storage} "${services[@]}" "$@"; do
     jar=$(find "$home/$module/target" -maxdepth 1 -name '*.jar' -print -quit 2>/dev/null)
     [ -n "$jar" ] || return 1
     [ -z "$(find "$home/$module/src/main" -type f -newer "$jar" -print -quit)" ] || return 1

@@ -38,8 +38,8 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
+      <groupId>dev.inorder</groupId>
+      <artifactId>kafka-settings</artifactId>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>

@@ -1,13 +1,13 @@
 package dev.inorder.relay;
 
 import dev.inorder.event.SealingSecret;
+import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.peer.ServiceClient.Contact;
-import dev.inorder.relay.transport.kafka.KafkaProperties;
 import dev.inorder.relay.transport.kafka.Topic;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
  */
 public record RelaySettings(
     Entrance entrance, Contact producer, Contact consumer, Optional<Topic> transport) {
-  private static final Pattern SERVERS = Pattern.compile("[^\\s,:]+:\\d+( *, *[^\\s,:]+:\\d+)*");
   private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,248}");
 
   private enum Choice {
@@ -54,9 +53,9 @@ public record RelaySettings(
       return Optional.empty();
     }
     var rule = "a comma-separated list of host:port, because " + variable + " is kafka";
-    var servers = settings.text("RELAY_KAFKA", "", rule, SERVERS);
+    var servers = settings.text("RELAY_KAFKA", "", rule, Brokers.SERVERS);
     var name = settings.text("RELAY_TOPIC", "inorder", "the name of a topic", TOPIC);
-    return Optional.of(KafkaProperties.topic(servers, name, settings));
+    return Optional.of(Topic.from(servers, name, settings));
   }
 
   private static Contact contact(

@@ -3,6 +3,7 @@ package dev.inorder.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.relay.transport.kafka.Topic;
@@ -37,7 +38,7 @@ class TransportSettingsTest {
   void kafkasClientIsToldWhatAFileSays(@TempDir Path folder) throws IOException {
     var settings = settings(folder, "security.protocol=SSL\n# a comment\n");
     assertThat(RelaySettings.topic(settings))
-        .contains(new Topic("a:1,b:2", "inorder", Map.of("security.protocol", "SSL")));
+        .contains(new Topic(new Brokers("a:1,b:2", Map.of("security.protocol", "SSL")), "inorder"));
   }
 
   @Test
@@ -87,7 +88,7 @@ class TransportSettingsTest {
         folder.resolve("client.properties"),
         bom + "group.protocol = consumer \r\n# café\r\nacks=all\r\n",
         charset);
-    assertThat(RelaySettings.topic(settings).orElseThrow().client())
+    assertThat(RelaySettings.topic(settings).orElseThrow().brokers().client())
         .isEqualTo(Map.of("group.protocol", "consumer", "acks", "all"));
   }
 

@@ -345,9 +345,9 @@ class StructureTest {
           .resideInAPackage("io.opentelemetry..");
 
   @ArchTest
-  static final ArchRule onlyTheKafkaPackageOfTheRelayKnowsKafka =
+  static final ArchRule onlyTheKafkaPackagesKnowKafka =
       noClasses()
-          .that(not(resideInAPackage("dev.inorder.relay.transport.kafka..")))
+          .that(not(resideInAPackage("..kafka")))
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.kafka..");

@@ -1,15 +1,16 @@
 package dev.inorder.relay.transport.kafka;
 
+import static dev.inorder.kafka.Brokers.causes;
+import static dev.inorder.kafka.Brokers.isCausedBy;
+
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** What it means that Kafka's client threw something. */
@@ -19,12 +20,6 @@ final class BrokerFailure {
   private BrokerFailure() {}
 
   static PeerFailed of(Throwable e, Topic topic) {
-    if (isCausedBy(e, UnknownTopicOrPartitionException.class)) {
-      return failure(
-          "topic %s does not exist at %s and auto-creation is off; create it"
-              .formatted(topic.name(), topic.servers()),
-          Kind.MISCONFIGURED);
-    }
     if (causes(e)
         .anyMatch(
             cause -> cause instanceof LinkageError && CODEC.matcher(cause.toString()).find())) {
@@ -35,36 +30,18 @@ final class BrokerFailure {
           Kind.MISCONFIGURED);
     }
     if (e instanceof TimeoutException) {
-      return failure("Kafka at %s timed out".formatted(topic.servers()), Kind.PASSING);
+      return failure("Kafka at %s timed out".formatted(topic.brokers().servers()), Kind.PASSING);
     }
     boolean isRefused =
         isCausedBy(e, AuthenticationException.class)
             || isCausedBy(e, AuthorizationException.class)
+            || isCausedBy(e, UnknownTopicOrPartitionException.class)
             || isCausedBy(e, ConfigException.class);
     return failure(
-        "Kafka at %s: %s".formatted(topic.servers(), topic.redact(reason(e))),
-        isRefused ? Kind.MISCONFIGURED : Kind.PASSING);
+        topic.brokers().describe(e, topic.name()), isRefused ? Kind.MISCONFIGURED : Kind.PASSING);
   }
 
   private static PeerFailed failure(String why, Kind kind) {
     return new PeerFailed(why, kind, Optional.empty());
-  }
-
-  private static boolean isCausedBy(Throwable e, Class<? extends Exception> kind) {
-    return causes(e).anyMatch(kind::isInstance);
-  }
-
-  /** The first cause says most: what wraps it says where. */
-  private static String reason(Throwable e) {
-    var first = causes(e).reduce((ignored, cause) -> cause).orElse(e);
-    var remedy =
-        first instanceof RecordTooLargeException
-            ? " Check max.request.size and the topic's max.message.bytes."
-            : "";
-    return first.getClass().getSimpleName() + ": " + first.getMessage() + remedy;
-  }
-
-  private static Stream<Throwable> causes(Throwable e) {
-    return Stream.iterate(e, cause -> cause != null, Throwable::getCause);
   }
 }

@@ -46,7 +46,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   private record Unwritten(EventId event, long nanoTime) {}
 
   public TopicInbox(Topic topic, Consumer<RelayEvent> events) {
-    this(topic, settled -> new KafkaProducer<>(settled.toWrite()), events);
+    this(topic, settled -> new KafkaProducer<>(settled.brokers().toWrite()), events);
   }
 
   TopicInbox(

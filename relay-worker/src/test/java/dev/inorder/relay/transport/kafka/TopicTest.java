@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.event.RelayWord;
+import dev.inorder.kafka.Brokers;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.ClaimedEvent;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a topic, with the stand-ins that come with Kafka's client. */
 class TopicTest {
-  private static final Topic TOPIC = new Topic("127.0.0.1:1", "T", Map.of());
+  private static final Topic TOPIC = new Topic(new Brokers("127.0.0.1:1", Map.of()), "T");
   private static final TopicPartition PARTITION = new TopicPartition("T", 0);
 
   private final List<RelayEvent> events = new ArrayList<>();

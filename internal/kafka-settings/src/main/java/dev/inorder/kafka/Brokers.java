@@ -1,0 +1,94 @@
+package dev.inorder.kafka;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * How to reach a Kafka cluster.
+ *
+ * @param servers some of the brokers, each as host:port, with commas between
+ * @param client the user's settings for Kafka's client
+ */
+public record Brokers(String servers, Map<String, String> client) {
+  public static final Pattern SERVERS =
+      Pattern.compile("%1$s( *, *%1$s)*".formatted("([^\\s,:]+|\\[[\\p{XDigit}:.]+]):\\d+"));
+
+  /** The services retry by themselves, so the client need not wait long for a broker. */
+  public static final int LONGEST_WAIT_MS = 4_000;
+
+  private static final Pattern SECRET =
+      Pattern.compile("(?i)password|secret|jaas|\\.key=|://[^,]*[@?]");
+
+  /** The settings of a Kafka producer. */
+  public Map<String, Object> toWrite() {
+    Map<String, Object> settings = new HashMap<>();
+    settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, LONGEST_WAIT_MS);
+    // Records are handed over in groups, and then waited for.
+    settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+    settings.putAll(client);
+    settings.putAll(fixed());
+    return settings;
+  }
+
+  /** With other values for these settings, an event could be lost or unreadable. */
+  Map<String, String> fixed() {
+    return Map.of(
+        ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
+        servers,
+        ProducerConfig.ACKS_CONFIG,
+        "all",
+        ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
+        "true",
+        ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG,
+        StringSerializer.class.getName(),
+        ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG,
+        StringSerializer.class.getName());
+  }
+
+  /** Explains a failure of Kafka's client by its root cause, without secrets. */
+  public String describe(Throwable failure, String topic) {
+    if (isCausedBy(failure, UnknownTopicOrPartitionException.class)) {
+      return "topic %s does not exist at %s and auto-creation is off; create it"
+          .formatted(topic, servers);
+    }
+    var root = causes(failure).reduce((ignored, cause) -> cause).orElse(failure);
+    var remedy =
+        root instanceof RecordTooLargeException
+            ? " Check max.request.size and the topic's max.message.bytes."
+            : "";
+    return "Kafka at %s: %s"
+        .formatted(
+            servers, redact(root.getClass().getSimpleName() + ": " + root.getMessage() + remedy));
+  }
+
+  public static boolean isCausedBy(Throwable failure, Class<? extends Exception> kind) {
+    return causes(failure).anyMatch(kind::isInstance);
+  }
+
+  public static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause);
+  }
+
+  /** Makes a message of Kafka's client one line without the values that may hold a secret. */
+  String redact(String message) {
+    var text = message;
+    for (var setting : client.entrySet()) {
+      if (!setting.getValue().isEmpty()
+          && SECRET.matcher(setting.getKey() + "=" + setting.getValue()).find()) {
+        text = text.replace(setting.getValue(), "[hidden]");
+      }
+    }
+    return text.replaceAll("\\p{Cc}", "?");
+  }
+
+  @Override
+  public String toString() {
+    return servers;
+  }
+}
