@@ -92,6 +92,8 @@ services:
       # A path in the container. Mount the file in docker-compose.override.yml.
       CONSUMER_SUBSCRIPTIONS:
       # The default, loopback, is the consumer's own container.
+      CONSUMER_KAFKA:
+      CONSUMER_KAFKA_PROPERTIES:
       CONSUMER_WEBHOOK_HOSTS:
     ports: ["127.0.0.1:${CONSUMER_PORT:-8082}:8082"]
     volumes: ["consumer-data:/var/lib/inorder", *flows]

@@ -42,6 +42,10 @@
       <artifactId>node-file</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.inorder</groupId>
+      <artifactId>kafka-settings</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-jvm</artifactId>
     </dependency>
@@ -84,6 +88,23 @@
           <groupId>dev.inorder</groupId>
           <artifactId>scratch</artifactId>
           <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.inorder</groupId>
+          <artifactId>scratch-kafka</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.cloudevents</groupId>
+          <artifactId>cloudevents-kafka</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <!-- It would move the client in the jar's class path. -->
+            <exclusion>
+              <groupId>org.apache.kafka</groupId>
+              <artifactId>kafka-clients</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>

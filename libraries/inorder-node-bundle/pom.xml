@@ -29,6 +29,13 @@
       <groupId>dev.inorder</groupId>
       <artifactId>node</artifactId>
       <optional>true</optional>
+      <exclusions>
+        <!-- An application publishes with its own client. -->
+        <exclusion>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-clients</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

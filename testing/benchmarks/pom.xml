@@ -28,6 +28,14 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
+      <artifactId>scratch-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.inorder</groupId>
       <artifactId>scratch</artifactId>
       <scope>compile</scope>
     </dependency>

@@ -6,8 +6,8 @@ import dev.inorder.consumer.source.SqlConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
-import dev.inorder.consumer.subscription.queue.SqlWebhookLeases;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.WebhookLeases;
+import dev.inorder.consumer.subscription.queue.SqlSenderLeases;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SenderLeases;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.postgres.PostgresDatabase;
@@ -33,7 +33,7 @@ record ConsumerEngine(
     SqlInbox inbox,
     Supplier<String> id,
     Subscriptions.Policy policy,
-    WebhookLeases leases,
+    SenderLeases leases,
     Optional<SqlActivity> activity) {
 
   static ConsumerEngine open(
@@ -51,8 +51,9 @@ record ConsumerEngine(
               database,
               SqlInbox.onSqlite(database, settings.limits(), clock),
               SqlConsumerId.inFile(database, file),
-              new Subscriptions.Policy(settings.webhookHosts(), Optional.empty()),
-              WebhookLeases.UNCONTESTED,
+              new Subscriptions.Policy(
+                  settings.webhookHosts(), settings.kafka().isPresent(), Optional.empty()),
+              SenderLeases.UNCONTESTED,
               Optional.empty());
         } catch (RuntimeException e) {
           database.close();
@@ -68,8 +69,10 @@ record ConsumerEngine(
             SqlInbox.onPostgres(database, settings.limits(), clock),
             SqlConsumerId.onServer(database),
             new Subscriptions.Policy(
-                settings.webhookHosts(), Optional.of(new WorkerRoleStore(database))),
-            new SqlWebhookLeases(database),
+                settings.webhookHosts(),
+                settings.kafka().isPresent(),
+                Optional.of(new WorkerRoleStore(database))),
+            new SqlSenderLeases(database),
             Optional.of(new SqlActivity(database)));
       }
     };

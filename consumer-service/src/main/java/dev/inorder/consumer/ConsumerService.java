@@ -13,12 +13,17 @@ import dev.inorder.consumer.subscription.ReplicaHeartbeat;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.SubscriptionRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.consumer.subscription.kafka.KafkaDestination;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners;
-import dev.inorder.consumer.subscription.webhook.Webhooks;
-import dev.inorder.consumer.subscription.webhook.Webhooks.WebhookTargets;
+import dev.inorder.consumer.subscription.sender.DestinationClient;
+import dev.inorder.consumer.subscription.sender.RateLimit;
+import dev.inorder.consumer.subscription.sender.Senders;
+import dev.inorder.consumer.subscription.webhook.WebhookDestination;
+import dev.inorder.consumer.subscription.webhook.WebhookDestination.WebhookTargets;
 import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.Event;
@@ -216,27 +221,36 @@ public final class ConsumerService implements AutoCloseable {
       Predicate<String> workers) {
     var engine = pipelines.first().engine;
     var runners = shared.runners();
-    var hosts = shared.settings().webhookHosts();
-    var targets = new WebhookTargets(hosts, shared.settings().subscriptions());
     var subscriptions = new Subscriptions(store, pipelines, engine.policy(), runners::changed);
     SubscriptionFile.declare(
         shared.settings().subscriptions(), shared.settings().subscriptionsOrigin(), subscriptions);
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
-    var webhooks = new Webhooks(targets, shared.clock(), shared.kit().tracing(), telemetry::on);
+    var senders =
+        new Senders(
+            (each, limit) -> client(each, limit, shared),
+            shared.clock(),
+            shared.kit().tracing(),
+            telemetry::on);
     runners.start(
         new SubscriptionRunner.Context(
-            store,
-            engine.leases(),
-            pipelines,
-            webhooks::senderFor,
-            telemetry::on,
-            runners::changed),
+            store, engine.leases(), pipelines, senders::senderFor, telemetry::on, runners::changed),
         name -> {
           if (!workers.test(name)) {
             engine.database().announce(CHANNEL, name);
           }
         });
     return subscriptions;
+  }
+
+  private static DestinationClient client(
+      Subscription subscription, RateLimit limit, SourcePipeline.Shared shared) {
+    var settings = shared.settings();
+    var targets = new WebhookTargets(settings.webhookHosts(), settings.subscriptions());
+    return switch (subscription.definition().destination().orElseThrow()) {
+      case Definition.Webhook ignored ->
+          new WebhookDestination(subscription, targets, limit, shared.clock());
+      case Definition.Kafka kafka -> KafkaDestination.of(settings.kafka(), kafka);
+    };
   }
 
   /** Why it is not ready, if it is not. */

@@ -4,6 +4,7 @@ import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
+import dev.inorder.consumer.subscription.kafka.KafkaDestination;
 import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
 import dev.inorder.event.SealingSecret;
@@ -11,6 +12,7 @@ import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowFiles.FlowFile;
 import dev.inorder.flowtypes.retention.EventDeleter.RetentionSetting;
+import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.service.Setting;
@@ -51,6 +53,7 @@ public record ConsumerSettings(
     List<Definition> subscriptions,
     Setting subscriptionsOrigin,
     WebhookHosts webhookHosts,
+    Optional<Brokers> kafka,
     Upstreams upstreams,
     Optional<Duration> retention) {
   private static final int LARGEST_LIMIT = 999_999_999;
@@ -95,6 +98,7 @@ public record ConsumerSettings(
         subscriptions,
         settings.get(Definition.FILE_VARIABLE, ""),
         WebhookHosts.fromSetting(settings, subscriptions),
+        KafkaDestination.brokers(settings),
         upstreams,
         RetentionSetting.read(settings, "CONSUMER_RETENTION"));
   }

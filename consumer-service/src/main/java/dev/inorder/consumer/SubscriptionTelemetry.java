@@ -3,6 +3,7 @@ package dev.inorder.consumer;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
@@ -22,6 +23,7 @@ import org.slf4j.Logger;
 final class SubscriptionTelemetry {
   private static final String LABEL = "subscription";
   private static final String REQUESTS = "inorder.webhook.requests";
+  private static final String RECORDS = "inorder.kafka.records";
 
   private final Logger log;
   private final MeterRegistry registry;
@@ -41,7 +43,7 @@ final class SubscriptionTelemetry {
   void on(SubscriptionEvent event) {
     switch (event) {
       case SubscriptionEvent.Loaded(var all) -> show(all);
-      case SubscriptionEvent.Sent(var name, var attempt) -> sent(name, attempt);
+      case SubscriptionEvent.Sent(var definition, var attempt) -> sent(definition, attempt);
       case SubscriptionEvent.Paused(var name, var reason) ->
           log.warn("paused subscription {}: {}", name, reason);
       case SubscriptionEvent.OutageChanged(var name, var reason) ->
@@ -55,9 +57,11 @@ final class SubscriptionTelemetry {
     }
   }
 
-  private void sent(String name, Attempt attempt) {
+  private void sent(Definition definition, Attempt attempt) {
+    var name = definition.name();
+    var counter = definition.kafka().isPresent() ? RECORDS : REQUESTS;
     var result = attempt instanceof Attempt.Handled ? "handled" : "failed";
-    registry.counter(REQUESTS, LABEL, name, "result", result).increment();
+    registry.counter(counter, LABEL, name, "result", result).increment();
     var event = attempt.event();
     if (attempt instanceof Attempt.Failed(var ignored, var error, var at, var retryAt)) {
       LogMembers.of(event.attempts() == 0 ? log.atWarn() : log.atDebug(), event.flow().value())
@@ -114,7 +118,7 @@ final class SubscriptionTelemetry {
             now -> now.subscription.pause().isPresent() ? 1 : 0)
         .show(
             "inorder.subscription.down",
-            "1 if the webhook endpoint is down",
+            "1 if the webhook endpoint or Kafka is down",
             tags,
             now -> now.subscription.outage().isPresent() ? 1 : 0);
   }

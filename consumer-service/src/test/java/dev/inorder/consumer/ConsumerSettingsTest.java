@@ -44,6 +44,7 @@ class ConsumerSettingsTest {
                 List.of(),
                 settings.get("CONSUMER_SUBSCRIPTIONS", ""),
                 WebhookHosts.LOOPBACK,
+                Optional.empty(),
                 Upstreams.NONE,
                 Optional.empty()));
   }
@@ -77,6 +78,7 @@ class ConsumerSettingsTest {
                 List.of(),
                 settings.get("CONSUMER_SUBSCRIPTIONS", ""),
                 WebhookHosts.LOOPBACK,
+                Optional.empty(),
                 Upstreams.NONE,
                 Optional.empty()));
   }

@@ -143,6 +143,7 @@ class OperationsTest {
               List.of(),
               new Setting("CONSUMER_SUBSCRIPTIONS", "", warning -> {}),
               WebhookHosts.LOOPBACK,
+              Optional.empty(),
               Upstreams.NONE,
               Optional.empty());
       assertThatThrownBy(() ->

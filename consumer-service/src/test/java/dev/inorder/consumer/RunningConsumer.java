@@ -108,6 +108,7 @@ public final class RunningConsumer implements AutoCloseable {
         List.of(),
         new Setting("CONSUMER_SUBSCRIPTIONS", "", warning -> {}),
         WebhookHosts.LOOPBACK,
+        Optional.empty(),
         Upstreams.NONE,
         Optional.empty());
   }

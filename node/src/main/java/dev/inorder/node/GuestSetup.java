@@ -81,6 +81,7 @@ public final class GuestSetup implements PreparedNode {
               ConfigValue.PROPERTIES,
               new ObjectMapper().writeValueAsBytes(host.file()),
               new Settings(variables, kit.log()::warn));
+      refuseKafka(file);
       var read = NodeSettings.from(file, host.login().map(HostLogin::new));
       var types = host.flows().map(GuestSetup::flowTypes).orElse(List.of());
       settings = new NodeSettings(read.producer().with(types), read.consumer(), read.console());
@@ -91,6 +92,18 @@ public final class GuestSetup implements PreparedNode {
     } catch (SettingsInvalid | DatabaseUnusable e) {
       throw cannotStart(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** The bundle leaves Kafka's client out. */
+  private static void refuseKafka(NodeFile file) {
+    Stream.concat(
+            Stream.of(file.get("kafka"), file.get("kafka_properties")),
+            file.get("subscriptions").members().stream().map(each -> each.get("kafka")))
+        .filter(ConfigValue::isPresent)
+        .forEach(key -> {
+          throw key.invalid(
+              "is only for a separate node; in the application, publish from an @InorderHandler with its own KafkaTemplate (docs/develop/spring-kafka.md)");
+        });
   }
 
   private record HostLogin(NodeHost.Login login) implements Login {

@@ -71,7 +71,7 @@ public record SqlUnhandled(Database database, InstantSource clock) {
   static Stream<UnhandledEvent> list(Snapshot view, Subscription subscription, Instant now) {
     view.followIndexes();
     boolean hasBound =
-        view.dialect() == Dialect.POSTGRES && subscription.definition().webhook().isEmpty();
+        view.dialect() == Dialect.POSTGRES && subscription.definition().destination().isEmpty();
     return Stream.concat(
         list(view, subscription, FAILED, Cause.FAILING),
         list(view, subscription, hasBound ? READY_FOR_WORKERS : READY, Cause.BEHIND)

@@ -46,9 +46,11 @@ public final class SubscriptionFile {
     }
     var definitions = members.stream().map(SubscriptionFile::definition).toList();
     for (var member : members) {
-      if (!hasSqlWorkers && !member.get("webhook").isPresent()) {
+      if (!hasSqlWorkers
+          && !member.get("webhook").isPresent()
+          && !member.get("kafka").isPresent()) {
         throw member.invalid(
-            "needs a webhook; without one events are taken in SQL, which needs a PostgreSQL"
+            "needs a webhook or kafka; without one events are taken in SQL, which needs a PostgreSQL"
                 + " database. To only watch events, remove it and run inorder listen");
       }
     }
@@ -58,6 +60,7 @@ public final class SubscriptionFile {
   private static Definition definition(ConfigValue member) {
     member.allowKeys(DefinitionReader.KEYS);
     member.get("webhook").allowKeys(DefinitionReader.WEBHOOK_KEYS);
+    member.get("kafka").allowKeys(DefinitionReader.KAFKA_KEYS);
     try {
       return definition(
           member.key(),
@@ -66,7 +69,8 @@ public final class SubscriptionFile {
                   "/webhook/concurrency",
                   "/webhook/timeout_ms",
                   "/webhook/rate_limit",
-                  "/webhook/temporary")));
+                  "/webhook/temporary",
+                  "/kafka/timeout_ms")));
     } catch (InvalidSubscription e) {
       var fault = e.faults().getFirst();
       throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()

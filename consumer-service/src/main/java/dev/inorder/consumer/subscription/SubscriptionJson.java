@@ -21,6 +21,12 @@ final class SubscriptionJson {
     definition.kinds().forEach(body.putArray("kinds")::add);
     body.set("from", definition.fromJson());
     definition.webhook().ifPresent(webhook -> body.set("webhook", webhook(webhook)));
+    definition
+        .kafka()
+        .ifPresent(kafka ->
+            body.putObject("kafka")
+                .put("topic", kafka.topic())
+                .put("timeout_ms", kafka.timeout().toMillis()));
     definition.roles().forEach(role -> body.withArrayProperty("roles").add(role));
     return body;
   }

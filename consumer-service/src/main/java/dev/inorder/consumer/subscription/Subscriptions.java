@@ -39,7 +39,8 @@ public record Subscriptions(
    *
    * @param sqlWorkers empty unless its database offers {@code take}
    */
-  public record Policy(WebhookHosts hosts, Optional<WorkerRoleStore> sqlWorkers) {}
+  public record Policy(
+      WebhookHosts hosts, boolean hasBrokers, Optional<WorkerRoleStore> sqlWorkers) {}
 
   public List<Subscription> list() {
     return store.list();
@@ -185,11 +186,14 @@ public record Subscriptions(
   private void check(Definition wanted, List<Subscription> known) {
     var name = wanted.name();
     var stored = known.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
-    if (wanted.webhook().isEmpty() && policy.sqlWorkers.isEmpty()) {
+    if (wanted.destination().isEmpty() && policy.sqlWorkers.isEmpty()) {
       throw new InvalidSubscription(
           name,
           "/webhook",
-          "is missing; without it events are taken in SQL, which needs PostgreSQL");
+          "is missing; without it or kafka, events are taken in SQL, which needs PostgreSQL");
+    }
+    if (wanted.kafka().isPresent() && !policy.hasBrokers) {
+      throw new InvalidSubscription(name, "/kafka", Definition.Kafka.NEEDS_BROKERS);
     }
     if (stored == null) {
       if (known.size() >= SubscriptionStore.LIMIT) {
@@ -203,10 +207,10 @@ public record Subscriptions(
           "is %s and cannot be changed; repeat that value to keep the progress, or delete the subscription first"
               .formatted(
                   stored.definition().fromJson().toString().replace("\"", "").replace(":", ": ")));
-    } else if (stored.definition().webhook().isPresent() != wanted.webhook().isPresent()) {
+    } else if (stored.definition().destination().isPresent() != wanted.destination().isPresent()) {
       throw new InvalidSubscription(
           name,
-          "/webhook",
+          wanted.kafka().or(stored.definition()::kafka).isPresent() ? "/kafka" : "/webhook",
           "cannot be added or removed; use another name with from: {subscription: %s}, or delete the subscription first"
               .formatted(name));
     }

@@ -56,6 +56,14 @@ class SubscriptionDefinitionTest extends SubscriptionFixture {
           {"webhook":{"headers":{"HOST":"hunter2"}}}              | /webhook/headers/HOST
           {"webhook":{"headers":{"Webhook-Id":"hunter2"}}}        | /webhook/headers/Webhook-Id
           {"roles":["app"],HOOK}                                  | /roles
+          {"kafka":{"topic":"t"}}                                 | /kafka
+          {"kafka":{"topic":"t"},HOOK}                            | /kafka
+          {"kafka":{"topic":"t"},"roles":["app"]}                 | /roles
+          {"kafka":{}}                                            | /kafka/topic
+          {"kafka":{"topic":"shop.{kind}"}}                       | /kafka/topic
+          {"kafka":{"topic":".."}}                                | /kafka/topic
+          {"kafka":{"topic":"{type}{type}{type}{type}"}}          | /kafka/topic
+          {"kafka":{"topic":"t","brokers":"hunter2:1"}}           | /kafka/brokers
           {"roles":[]}                                            | /roles
           {"roles":["app",""]}                                    | /roles/1
           """)

@@ -57,7 +57,7 @@ function overviewRow({ subscription, own }) {
   // An older consumer has neither the count nor the replay route.
   const acts = [pauseOrResume, missed !== undefined && replay, missed > 0 && acknowledge];
   return row(subscription, {
-    progress: el('small', subscription.webhook?.url ?? 'SQL'),
+    progress: el('small', subscription.kafka ? `Kafka: ${subscription.kafka.topic}` : (subscription.webhook?.url ?? 'SQL')),
     status: last && [
       el('a', { href: changed({ subscription: name }) }, plural(failing, 'failing flow')),
       el('p', 'Last: ', flowName(last, own), `, ${attempts(last)}`),

@@ -47,6 +47,8 @@ public final class NodeVariables {
     always("CONSUMER_SUBSCRIPTIONS", "subscriptions", Optional::empty);
     always("CONSUMER_UPSTREAMS", "upstreams", Optional::empty);
     add("CONSUMER_WEBHOOK_HOSTS", file.get("webhook_hosts"), key -> String.join(",", key.words()));
+    add("CONSUMER_KAFKA", file.get("kafka"), key -> String.join(",", key.words()));
+    add("CONSUMER_KAFKA_PROPERTIES", file.get("kafka_properties"), NodeVariables::existing);
     PREFIXES.forEach(this::addEntrance);
   }
 

@@ -6,6 +6,7 @@ import dev.inorder.bench.postgres.PeerComparison;
 import dev.inorder.bench.postgres.PostgresCosts;
 import dev.inorder.bench.postgres.SnapshotSoak;
 import dev.inorder.bench.retention.RetentionCosts;
+import dev.inorder.bench.subscription.PublishingCosts;
 import dev.inorder.bench.subscription.SubscriptionCosts;
 import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.Service;
@@ -55,6 +56,7 @@ public final class BenchCommand {
               description = {
                 "postgres: WAL, CPU, memory and replicas on PostgreSQL.",
                 "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
+                "kafka: publishing against a take worker on PostgreSQL: single events, many flows and one flow.",
                 "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up and idle.",
                 "retention: deletion against its targets, on both engines: soak, backlog and bytes.",
                 "timeouts: many that are due at once, and single ones: sqlite and postgres.",
@@ -129,6 +131,7 @@ public final class BenchCommand {
       switch (suite.get()) {
         case "postgres" -> new PostgresCosts(checkout, scale, System.out).run(isSelected);
         case "subscriptions" -> SubscriptionCosts.run(checkout, scale, isSelected, System.out);
+        case "kafka" -> PublishingCosts.run(checkout, scale, isSelected, System.out);
         case "network" -> NetworkCosts.run(checkout, scale, isSelected, System.out);
         case "retention" -> RetentionCosts.run(checkout, scale, isSelected, System.out);
         case "timeouts" -> new TimeoutCosts(checkout, scale, System.out).run(isSelected);
@@ -140,7 +143,7 @@ public final class BenchCommand {
                 .run(isContender);
         default ->
             throw wrongUse(
-                "SUITE must be postgres, subscriptions, network, retention, timeouts, peers or soak, but is "
+                "SUITE must be postgres, subscriptions, kafka, network, retention, timeouts, peers or soak, but is "
                     + suite.get());
       }
       return 0;

@@ -4,9 +4,9 @@ import static java.util.function.Predicate.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.inorder.event.Fault;
+import dev.inorder.event.Kind;
 import dev.inorder.event.Word;
 import dev.inorder.kit.text.Secrets;
 import java.time.Duration;
@@ -21,12 +21,16 @@ import okhttp3.HttpUrl;
  * A subscription as its user defined it.
  *
  * @param kinds exact kinds, or prefixes that end in {@code *}
- * @param webhook empty if workers take the events in SQL
+ * @param destination empty if workers take the events in SQL
  * @param roles the PostgreSQL roles that may take the events; if empty, all that may call {@code
  *     take}
  */
 public record Definition(
-    String name, List<String> kinds, Start from, Optional<Webhook> webhook, List<String> roles) {
+    String name,
+    List<String> kinds,
+    Start from,
+    Optional<Destination> destination,
+    List<String> roles) {
   public static final String NAME_RULE =
       "must be 1 to 64 letters, digits, _ or -, starting with a letter or digit";
 
@@ -47,8 +51,36 @@ public record Definition(
     BEGINNING
   }
 
+  /** Where the consumer sends the events. */
+  public sealed interface Destination {
+    /** Whether a receiver's verdict on one holds for the other. Only the limits may differ then. */
+    boolean isSameEndpoint(Destination other);
+  }
+
   /**
-   * Where and how events are sent.
+   * Topics at the brokers that the consumer's settings name.
+   *
+   * @param topic a name in which {@link #TYPE} stands for the flow type
+   * @param timeout for the confirmation of a record
+   */
+  public record Kafka(String topic, Duration timeout) implements Destination {
+    public static final String VARIABLE = "CONSUMER_KAFKA";
+    public static final String TYPE = "{type}";
+    public static final String NEEDS_BROKERS =
+        "needs brokers, but this consumer has none; set CONSUMER_KAFKA, or the top-level key kafka in a node's file";
+
+    public String topicOf(Kind kind) {
+      return topic.replace(TYPE, kind.type().orElse("builtin"));
+    }
+
+    @Override
+    public boolean isSameEndpoint(Destination destination) {
+      return destination instanceof Kafka other && topic.equals(other.topic);
+    }
+  }
+
+  /**
+   * An HTTP endpoint.
    *
    * @param headers added to each request to {@code url}; their values are secrets
    * @param rateLimit the limit on requests per second
@@ -62,7 +94,8 @@ public record Definition(
       OptionalDouble rateLimit,
       int concurrency,
       Duration timeout,
-      boolean isTemporary) {
+      boolean isTemporary)
+      implements Destination {
     /** The URL without the parts that may hold a key. */
     public String publicUrl() {
       return WebhookSecrets.shown(url);
@@ -73,9 +106,10 @@ public record Definition(
       return new Webhook(whole, secrets, headers, rateLimit, concurrency, timeout, isTemporary);
     }
 
-    /** Whether a receiver's verdict on one holds for the other. Only the limits may differ then. */
-    public boolean isSameEndpoint(Webhook other) {
-      return url.equals(other.url)
+    @Override
+    public boolean isSameEndpoint(Destination destination) {
+      return destination instanceof Webhook other
+          && url.equals(other.url)
           && headers.equals(other.headers)
           && secrets.equals(other.secrets);
     }
@@ -95,23 +129,39 @@ public record Definition(
   }
 
   Definition withKinds(List<String> others) {
-    return new Definition(name, others, from, webhook, roles);
+    return new Definition(name, others, from, destination, roles);
+  }
+
+  Definition withDestination(Destination other) {
+    return new Definition(name, kinds, from, Optional.of(other), roles);
+  }
+
+  public Optional<Webhook> webhook() {
+    return destination.filter(Webhook.class::isInstance).map(Webhook.class::cast);
+  }
+
+  public Optional<Kafka> kafka() {
+    return destination.filter(Kafka.class::isInstance).map(Kafka.class::cast);
   }
 
   /** What to hide in a stored error, which an earlier release may have written. */
   public Secrets secrets() {
-    return webhook.map(WebhookSecrets::of).map(Secrets::new).orElse(Secrets.NONE);
+    return webhook().map(WebhookSecrets::of).map(Secrets::new).orElse(Secrets.NONE);
   }
 
-  /** Whether both have a webhook, and the failures of one say nothing about the other. */
+  /** Whether both have a destination, and the failures of one say nothing about the other. */
   public boolean hasOtherEndpointThan(Definition other) {
-    return webhook.flatMap(own -> other.webhook.filter(not(own::isSameEndpoint))).isPresent();
+    return destination
+        .flatMap(own -> other.destination.filter(not(own::isSameEndpoint)))
+        .isPresent();
   }
 
   /** This definition with the path of the stored webhook, if it repeats that as it is shown. */
   public Definition withKeysOf(Definition stored) {
-    var whole = webhook.map(own -> stored.webhook.map(own::withKeysOf).orElse(own));
-    return new Definition(name, kinds, from, whole, roles);
+    return webhook()
+        .flatMap(own -> stored.webhook().map(own::withKeysOf))
+        .map(this::withDestination)
+        .orElse(this);
   }
 
   public Optional<String> predecessor() {
@@ -124,24 +174,6 @@ public record Definition(
       case Predecessor(var other) ->
           JsonNodeFactory.instance.objectNode().put("subscription", other);
     };
-  }
-
-  /** The JSON that {@link DefinitionReader} reads back. It includes the secrets. */
-  public ObjectNode json() {
-    var json = JsonNodeFactory.instance.objectNode();
-    kinds.forEach(json.putArray("kinds")::add);
-    json.set("from", fromJson());
-    webhook.ifPresent(hook -> {
-      var member = json.putObject("webhook").put("url", hook.url.toString());
-      hook.secrets.forEach(member.putArray("secrets")::add);
-      member.put("concurrency", hook.concurrency).put("timeout_ms", hook.timeout.toMillis());
-      member.put("temporary", hook.isTemporary);
-      hook.headers.forEach(
-          (header, value) -> member.withObjectProperty("headers").put(header, value));
-      hook.rateLimit.ifPresent(rate -> member.put("rate_limit", rate));
-    });
-    roles.forEach(role -> json.withArrayProperty("roles").add(role));
-    return json;
   }
 
   /** A definition that was refused. Nothing has changed. */

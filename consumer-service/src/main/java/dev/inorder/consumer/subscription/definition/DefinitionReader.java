@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.consumer.subscription.definition.Definition.From;
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
+import dev.inorder.consumer.subscription.definition.Definition.Kafka;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
@@ -30,7 +31,8 @@ import okhttp3.HttpUrl;
 
 /** Reads a definition. Its errors name the field and never repeat a value, which may be secret. */
 public final class DefinitionReader {
-  public static final List<String> KEYS = List.of("kinds", "from", "webhook", "roles");
+  public static final List<String> KEYS = List.of("kinds", "from", "webhook", "kafka", "roles");
+  public static final List<String> KAFKA_KEYS = List.of("topic", "timeout_ms");
   public static final List<String> WEBHOOK_KEYS =
       List.of("url", "secrets", "headers", "rate_limit", "concurrency", "timeout_ms", "temporary");
 
@@ -46,6 +48,12 @@ public final class DefinitionReader {
   private static final int DEFAULT_TIMEOUT_MS = 15_000;
   private static final int MIN_TIMEOUT_MS = 100;
   private static final int MAX_TIMEOUT_MS = 120_000;
+
+  private static final int MAX_TOPIC_LENGTH = 249;
+  private static final String LONGEST_TYPE = "t".repeat(64);
+  private static final String TOPIC_RULE =
+      "must be a topic such as orders or \"shop.{type}\": at most 249 characters of A-Z a-z 0-9 . _ -, of which {type} counts as 64."
+          + " There is no other placeholder, because only one topic can keep a flow in order";
 
   private static final String KIND_RULE =
       "must be a kind such as order.paid, a prefix such as order.*, or *";
@@ -72,16 +80,13 @@ public final class DefinitionReader {
     var fields = Fields.of(json, Set.copyOf(KEYS));
     var kinds = fields.has("kinds") ? kinds(fields) : List.of("*");
     var from = fields.has("from") ? from(fields) : From.NOW;
-    Optional<Webhook> webhook =
-        fields.has("webhook")
-            ? fields.value("webhook").flatMap(value -> webhook(value, fields))
-            : Optional.empty();
+    var destination = destination(fields);
     List<String> roles = fields.has("roles") ? roles(fields) : List.of();
     if (!fields.faults().isEmpty()) {
       throw new InvalidSubscription(
           name, fields.faults().stream().map(DefinitionReader::masked).toList());
     }
-    return new Definition(name, kinds, from, webhook, roles);
+    return new Definition(name, kinds, from, destination, roles);
   }
 
   public static Definition read(String name, String json) {
@@ -116,6 +121,40 @@ public final class DefinitionReader {
     return parent.spelled("from", FROM_RULE, text -> Word.parse(From.class, text)).orElse(From.NOW);
   }
 
+  private static Optional<Definition.Destination> destination(Fields fields) {
+    if (fields.has("webhook")) {
+      if (fields.has("kafka")) {
+        fields.fault("kafka", "cannot be combined with webhook; define two subscriptions");
+      }
+      return fields.value("webhook").flatMap(value -> webhook(value, fields));
+    }
+    return fields.has("kafka")
+        ? fields.value("kafka").flatMap(value -> kafka(value, fields))
+        : Optional.empty();
+  }
+
+  private static Optional<Kafka> kafka(Json json, Fields parent) {
+    var fields = Fields.of(json, Set.copyOf(KAFKA_KEYS));
+    var topic =
+        fields.spelled(
+            "topic",
+            TOPIC_RULE,
+            text -> Optional.of(text.strip()).filter(DefinitionReader::isTopic));
+    var timeout = timeout(fields);
+    fields.faults().forEach(fault -> parent.fault(fault.within("/kafka")));
+    return topic.map(valid -> new Kafka(valid, timeout));
+  }
+
+  private static boolean isTopic(String text) {
+    var longest = text.replace(Kafka.TYPE, LONGEST_TYPE);
+    return longest.length() <= MAX_TOPIC_LENGTH && longest.matches("(?!\\.\\.?$)[\\w.-]+");
+  }
+
+  private static Duration timeout(Fields fields) {
+    return Duration.ofMillis(
+        number(fields, "timeout_ms", MIN_TIMEOUT_MS, MAX_TIMEOUT_MS).orElse(DEFAULT_TIMEOUT_MS));
+  }
+
   private static Optional<Webhook> webhook(Json json, Fields parent) {
     var fields = Fields.of(json, Set.copyOf(WEBHOOK_KEYS));
     var url = fields.spelled("url", URL_RULE, DefinitionReader::url);
@@ -129,10 +168,7 @@ public final class DefinitionReader {
     Map<String, String> headers = fields.has("headers") ? WebhookHeaders.read(fields) : Map.of();
     var rateLimit = fields.has("rate_limit") ? rateLimit(fields) : OptionalDouble.empty();
     int concurrency = number(fields, "concurrency", 1, MAX_CONCURRENCY).orElse(DEFAULT_CONCURRENCY);
-    var timeout =
-        Duration.ofMillis(
-            number(fields, "timeout_ms", MIN_TIMEOUT_MS, MAX_TIMEOUT_MS)
-                .orElse(DEFAULT_TIMEOUT_MS));
+    var timeout = timeout(fields);
     boolean isTemporary = fields.has("temporary") && fields.flag("temporary").orElse(false);
     fields
         .faults()
@@ -152,8 +188,8 @@ public final class DefinitionReader {
 
   /** A string may list them too, so that one variable can hold them. */
   private static List<String> roles(Fields fields) {
-    if (fields.has("webhook")) {
-      fields.fault("roles", "is for workers that take events in SQL, not for a webhook");
+    if (fields.has("webhook") || fields.has("kafka")) {
+      fields.fault("roles", "is for workers that take events in SQL, not for a webhook or Kafka");
       return List.of();
     }
     if (fields.value("roles").orElse(null) instanceof Json.Text(var text)) {

@@ -149,7 +149,7 @@ public final class SubscriptionStore {
   /** Its definition as it is now, or nothing if it was deleted. */
   public Optional<Definition> definition(Subscription subscription) {
     return database.peek(
-        DEFINITION, row -> DefinitionReader.read(row.text(2), row.text(1)), subscription.id());
+        DEFINITION, row -> StoredDefinition.read(row.text(2), row.text(1)), subscription.id());
   }
 
   /**
@@ -230,7 +230,7 @@ public final class SubscriptionStore {
     return Result.UPDATED;
   }
 
-  /** Ends the outage and the pause that a replaced webhook has caused. */
+  /** Ends the outage and the pause that a replaced destination has caused. */
   private void forgetEndpoint(Transaction tx, Subscription wanted, Subscription old) {
     if (!wanted.definition().hasOtherEndpointThan(old.definition())) {
       return;
@@ -282,7 +282,7 @@ public final class SubscriptionStore {
         PUT,
         wanted.name(),
         wanted.id(),
-        wanted.definition().json().toString(),
+        StoredDefinition.write(wanted.definition()),
         wanted.isDeclared(),
         JSON.valueToTree(wanted.starts()).toString(),
         clock.millis());
@@ -335,7 +335,7 @@ public final class SubscriptionStore {
   private static Optional<String> unlessRedirected(Transaction tx, Subscription known) {
     return tx.find(DEFINITION, row -> row.text(1), known.id())
         .filter(stored ->
-            !DefinitionReader.read(known.name(), stored).hasOtherEndpointThan(known.definition()));
+            !StoredDefinition.read(known.name(), stored).hasOtherEndpointThan(known.definition()));
   }
 
   private static OperatorActionTable.OnSubscription action(
@@ -379,7 +379,7 @@ public final class SubscriptionStore {
 
   private static Subscription subscription(Row row) {
     try {
-      var definition = DefinitionReader.read(row.text(1), row.text(3));
+      var definition = StoredDefinition.read(row.text(1), row.text(3));
       return new Subscription(
           row.integer(2),
           definition,
@@ -388,7 +388,7 @@ public final class SubscriptionStore {
           row.time(6).map(since -> new Condition(since, pauseReason(row.text(7)))),
           // A successor in SQL has no endpoint, whatever its predecessor recorded.
           definition
-              .webhook()
+              .destination()
               .flatMap(ignored -> row.time(8))
               .map(since -> new Condition(since, definition.secrets().hide(row.text(9)))),
           row.time(10).orElse(Instant.EPOCH));

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queues one source's applied events for each subscription, and records which are handled. Webhooks
+ * Queues one source's applied events for each subscription, and records which are handled. Senders
  * read the queue here, and workers through the SQL function {@code take}.
  */
 public final class QueueStore {
@@ -84,7 +84,7 @@ public final class QueueStore {
   }
 
   /**
-   * Records webhook attempts, then queues the next page of applied events.
+   * Records a sender's attempts, then queues the next page of applied events.
    *
    * @param stored reads the subscription's definition, unless it was deleted. It is called after
    *     the page's events were applied, so it has every change that was confirmed before them.
@@ -116,7 +116,7 @@ public final class QueueStore {
         database.writeReadCommitted(tx -> {
           tx.reusePlans();
           var feed = lock(tx, subscription);
-          SubscriptionEventTable.record(tx, id, attempts);
+          SqlAttempts.record(tx, id, attempts);
           if (isRewound(feed) || definition.isEmpty()) {
             return new Filled(isRewound(feed) ? Feed.REWOUND : Feed.CAUGHT_UP, false);
           }
@@ -188,7 +188,8 @@ public final class QueueStore {
     setIncarnation(subscription, incarnation.get());
   }
 
-  public List<QueuedEvent> next(Subscription subscription, Wanted wanted) {
+  /** Reads runs: for each of some flows, its next events in order. */
+  public List<List<QueuedEvent>> next(Subscription subscription, Wanted wanted) {
     return database.poll(
         view -> events.next(view, subscription.id(), wanted, clock.instant()),
         found -> !found.isEmpty());
@@ -246,7 +247,7 @@ public final class QueueStore {
         action,
         What.SKIP,
         (tx, event) -> {
-          if (subscription.definition().webhook().isEmpty()) {
+          if (subscription.definition().destination().isEmpty()) {
             SubscriptionEventTable.lowerBound(tx, subscription.id());
           }
           return SubscriptionEventTable.skip(tx, subscription.id(), event.flow(), event.seq());
@@ -379,9 +380,12 @@ public final class QueueStore {
    * A bounded request for next events.
    *
    * @param busy flows to leave out
+   * @param limit on the events of all flows
+   * @param runLength the limit on the events of one flow
    * @param bytes the budget for large events; the one that exceeds it is the last of them
    */
-  public record Wanted(Selection selection, Collection<FlowId> busy, int limit, long bytes) {}
+  public record Wanted(
+      Selection selection, Collection<FlowId> busy, int limit, int runLength, long bytes) {}
 
   /**
    * An operator's action on a flow's failed next event.

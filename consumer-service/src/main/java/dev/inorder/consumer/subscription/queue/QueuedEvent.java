@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The next event of a flow, for a webhook.
+ * An event that was read for sending.
  *
  * @param event empty if its stored body is damaged
  * @param state the flow's state after the event
- * @param previousSeq the last event of the flow that the subscription has handled, or 0
+ * @param previousSeq the event before it in its run, or else the flow's last handled event, or 0
  * @param attempts how many have failed
  * @param sourceName that of its upstream, if it has one
  */
@@ -38,7 +38,7 @@ public record QueuedEvent(
   public sealed interface Attempt {
     QueuedEvent event();
 
-    /** The receiver responded with 2xx. */
+    /** The receiver responded with 2xx, or the broker has confirmed the record. */
     record Handled(QueuedEvent event) implements Attempt {}
 
     /** The event stays the next of its flow. */

@@ -9,15 +9,19 @@ import dev.inorder.event.Kind;
 import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
+import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads the flows' next events for a webhook, from the inbox or the archive. */
+/** Reads the flows' next events for a sender, from the inbox or the archive. */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 public final class SqlQueuedEvents {
   /** Whether the row {@code own} is the first of its flow. */
   public static final String IS_FIRST =
@@ -28,27 +32,46 @@ public final class SqlQueuedEvents {
       )\
       """;
 
-  /**
-   * Scalar subqueries always go by index. Bodies over {@link QueuedEvent#SMALL_BYTES} are left out.
-   */
-  private static final String NEXT =
+  private static final String HEADS =
       """
-      SELECT flow_id, seq, attempts,
-        (SELECT CASE WHEN octet_length(body) <= 4096 THEN body END FROM inbox
-          WHERE flow_id = own.flow_id AND seq = own.seq),
-        (SELECT traceparent FROM inbox WHERE flow_id = own.flow_id AND seq = own.seq),
-        (SELECT moved_to FROM effect WHERE position = own.position),
-        (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = own.flow_id),
-        (SELECT committed_at FROM inbox WHERE flow_id = own.flow_id AND seq = own.seq),
-        (SELECT name FROM source WHERE one = 1), replayed_at
+      SELECT flow_id, seq, (
+        SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = own.flow_id ORDER BY seq DESC LIMIT 1
+      ) AS handled
       FROM subscription_event AS own
       WHERE subscription = ?1 AND %s AND flow_id NOT IN (SELECT value FROM json_each(?2)) AND %s
       ORDER BY %s LIMIT (SELECT ?3)\
       """;
 
-  private static final String OLDEST = NEXT.formatted("ready = 1", IS_FIRST, "position");
-  private static final String NEWEST = NEXT.formatted("ready = 1", IS_FIRST, "position DESC");
-  private static final String RETRIES = NEXT.formatted("retry_at <= ?4", IS_FIRST, "retry_at");
+  /**
+   * Both joins can only be nested loops by index, which return each flow's rows together and in
+   * order. Bodies over {@link QueuedEvent#SMALL_BYTES} are left out.
+   */
+  private static final Sql RUNS =
+      Sql.on(
+          """
+          SELECT own.flow_id, own.seq, own.attempts, CASE WHEN octet_length(body) <= 4096 THEN body END, traceparent,
+            (SELECT moved_to FROM effect WHERE position = own.position), handled, committed_at,
+            (SELECT name FROM source WHERE one = 1), replayed_at
+          FROM (%%s) AS head CROSS JOIN %1$s LIMIT (SELECT ?3)\
+          """,
+          """
+          subscription_event AS own ON own.subscription = ?1 AND own.flow_id = head.flow_id AND own.seq <= coalesce((
+            SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = head.flow_id ORDER BY seq LIMIT 1 OFFSET ?4 - 1
+          ), 1 << 62)
+          LEFT JOIN inbox ON inbox.flow_id = own.flow_id AND inbox.seq = own.seq\
+          """,
+          """
+          LATERAL (
+            SELECT * FROM subscription_event WHERE subscription = ?1 AND flow_id = head.flow_id AND seq >= head.seq
+            ORDER BY seq LIMIT (SELECT ?4)
+          ) AS own LEFT JOIN LATERAL (
+            SELECT body, traceparent, committed_at FROM inbox_log WHERE flow_id = own.flow_id AND seq = own.seq OFFSET 0
+          ) AS live ON true\
+          """);
+
+  private static final Sql OLDEST = runs("ready = 1", "position");
+  private static final Sql NEWEST = runs("ready = 1", "position DESC");
+  private static final Sql RETRIES = runs("retry_at <= ?5", "retry_at");
 
   private static final String STORED =
       """
@@ -78,7 +101,7 @@ public final class SqlQueuedEvents {
       int attempts,
       Optional<Stored> small,
       Optional<String> state,
-      long previousSeq,
+      long handledSeq,
       Optional<String> sourceName,
       Optional<Instant> replayedAt) {
 
@@ -95,7 +118,7 @@ public final class SqlQueuedEvents {
     }
   }
 
-  List<QueuedEvent> next(Snapshot view, long id, Wanted wanted, Instant now) {
+  List<List<QueuedEvent>> next(Snapshot view, long id, Wanted wanted, Instant now) {
     var sql =
         switch (wanted.selection()) {
           case OLDEST -> OLDEST;
@@ -103,18 +126,51 @@ public final class SqlQueuedEvents {
           case RETRIES -> RETRIES;
         };
     var busy = wanted.busy().stream().map(FlowId::value).toList();
-    List<QueuedEvent> events = new ArrayList<>();
-    long bytes = 0;
-    for (var found : view.list(sql, Found::read, id, busy, wanted.limit(), now.toEpochMilli())) {
-      if (found.small.isPresent() || bytes < wanted.bytes()) {
-        events.add(load(view, found));
-        bytes += events.getLast().largeBytes();
-      }
+    view.followIndexes();
+    Map<FlowId, List<Found>> flows = new LinkedHashMap<>();
+    view.list(
+            sql.in(view),
+            Found::read,
+            id,
+            busy,
+            wanted.limit(),
+            wanted.runLength(),
+            now.toEpochMilli())
+        .forEach(row -> flows.computeIfAbsent(row.flow, ignored -> new ArrayList<>()).add(row));
+    List<List<QueuedEvent>> runs = new ArrayList<>();
+    long budget = wanted.bytes();
+    for (var rows : flows.values()) {
+      runs.add(run(view, rows, budget));
+      budget -= runs.getLast().stream().mapToLong(QueuedEvent::largeBytes).sum();
     }
-    return events;
+    runs.removeIf(List::isEmpty);
+    return runs;
   }
 
-  private QueuedEvent load(Snapshot view, Found found) {
+  private static Sql runs(String condition, String order) {
+    var heads = HEADS.formatted(condition, IS_FIRST, order);
+    return new Sql(RUNS.sqlite().formatted(heads), RUNS.postgres().formatted(heads));
+  }
+
+  /** A run ends before a large event that exceeds the budget, and before a later damaged one. */
+  private List<QueuedEvent> run(Snapshot view, List<Found> rows, long budget) {
+    List<QueuedEvent> run = new ArrayList<>();
+    long bytes = 0;
+    for (var found : rows) {
+      if (found.small.isEmpty() && bytes >= budget) {
+        break;
+      }
+      var next = load(view, found, run.isEmpty() ? found.handledSeq : run.getLast().seq());
+      if (next.event().isEmpty()) {
+        return run.isEmpty() ? List.of(next) : run;
+      }
+      run.add(next);
+      bytes += next.largeBytes();
+    }
+    return run;
+  }
+
+  private QueuedEvent load(Snapshot view, Found found, long previousSeq) {
     var stored =
         found
             .small
@@ -129,7 +185,7 @@ public final class SqlQueuedEvents {
         found.seq,
         event,
         state,
-        found.previousSeq,
+        previousSeq,
         found.attempts,
         stored.context,
         found.sourceName,

@@ -1,7 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
@@ -11,10 +10,8 @@ import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Changes to the tables {@code subscription_event} and {@code subscription_cursor}. SQL workers
@@ -57,14 +54,14 @@ final class SubscriptionEventTable {
           """);
 
   /** A restore can put earlier rows back while a request is in flight. It is then sent again. */
-  private static final String REMOVE =
+  static final String REMOVE =
       """
       DELETE FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 AND seq = ?3 AND seq = (
         SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 ORDER BY seq LIMIT 1
       )\
       """;
 
-  private static final String PROMOTE =
+  static final String PROMOTE =
       """
       UPDATE OR FAIL subscription_event SET ready = 1
       WHERE subscription = ?1 AND flow_id = ?2 AND retry_at IS NULL AND seq = (
@@ -73,34 +70,6 @@ final class SubscriptionEventTable {
       )\
       """;
 
-  /** Counting makes the old cursors go first, in case a new one has the same key. */
-  private static final Sql MOVE_CURSOR =
-      new Sql(
-          """
-          INSERT INTO subscription_cursor (subscription, flow_id, seq) VALUES (?, ?, ?)
-          ON CONFLICT (subscription, flow_id) DO UPDATE SET seq = excluded.seq\
-          """,
-          """
-          WITH given AS (
-            SELECT * FROM unnest(?1::bigint[], ?2::text[], ?3::bigint[]) AS given (own, id, last)
-          ), replaced AS (
-            DELETE FROM subscription_cursor WHERE ctid = ANY (ARRAY(
-              SELECT (
-                SELECT ctid FROM subscription_cursor WHERE subscription = own AND flow_id = id
-                ORDER BY seq DESC LIMIT 1
-              ) FROM given
-            )) RETURNING 1
-          )
-          INSERT INTO subscription_cursor (subscription, flow_id, seq)
-          SELECT * FROM given WHERE (SELECT count(*) FROM replaced) >= 0\
-          """);
-
-  private static final String FAIL =
-      """
-      UPDATE subscription_event
-      SET ready = 0, attempts = attempts + 1, error = ?4, failed_at = ?5, retry_at = ?6
-      WHERE subscription = ?1 AND flow_id = ?2 AND seq = ?3\
-      """;
   private static final String RETRY =
       """
       UPDATE subscription_event SET retry_at = failed_at
@@ -140,30 +109,13 @@ final class SubscriptionEventTable {
             .toList());
   }
 
-  /** An event that was skipped meanwhile, or handled by another consumer, is left alone. */
-  static void record(Transaction tx, long id, List<Attempt> attempts) {
-    List<List<?>> handled = new ArrayList<>();
-    List<List<?>> failed = new ArrayList<>();
-    for (var attempt : attempts) {
-      var flow = attempt.event().flow().value();
-      long seq = attempt.event().seq();
-      switch (attempt) {
-        case Attempt.Handled ignored -> handled.add(List.of(id, flow, seq));
-        case Attempt.Failed(var event, var error, var at, var retryAt) ->
-            failed.add(List.of(id, flow, seq, error, at.toEpochMilli(), retryAt.toEpochMilli()));
-      }
-    }
-    if (!failed.isEmpty()) {
-      tx.changeEach(FAIL, failed);
-    }
-    if (!handled.isEmpty()) {
-      tx.changeEach(MOVE_CURSOR, remove(tx, handled));
-    }
-  }
-
   /** Returns false if the event is gone. */
   static boolean skip(Transaction tx, long id, FlowId flow, long seq) {
-    return !remove(tx, List.of(List.of(id, flow.value(), seq))).isEmpty();
+    boolean isRemoved = tx.change(REMOVE, id, flow.value(), seq) == 1;
+    if (isRemoved) {
+      tx.change(PROMOTE, id, flow.value(), seq);
+    }
+    return isRemoved;
   }
 
   /** Returns false if the event is gone. */
@@ -208,18 +160,6 @@ final class SubscriptionEventTable {
             .formatted(table, first));
   }
 
-  /** Removes first rows of flows, makes their successors ready, and returns the removed keys. */
-  private static List<List<?>> remove(Transaction tx, List<List<?>> keys) {
-    var counts = tx.changeEach(REMOVE, keys);
-    List<List<?>> removed =
-        IntStream.range(0, keys.size())
-            .filter(i -> counts[i] == 1)
-            .<List<?>>mapToObj(keys::get)
-            .toList();
-    tx.changeEach(PROMOTE, removed);
-    return removed;
-  }
-
   /**
    * Events whose last failure is in the future, because the clock was set back since. Their
    * backoffs would last as much longer, so they are made due.
@@ -228,7 +168,7 @@ final class SubscriptionEventTable {
   record SqlFutureFailures(Database database, InstantSource clock) {
     private static final Duration SLACK = Duration.ofSeconds(5);
 
-    /** SQL workers go by the server's clock, and webhooks by that of their sender. */
+    /** SQL workers go by the server's clock, and senders by their own. */
     private static final Sql NOW =
         Sql.on("coalesce(CAST(?2 AS bigint), %1$s)", "0", "(SELECT subscription_now())");
 
@@ -249,7 +189,7 @@ final class SubscriptionEventTable {
         """;
 
     void makeDue(Subscription subscription) {
-      Optional<Long> now = subscription.definition().webhook().map(ignored -> clock.millis());
+      Optional<Long> now = subscription.definition().destination().map(ignored -> clock.millis());
       Object[] arguments = {subscription.id(), now, SLACK.toMillis()};
       if (database.poll(
           view -> view.exists(ANY.formatted(NOW.in(view)), arguments), ignored -> false)) {

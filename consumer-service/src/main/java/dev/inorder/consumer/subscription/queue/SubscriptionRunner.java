@@ -6,9 +6,9 @@ import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SenderLeases;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.WebhookLeases;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The background work of one subscription, on a thread of its own: it queues applied events, and
- * sends webhooks or watches SQL workers.
+ * sends them or watches SQL workers.
  */
 public final class SubscriptionRunner implements AutoCloseable {
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -45,7 +45,7 @@ public final class SubscriptionRunner implements AutoCloseable {
   private volatile @Nullable Loop loop;
   private final AtomicLong changes = new AtomicLong(1);
 
-  /** The queues in which this runner may have recorded failures of a replaced webhook. */
+  /** The queues in which this runner may have recorded failures of a replaced destination. */
   private final Set<QueueStore> outdated = ConcurrentHashMap.newKeySet();
 
   private volatile long changesRead;
@@ -58,12 +58,12 @@ public final class SubscriptionRunner implements AutoCloseable {
   /**
    * What all runners share.
    *
-   * @param senders makes the sender of a webhook subscription
+   * @param senders makes the sender of a subscription with a destination
    * @param changed run after a runner has deleted its subscription
    */
   public record Context(
       SubscriptionStore store,
-      WebhookLeases leases,
+      SenderLeases leases,
       Sources sources,
       Function<SubscriptionRunner, Sender> senders,
       Consumer<SubscriptionEvent> events,
@@ -72,7 +72,8 @@ public final class SubscriptionRunner implements AutoCloseable {
   SubscriptionRunner(Subscription subscription, Context context) {
     this.context = context;
     this.subscription = subscription;
-    this.sender = subscription.definition().webhook().map(ignored -> context.senders.apply(this));
+    this.sender =
+        subscription.definition().destination().map(ignored -> context.senders.apply(this));
     this.loop =
         Loop.start(
             "subscription " + subscription.name(),
@@ -84,8 +85,8 @@ public final class SubscriptionRunner implements AutoCloseable {
     return subscription;
   }
 
-  /** Reads a source's next events, or none if the source is unusable. */
-  public List<QueuedEvent> next(QueueStore queue, QueueStore.Wanted wanted) {
+  /** Reads a source's next runs, or none if the source is unusable. */
+  public List<List<QueuedEvent>> next(QueueStore queue, QueueStore.Wanted wanted) {
     return context
         .sources
         .attempt(queue, ignored -> queue.next(subscription, wanted))
@@ -106,10 +107,10 @@ public final class SubscriptionRunner implements AutoCloseable {
     Optional.ofNullable(loop).ifPresent(Loop::wake);
   }
 
-  /** A successor keeps the ID, but may switch between webhooks and SQL. */
+  /** A successor keeps the ID, but may switch between a destination and SQL. */
   boolean canRun(Subscription stored) {
     return stored.id() == subscription.id()
-        && stored.definition().webhook().isPresent() == sender.isPresent();
+        && stored.definition().destination().isPresent() == sender.isPresent();
   }
 
   void reload() {
@@ -131,9 +132,9 @@ public final class SubscriptionRunner implements AutoCloseable {
     beginStop();
     Objects.requireNonNull(loop).close();
     try {
-      sender.ifPresent(webhook -> {
-        webhook.close();
-        recordDoubts(webhook);
+      sender.ifPresent(own -> {
+        own.close();
+        recordDoubts(own);
         if (holdsLease()) {
           context.sources.each(context.sources.queues(), this::advance);
           context.leases.release(subscription);
@@ -173,9 +174,8 @@ public final class SubscriptionRunner implements AutoCloseable {
     return left.contains(Feed.BEHIND) || left.contains(Feed.REWOUND) ? Duration.ZERO : wait;
   }
 
-  private void recordDoubts(Sender webhook) {
-    webhook
-        .doubts()
+  private void recordDoubts(Sender own) {
+    own.doubts()
         .removeIf(doubt ->
             context
                 .sources
@@ -225,7 +225,7 @@ public final class SubscriptionRunner implements AutoCloseable {
           });
       return;
     }
-    // Once the refusal is recorded, a replica whose settings allow the URL can take over.
+    // Once the refusal is recorded, a replica whose settings allow the destination can take over.
     if (sender.get().isRefused() && subscription.outage().isPresent()) {
       if (holdsLease()) {
         leaseEnd = System.nanoTime();
@@ -240,7 +240,7 @@ public final class SubscriptionRunner implements AutoCloseable {
         changes.incrementAndGet();
         sender.get().setOutage(context.store.find(subscription.id()).flatMap(Subscription::outage));
       }
-      leaseEnd = start + WebhookLeases.LEASE.toNanos();
+      leaseEnd = start + SenderLeases.LEASE.toNanos();
       // Without an event to probe with, an outage could never end.
       if (sender.get().outage().isPresent()
           && !context.sources.each(queues, queue -> queue.isEmpty(subscription)).contains(false)) {
@@ -277,9 +277,9 @@ public final class SubscriptionRunner implements AutoCloseable {
       queue.forgetFailures(subscription);
       outdated.remove(queue);
     }
-    var attempts = sender.map(webhook -> webhook.finished(queue)).orElse(List.of());
+    var attempts = sender.map(own -> own.finished(queue)).orElse(List.of());
     var feed = queue.advance(subscription, attempts, this::storedDefinition, context.sources);
-    sender.ifPresent(webhook -> webhook.recorded(queue, attempts));
+    sender.ifPresent(own -> own.recorded(queue, attempts));
     if (feed == Feed.REWOUND) {
       // What SQL workers wrote is in the same database, and was restored with it.
       if (sender.isPresent()) {
@@ -318,7 +318,7 @@ public final class SubscriptionRunner implements AutoCloseable {
   }
 
   /**
-   * Sends the webhooks of one {@link SubscriptionRunner}, which calls these methods from its loop.
+   * Sends the events of one {@link SubscriptionRunner}, which calls these methods from its loop.
    */
   public interface Sender extends AutoCloseable {
     /** An event that a stray response may have acknowledged. */
@@ -344,7 +344,7 @@ public final class SubscriptionRunner implements AutoCloseable {
     /** Why the receiver has asked to be sent nothing more, if it has since the last call. */
     Optional<String> takeGone();
 
-    /** Whether this consumer's settings forbid the subscription's URL. */
+    /** Whether this consumer's settings forbid the subscription's destination. */
     boolean isRefused();
 
     Optional<Condition> outage();

@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.kit.service.Loop;
@@ -58,7 +59,7 @@ public final class SubscriptionRunners implements AutoCloseable {
       if (each.hasNews()) {
         queued(each.subscription());
       }
-      if (!each.hasNews() || each.subscription().definition().webhook().isEmpty()) {
+      if (!each.hasNews() || each.subscription().definition().destination().isEmpty()) {
         waiting.remove(each.subscription().id());
       }
     }
@@ -67,7 +68,7 @@ public final class SubscriptionRunners implements AutoCloseable {
 
   /** A subscription has new events to handle. */
   public void queued(Subscription subscription) {
-    if (subscription.definition().webhook().isEmpty()) {
+    if (subscription.definition().destination().isEmpty()) {
       workers.accept(subscription.name());
     }
   }
@@ -156,13 +157,13 @@ public final class SubscriptionRunners implements AutoCloseable {
     }
   }
 
-  /** Decides which of the consumers on a database sends a subscription's webhooks. */
-  public interface WebhookLeases {
-    /** How long another consumer waits before it takes over a dead one's webhooks. */
+  /** Decides which of the consumers on a database sends a subscription's events. */
+  public interface SenderLeases {
+    /** How long another consumer waits before it takes over from a dead one. */
     Duration LEASE = Duration.ofSeconds(5);
 
     /** For a consumer that has its database to itself. */
-    WebhookLeases UNCONTESTED = ignored -> true;
+    SenderLeases UNCONTESTED = ignored -> true;
 
     /** Takes or renews the right to send for {@link #LEASE}, unless another consumer has it. */
     boolean take(Subscription subscription);
@@ -175,8 +176,8 @@ public final class SubscriptionRunners implements AutoCloseable {
     /** These subscriptions exist now. */
     record Loaded(List<Subscription> subscriptions) implements SubscriptionEvent {}
 
-    /** A webhook request has ended. */
-    record Sent(String name, Attempt attempt) implements SubscriptionEvent {}
+    /** An attempt to send an event has ended. */
+    record Sent(Definition definition, Attempt attempt) implements SubscriptionEvent {}
 
     /** The consumer has paused a subscription by itself. */
     record Paused(String name, String reason) implements SubscriptionEvent {}

@@ -1,7 +1,9 @@
 package dev.inorder.consumer.subscription.webhook;
 
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
-import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.sender.RateLimit;
+import dev.inorder.consumer.subscription.sender.Response;
+import dev.inorder.consumer.subscription.sender.Response.Result;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.definition.WebhookSecrets;
-import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.sender.Response;
+import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Secrets;
 import dev.inorder.peer.ProxyRoute;

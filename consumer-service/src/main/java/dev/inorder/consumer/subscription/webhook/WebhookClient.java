@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
+import dev.inorder.consumer.subscription.sender.RateLimit;
+import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.consumer.subscription.webhook.Exchange.Endpoint;
 import dev.inorder.event.Digest;
 import dev.inorder.event.Seal;

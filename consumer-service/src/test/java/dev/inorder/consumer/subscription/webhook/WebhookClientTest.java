@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.subscription.Receiver;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
-import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.sender.RateLimit;
+import dev.inorder.consumer.subscription.sender.Response;
+import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Message;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
 import dev.inorder.fixtures.MockProxy;

@@ -28,7 +28,8 @@ public final class VariableNames {
               names("PRODUCER_", "NAME RELAY RETENTION"),
               names("CONSUMER_", COMMON + DATABASE + "FLOWS APPLY SCHEMAS INBOX_LIMIT FLOW_LIMIT"),
               names("CONSUMER_", "SECRETS SECRETS_FILE KEEP_DAYS RETENTION SOURCES URL"),
-              names("CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS NAME UPSTREAMS"),
+              names(
+                  "CONSUMER_", "SUBSCRIPTIONS WEBHOOK_HOSTS NAME UPSTREAMS KAFKA KAFKA_PROPERTIES"),
               names("RELAY_", COMMON + "TLS_AUTHORITIES TRANSPORT ROAD"),
               names("RELAY_", "KAFKA TOPIC KAFKA_PROPERTIES"),
               names("RELAY_PRODUCER_", "URL TOKEN TOKEN_FILE"),
@@ -152,6 +153,7 @@ public final class VariableNames {
             .collect(joining("_"))
             .replaceFirst("^INORDER_(?=PRODUCER|CONSUMER|RELAY|LOG)", "")
             .replaceFirst("_(DB|JDBC)_UR[IL]$", "_DB")
+            .replaceFirst("_KAFKA_(BROKERS?|(BOOTSTRAP_)?SERVERS?)$", "_KAFKA")
             .replaceFirst("^RELAY_SECRET", "RELAY_CONSUMER_SECRET")
             .replaceFirst("(?<=PRODUCER|CONSUMER|RELAY)_(?=CERTIFICATE|AUTHORITIES)", "_TLS_")
             .replaceFirst("_(READ|WRITE|OPERATE)_TOKEN", "_TOKEN");

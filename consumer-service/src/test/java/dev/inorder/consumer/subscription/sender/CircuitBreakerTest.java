@@ -1,10 +1,10 @@
-package dev.inorder.consumer.subscription.webhook;
+package dev.inorder.consumer.subscription.sender;
 
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.subscription.webhook.Response.Backoff;
-import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.sender.Response.Backoff;
+import dev.inorder.consumer.subscription.sender.Response.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,5 +1,6 @@
-package dev.inorder.consumer.subscription.webhook;
+package dev.inorder.consumer.subscription.sender;
 
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
@@ -11,12 +12,9 @@ import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunner.Sender;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
-import dev.inorder.consumer.subscription.webhook.Response.Result;
-import dev.inorder.consumer.subscription.webhook.SendWindow.OutgoingEvent;
-import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
+import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Mutex;
-import dev.inorder.peer.ProxyRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,16 +28,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import okhttp3.OkHttpClient;
 
 /**
- * Sends one subscription's events on up to {@code concurrency} virtual threads. A flow's next event
+ * Sends one subscription's events on up to {@code concurrency} virtual threads. A flow's next run
  * is read only after the success of its predecessor is on disk. No lock is held during I/O.
  */
-final class WebhookSender implements Sender {
-  /** Events are read ahead, so that requests do not wait for the database. */
-  private static final int READ_AHEAD = 256;
-
+final class EventSender implements Sender {
   /** Retries get at most this fraction of the concurrency, so that healthy flows keep the rest. */
   private static final int RETRY_SHARE = 2;
 
@@ -51,14 +45,15 @@ final class WebhookSender implements Sender {
 
   private final SubscriptionRunner runner;
   private final Mutex lock = new Mutex();
-  private final Webhooks webhooks;
+  private final Senders senders;
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final SendWindow window = new SendWindow();
   private final Collection<Doubt> doubts = new ConcurrentLinkedQueue<>();
   private RateLimit limit = new RateLimit(System.nanoTime());
-  private volatile WebhookClient client;
+  private volatile DestinationClient client;
   private volatile long stopAt = System.nanoTime();
+  private Definition definition;
   private CircuitBreaker breaker;
   private Optional<String> gone = Optional.empty();
   private Instant lastRetryAt = Instant.EPOCH;
@@ -68,12 +63,13 @@ final class WebhookSender implements Sender {
   /** How often the endpoint has changed. */
   private int generation;
 
-  /** An event in flight, and the endpoint that it was started for. */
-  private record Started(OutgoingEvent outgoing, WebhookClient client, int generation) {}
+  /** A run in flight, and the endpoint that it was started for. */
+  private record Started(Run run, DestinationClient client, int generation) {}
 
-  WebhookSender(SubscriptionRunner runner, Webhooks webhooks) {
+  EventSender(SubscriptionRunner runner, Senders senders) {
     this.runner = runner;
-    this.webhooks = webhooks;
+    this.senders = senders;
+    this.definition = runner.subscription().definition();
     this.client = newClient();
     this.breaker = new CircuitBreaker(runner.subscription().outage(), random);
   }
@@ -88,7 +84,7 @@ final class WebhookSender implements Sender {
     }
     try (var held = lock.hold()) {
       boolean isBusy =
-          window.size() > 0 || breaker.isOpen() || webhooks.clock().instant().isBefore(lastRetryAt);
+          window.size() > 0 || breaker.isOpen() || senders.clock().instant().isBefore(lastRetryAt);
       return isBusy ? BUSY_POLL : IDLE_POLL;
     }
   }
@@ -102,14 +98,15 @@ final class WebhookSender implements Sender {
   private void read(QueueStore queue, Selection selection, int sources) {
     wanted(queue, selection, sources)
         .map(wanted -> runner.next(queue, wanted))
-        .filter(events -> !events.isEmpty())
-        .ifPresent(events -> start(queue, queue.source(), selection, events));
+        .filter(runs -> !runs.isEmpty())
+        .ifPresent(runs -> start(queue, queue.source(), selection, runs));
   }
 
   private Optional<QueueStore.Wanted> wanted(QueueStore queue, Selection selection, int sources) {
     try (var held = lock.hold()) {
+      int runLength = selection == Selection.RETRIES ? 1 : client.limits().runLength();
       return runner.maySend() && gone.isEmpty()
-          ? window.wanted(queue, selection, capacity(queue, selection, sources))
+          ? window.wanted(queue, selection, capacity(queue, selection, sources), runLength)
           : Optional.empty();
     }
   }
@@ -119,37 +116,40 @@ final class WebhookSender implements Sender {
     if (breaker.isOpen()) {
       return mayProbe(selection) ? 1 : 0;
     }
+    int readAhead = client.limits().readAhead();
     return selection == Selection.RETRIES
-        ? Math.max(1, webhook().concurrency() / RETRY_SHARE) - window.retries()
+        ? Math.max(1, client.limits().concurrency() / RETRY_SHARE) - window.retries()
         : Math.max(
-            READ_AHEAD - window.waiting(),
-            Math.ceilDiv(READ_AHEAD, sources) - window.waiting(queue));
+            readAhead - window.ahead(), Math.ceilDiv(readAhead, sources) - window.ahead(queue));
   }
 
   private boolean mayProbe(Selection selection) {
-    var now = webhooks.clock().instant();
+    var now = senders.clock().instant();
     boolean isDue = !breaker.untilProbe(now).isPositive();
     if (breaker.isUnreachable()) {
       return isDue && window.size() == 0;
     }
     return selection == Selection.RETRIES
         ? isDue && window.retries() == 0
-        : breaker.isTrialDue(now) && window.size() < webhook().concurrency();
+        : breaker.isTrialDue(now) && window.size() < client.limits().concurrency();
   }
 
   private void start(
-      QueueStore queue, Optional<SourceId> source, Selection selection, List<QueuedEvent> events) {
+      QueueStore queue,
+      Optional<SourceId> source,
+      Selection selection,
+      List<List<QueuedEvent>> runs) {
     try (var held = lock.hold()) {
       if (breaker.isOpen()) {
         // It may have opened during the read.
-        if (events.size() > 1 || !mayProbe(selection)) {
+        if (runs.size() > 1 || !mayProbe(selection)) {
           return;
         }
         if (selection != Selection.RETRIES) {
-          breaker.trialStarted(webhooks.clock().instant());
+          breaker.trialStarted(senders.clock().instant());
         }
       }
-      events.forEach(event -> window.add(new OutgoingEvent(queue, source, event, Via.POOL)));
+      runs.forEach(events -> window.add(new Run(queue, source, events, false)));
       addWorkers();
     }
   }
@@ -157,7 +157,9 @@ final class WebhookSender implements Sender {
   /** Under a rate limit, one idle worker is enough: it adds the next when its turn has come. */
   private void addWorkers() {
     int wanted = limit.isSet() ? Math.min(window.waiting(), isPacing ? 0 : 1) : window.waiting();
-    for (; wanted > 0 && workers < webhook().concurrency() && !threads.isShutdown(); wanted--) {
+    for (;
+        wanted > 0 && workers < client.limits().concurrency() && !threads.isShutdown();
+        wanted--) {
       workers++;
       threads.execute(this::work);
     }
@@ -165,33 +167,33 @@ final class WebhookSender implements Sender {
 
   private void work() {
     for (var next = poll(); next.isPresent(); next = poll()) {
-      var name = runner.subscription().name();
-      finish(next.get(), deliver(next.get()))
-          .ifPresent(
-              attempt -> webhooks.events().accept(new SubscriptionEvent.Sent(name, attempt)));
+      var sentFor = runner.subscription().definition();
+      for (var attempt : finish(next.get(), deliver(next.get()))) {
+        senders.events().accept(new SubscriptionEvent.Sent(sentFor, attempt));
+      }
     }
     runner.wake();
   }
 
-  private Response deliver(Started started) {
-    var event = started.outgoing.event();
+  private List<Response> deliver(Started started) {
+    var event = started.run.first();
     var doubt =
         new Doubt(
-            started.outgoing.queue(),
+            started.run.queue(),
             new Miss(Miss.Cause.STRAY_RESPONSE, event.flow().value(), event.seq(), event.seq()));
     try {
-      return webhooks.deliver(
-          started.client, runner.subscription(), started.outgoing, () -> doubts.add(doubt));
-    } catch (RuntimeException e) {
-      webhooks.events().accept(new SubscriptionEvent.LoopFailed(e));
-      return Response.of(Result.FAILURE, "internal error; see the consumer's log");
+      return senders.deliver(
+          started.client, runner.subscription(), started.run, () -> doubts.add(doubt));
+    } catch (RuntimeException | LinkageError e) {
+      senders.events().accept(new SubscriptionEvent.LoopFailed(e));
+      return List.of(Response.of(Result.FAILURE, "internal error; see the consumer's log"));
     }
   }
 
-  /** Waits for the rate limit. The event stays in the window meanwhile, so a pause drops it. */
+  /** Waits for the rate limit. The run stays in the window meanwhile, so a pause drops it. */
   private Optional<Started> poll() {
     try (var held = lock.hold()) {
-      while (!isPacing && workers <= webhook().concurrency() && hasWork()) {
+      while (!isPacing && workers <= client.limits().concurrency() && hasWork()) {
         var wait = limit.tryStart(System.nanoTime());
         if (wait.isZero()) {
           var next = window.poll();
@@ -224,44 +226,44 @@ final class WebhookSender implements Sender {
     }
   }
 
-  private Optional<Attempt> finish(Started started, Response response) {
+  private List<Attempt> finish(Started started, List<Response> responses) {
     try (var held = lock.hold()) {
-      var outgoing = started.outgoing;
-      if (started.generation == generation) {
-        return finish(outgoing, response);
+      var run = started.run;
+      boolean isCurrent = started.generation == generation;
+      // Of a replaced endpoint's responses, only a success counts, and only for its events.
+      if (!isCurrent && responses.getLast().result() != Result.SUCCESS) {
+        window.drop(run);
+        return List.of();
       }
-      // Of a replaced endpoint's responses, only a success counts, and only for its event.
-      if (response.result() != Result.SUCCESS) {
-        window.drop(outgoing);
-        return Optional.empty();
+      var now = senders.clock().instant();
+      List<Attempt> attempts = new ArrayList<>();
+      for (int i = 0; i < responses.size(); i++) {
+        responses.get(i).attempt(run.events().get(i), now, random).ifPresent(attempts::add);
       }
-      var handled = new Attempt.Handled(outgoing.event());
-      window.finish(outgoing.queue(), handled);
-      return Optional.of(handled);
+      if (attempts.isEmpty()) {
+        window.putBack(run.asResend());
+        return attempts;
+      }
+      window.finish(run, attempts);
+      for (int i = 0; isCurrent && i < attempts.size(); i++) {
+        updateEndpoint(responses.get(i), attempts.get(i), now);
+      }
+      return attempts;
     }
   }
 
-  private Optional<Attempt> finish(OutgoingEvent outgoing, Response response) {
-    var event = outgoing.event();
-    var now = webhooks.clock().instant();
-    var attempt = response.attempt(event, now, random);
-    if (attempt.isEmpty()) {
-      window.putBack(outgoing.onNewConnection());
-      return attempt;
-    }
-    if (attempt.get() instanceof Attempt.Failed failed) {
+  private void updateEndpoint(Response response, Attempt attempt, Instant now) {
+    if (attempt instanceof Attempt.Failed failed) {
       lastRetryAt = Collections.max(List.of(lastRetryAt, failed.retryAt()));
     }
-    window.finish(outgoing.queue(), attempt.get());
     if (response.result() == Result.GONE) {
       gone = Optional.of(Subscription.GONE);
     } else {
-      breaker.record(response, event.attempts(), now);
+      breaker.record(response, attempt.event().attempts(), now);
     }
     if (gone.isPresent() || breaker.isOpen()) {
       window.dropWaiting();
     }
-    return attempt;
   }
 
   @Override
@@ -289,24 +291,26 @@ final class WebhookSender implements Sender {
     try (var held = lock.hold()) {
       window.dropWaiting();
       breaker.probeNow();
-      if (!client.webhook().isSameEndpoint(webhook())) {
-        forgetEndpoint();
+      var old = definition;
+      definition = runner.subscription().definition();
+      if (definition.hasOtherEndpointThan(old)) {
+        forgetEndpoint(old);
       }
-      if (!client.webhook().equals(webhook())) {
+      if (!definition.destination().equals(old.destination())) {
         client.close();
         client = newClient();
       }
     }
   }
 
-  private void forgetEndpoint() {
+  private void forgetEndpoint(Definition old) {
     generation++;
     window.dropFailures();
     gone = Optional.empty();
     breaker = new CircuitBreaker(Optional.empty(), random);
     limit = new RateLimit(System.nanoTime());
     // The same receiver may finish its requests, or it could get an event twice at once.
-    if (!client.webhook().url().equals(webhook().url())) {
+    if (!old.webhook().map(Webhook::url).equals(definition.webhook().map(Webhook::url))) {
       client.cancel();
     }
   }
@@ -322,7 +326,7 @@ final class WebhookSender implements Sender {
 
   @Override
   public boolean isRefused() {
-    return webhooks.targets().refusal(runner.subscription(), webhook().url()).isPresent();
+    return client.refusal(runner.subscription()).isPresent();
   }
 
   @Override
@@ -341,7 +345,7 @@ final class WebhookSender implements Sender {
 
   @Override
   public boolean hasBeenDownFor(Duration duration) {
-    var limit = webhooks.clock().instant().minus(duration);
+    var limit = senders.clock().instant().minus(duration);
     return outage().filter(down -> down.since().isBefore(limit)).isPresent();
   }
 
@@ -364,17 +368,7 @@ final class WebhookSender implements Sender {
     client.close();
   }
 
-  private WebhookClient newClient() {
-    limit.set(webhook().rateLimit());
-    var proxy = webhooks.targets().proxy(runner.subscription(), webhook().url());
-    return new WebhookClient(
-        webhook(),
-        limit,
-        webhooks.clock(),
-        new WebhookClient.Network(new OkHttpClient.Builder(), proxy.map(ProxyRoute::new)));
-  }
-
-  private Webhook webhook() {
-    return runner.subscription().definition().webhook().orElseThrow();
+  private DestinationClient newClient() {
+    return senders.clients().apply(runner.subscription(), limit);
   }
 }

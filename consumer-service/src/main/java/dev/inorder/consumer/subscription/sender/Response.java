@@ -1,4 +1,4 @@
-package dev.inorder.consumer.subscription.webhook;
+package dev.inorder.consumer.subscription.sender;
 
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * What came of one request.
+ * The result of sending one event.
  *
  * @param error for people; empty after a success
  * @param retryAfter zero unless the receiver has asked for a delay
  */
-record Response(Result result, String error, Duration retryAfter) {
-  static final Response SUCCESS = new Response(Result.SUCCESS, "", Duration.ZERO);
+public record Response(Result result, String error, Duration retryAfter) {
+  public static final Response SUCCESS = new Response(Result.SUCCESS, "", Duration.ZERO);
 
-  static final Response RESEND = of(Result.RESEND, "");
+  public static final Response RESEND = of(Result.RESEND, "");
 
-  enum Result {
+  public enum Result {
     SUCCESS,
     /** The cause may be this event. */
     FAILURE,
-    /** There was no connection, so the cause is not this event. */
+    /** The destination is unusable, so the cause is not this event. */
     UNREACHABLE,
     /** Status 410. */
     GONE,
@@ -30,7 +30,7 @@ record Response(Result result, String error, Duration retryAfter) {
     RESEND
   }
 
-  static Response of(Result result, String error) {
+  public static Response of(Result result, String error) {
     return new Response(result, error, Duration.ZERO);
   }
 
@@ -52,7 +52,7 @@ record Response(Result result, String error, Duration retryAfter) {
    * The error without the receiver's text, which may quote a payload and so is stored only with its
    * event.
    */
-  String summary() {
+  public String summary() {
     return error.startsWith("status ") ? error.split(": ", 2)[0] : error;
   }
 

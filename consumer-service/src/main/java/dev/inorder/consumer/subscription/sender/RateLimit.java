@@ -1,4 +1,4 @@
-package dev.inorder.consumer.subscription.webhook;
+package dev.inorder.consumer.subscription.sender;
 
 import java.time.Duration;
 import java.util.OptionalDouble;
@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
  * sliding window and a token bucket alike. A request is paced twice: when it starts, and when it is
  * written, because connecting takes a varying time. Times are those of {@link System#nanoTime}.
  */
-final class RateLimit {
+public final class RateLimit {
   /** Intervals are this much longer, because the network brings requests closer together. */
   private static final double MARGIN = 1.05;
 
@@ -22,16 +22,16 @@ final class RateLimit {
   private long lastStart;
   private long lastWrite;
 
-  RateLimit(long now) {
+  public RateLimit(long now) {
     lastStart = now - Duration.ofDays(1).toNanos();
     lastWrite = lastStart;
   }
 
-  synchronized void set(OptionalDouble perSecond) {
+  public synchronized void set(OptionalDouble perSecond) {
     interval = perSecond.isPresent() ? (long) (MARGIN * 1e9 / perSecond.getAsDouble()) : 0;
   }
 
-  synchronized boolean isSet() {
+  public synchronized boolean isSet() {
     return interval > 0;
   }
 
@@ -46,7 +46,7 @@ final class RateLimit {
   }
 
   /** Reserves the time at which a connected request is written, and returns how long that is. */
-  synchronized Duration reserveWrite(long now) {
+  public synchronized Duration reserveWrite(long now) {
     long wait = Math.clamp(lastWrite + interval - now, -SLACK, isSet() ? LONGEST_HOLD : 0);
     lastWrite = now + wait;
     if (wait > 0 && lastWrite - interval - lastStart > 0) {

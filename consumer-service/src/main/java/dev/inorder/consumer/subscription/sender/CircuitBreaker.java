@@ -1,9 +1,9 @@
-package dev.inorder.consumer.subscription.webhook;
+package dev.inorder.consumer.subscription.sender;
 
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
-import dev.inorder.consumer.subscription.webhook.Response.Backoff;
-import dev.inorder.consumer.subscription.webhook.Response.Result;
+import dev.inorder.consumer.subscription.sender.Response.Backoff;
+import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.kit.service.SteadyClock.Elapsed;
 import java.time.Duration;
 import java.time.Instant;

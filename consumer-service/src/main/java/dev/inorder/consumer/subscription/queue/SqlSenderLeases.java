@@ -1,7 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.WebhookLeases;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SenderLeases;
 import dev.inorder.storage.Database;
 import java.util.UUID;
 
@@ -9,7 +9,7 @@ import java.util.UUID;
  * The leases in PostgreSQL's table {@code subscription}, timed by the server's clock. One that ends
  * too far ahead is from before a backward step of that clock, and has expired.
  */
-public final class SqlWebhookLeases implements WebhookLeases {
+public final class SqlSenderLeases implements SenderLeases {
   private static final String TAKE_LEASE =
       """
       UPDATE subscription SET lease_owner = ?1, lease_until = clock_timestamp() + ?2 * interval '1 ms'
@@ -22,7 +22,7 @@ public final class SqlWebhookLeases implements WebhookLeases {
   private final String owner = UUID.randomUUID().toString();
   private final Database database;
 
-  public SqlWebhookLeases(Database database) {
+  public SqlSenderLeases(Database database) {
     this.database = database;
   }
 

@@ -1,4 +1,4 @@
-package dev.inorder.consumer.subscription.webhook;
+package dev.inorder.consumer.subscription.sender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,62 @@
+package dev.inorder.consumer.subscription.definition;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.consumer.subscription.definition.Definition.Kafka;
+import dev.inorder.consumer.subscription.definition.Definition.Webhook;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import okhttp3.HttpUrl;
+
+/**
+ * A definition as the JSON in the table {@code subscription}, with its secrets.
+ *
+ * <p>A replica of release 5c62a616 stops serving all subscriptions if one has an unknown member. So
+ * {@code kafka} is stored as a webhook to a reserved host, which such a replica refuses and leaves
+ * to the others (decision 0053).
+ */
+final class StoredDefinition {
+  private static final String KAFKA_HOST = "kafka.invalid";
+  private static final List<String> KAFKA_SECRETS = List.of("whsec_" + "kafka+++".repeat(4));
+
+  private StoredDefinition() {}
+
+  static Definition read(String name, String json) {
+    var stored = DefinitionReader.read(name, json);
+    return stored
+        .webhook()
+        .filter(
+            hook -> hook.url().host().equals(KAFKA_HOST) && hook.secrets().equals(KAFKA_SECRETS))
+        .map(hook -> new Kafka(hook.url().pathSegments().getFirst(), hook.timeout()))
+        .map(stored::withDestination)
+        .orElse(stored);
+  }
+
+  static String write(Definition definition) {
+    var json = JsonNodeFactory.instance.objectNode();
+    definition.kinds().forEach(json.putArray("kinds")::add);
+    json.set("from", definition.fromJson());
+    definition
+        .webhook()
+        .or(() -> definition.kafka().map(StoredDefinition::asWebhook))
+        .ifPresent(hook -> write(hook, json.putObject("webhook")));
+    definition.roles().forEach(role -> json.withArrayProperty("roles").add(role));
+    return json.toString();
+  }
+
+  private static void write(Webhook hook, ObjectNode member) {
+    member.put("url", hook.url().toString());
+    hook.secrets().forEach(member.putArray("secrets")::add);
+    member.put("concurrency", hook.concurrency()).put("timeout_ms", hook.timeout().toMillis());
+    member.put("temporary", hook.isTemporary());
+    hook.headers().forEach((name, value) -> member.withObjectProperty("headers").put(name, value));
+    hook.rateLimit().ifPresent(rate -> member.put("rate_limit", rate));
+  }
+
+  private static Webhook asWebhook(Kafka kafka) {
+    var url = HttpUrl.get("https://" + KAFKA_HOST + "/" + kafka.topic());
+    return new Webhook(
+        url, KAFKA_SECRETS, Map.of(), OptionalDouble.empty(), 1, kafka.timeout(), false);
+  }
+}

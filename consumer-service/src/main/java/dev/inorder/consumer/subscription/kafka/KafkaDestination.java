@@ -1,0 +1,95 @@
+package dev.inorder.consumer.subscription.kafka;
+
+import dev.inorder.consumer.subscription.definition.Definition.Kafka;
+import dev.inorder.consumer.subscription.sender.DestinationClient;
+import dev.inorder.consumer.subscription.sender.Response;
+import dev.inorder.consumer.subscription.sender.Run;
+import dev.inorder.kafka.Brokers;
+import dev.inorder.kafka.KafkaProperties;
+import dev.inorder.kit.service.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes one subscription's events, and replaces a producer that has failed. The embedded node
+ * lacks Kafka's client, so no class of it may be loaded unless there are brokers.
+ */
+public final class KafkaDestination implements DestinationClient {
+  private static final int CONCURRENCY = 256;
+  private static final int RUN_LENGTH = 500;
+  private static final int READ_AHEAD = 1_000;
+  private static final int BATCH_BYTES = 128 << 10;
+  private static final int BUFFER_BYTES = 8 << 20;
+
+  /** With other values for these settings, a record could overtake an earlier one of its flow. */
+  private static final Map<String, String> FIXED =
+      Map.of(
+          ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, "1",
+          ProducerConfig.PARTITIONER_IGNORE_KEYS_CONFIG, "false",
+          ProducerConfig.PARTITIONER_CLASS_CONFIG, KafkaProperties.UNSET);
+
+  private static final Response CLOSED =
+      Response.of(
+          Response.Result.FAILURE,
+          "the subscription changed or stopped before Kafka confirmed the record");
+
+  private final Brokers brokers;
+  private final Kafka destination;
+  private @Nullable OrderedProducer producer;
+  private boolean isClosed;
+
+  private KafkaDestination(Brokers brokers, Kafka destination) {
+    this.brokers = brokers;
+    this.destination = destination;
+  }
+
+  public static DestinationClient of(Optional<Brokers> brokers, Kafka destination) {
+    return brokers.isPresent()
+        ? new KafkaDestination(brokers.get(), destination)
+        : new Refused("kafka " + Kafka.NEEDS_BROKERS);
+  }
+
+  /** Reads {@code CONSUMER_KAFKA} and {@code CONSUMER_KAFKA_PROPERTIES}. */
+  public static Optional<Brokers> brokers(Settings settings) {
+    if (!settings.has(Kafka.VARIABLE)) {
+      return Optional.empty();
+    }
+    var servers =
+        settings.text(Kafka.VARIABLE, "", "a comma-separated list of host:port", Brokers.SERVERS);
+    var file = new KafkaProperties(settings, "CONSUMER_KAFKA_PROPERTIES", "consumer");
+    return Optional.of(file.read(servers, FIXED, ignored -> {}));
+  }
+
+  @Override
+  public Limits limits() {
+    return new Limits(CONCURRENCY, RUN_LENGTH, READ_AHEAD);
+  }
+
+  @Override
+  public List<Response> send(Run run, List<Optional<String>> traces, Runnable onDoubt) {
+    var records = CloudEventRecords.of(run, traces, destination);
+    return producer().map(open -> open.publish(records)).orElse(List.of(CLOSED));
+  }
+
+  private synchronized Optional<OrderedProducer> producer() {
+    if (!isClosed && (producer == null || producer.isAborted())) {
+      var settings = brokers.toWrite();
+      settings.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
+      settings.putIfAbsent(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
+      settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
+      producer = new OrderedProducer(settings, new FailureRule(brokers, destination));
+    }
+    return Optional.ofNullable(producer);
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    producer().ifPresent(open -> open.abort(CLOSED));
+  }
+}

@@ -1,0 +1,55 @@
+package dev.inorder.consumer.subscription.kafka;
+
+import dev.inorder.kit.service.Mutex;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** What one producer has learned about a topic. */
+final class TopicState {
+  private final Mutex lock = new Mutex();
+  private final AtomicInteger largestConfirmed = new AtomicInteger();
+  private volatile @Nullable RuntimeException failure;
+  private volatile boolean isRetrying;
+
+  /**
+   * Runs a lookup of the topic, which takes seconds if it fails. While one thread retries it, the
+   * others get the last failure at once, so that a missing topic does not hold up the other topics.
+   */
+  void require(Runnable lookup) {
+    try (var held = lock.hold()) {
+      var last = failure;
+      if (last == null) {
+        run(lookup);
+        return;
+      }
+      if (isRetrying) {
+        throw last;
+      }
+      isRetrying = true;
+    }
+    try {
+      run(lookup);
+    } finally {
+      isRetrying = false;
+    }
+  }
+
+  private void run(Runnable lookup) {
+    try {
+      lookup.run();
+      failure = null;
+    } catch (RuntimeException e) {
+      failure = e;
+      throw e;
+    }
+  }
+
+  void confirmed(int size) {
+    largestConfirmed.accumulateAndGet(size, Math::max);
+  }
+
+  /** Whether the topic has taken a payload of at least so many characters. */
+  boolean hasTaken(int size) {
+    return size <= largestConfirmed.get();
+  }
+}

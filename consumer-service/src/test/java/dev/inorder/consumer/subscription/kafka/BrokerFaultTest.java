@@ -1,0 +1,203 @@
+package dev.inorder.consumer.subscription.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.inorder.consumer.Metrics;
+import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.FreePort;
+import dev.inorder.kit.service.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+
+class BrokerFaultTest extends KafkaFixture {
+  @Override
+  public Engine engine() {
+    return Engine.SQLITE;
+  }
+
+  /** Kafka's own producer would write seq 3, and a reader would later drop seq 2 as a repeat. */
+  @Test
+  void recordsBehindARejectedOneAreNotWritten() {
+    publishTo("log");
+    apply(sized("A", 1, 200_000));
+    awaitHandled("events");
+    log.limit(150_000);
+
+    applyTogether(sized("A", 2, 200_000), sized("A", 3, 1_000), logged("A", 4), logged("B", 1));
+
+    eventually(
+        () -> assertThat(status("events").at("/last_error/attempts").asInt()).isGreaterThan(1));
+    awaitStatus("events", "/lag", 3);
+    assertThat(seqs(log, "A")).isEqualTo(upTo(1));
+    act("events/flows/A/skip", "");
+    awaitHandled("events");
+    assertThat(seqs(log, "A")).containsExactly("0>1", "1>3", "3>4");
+  }
+
+  @Test
+  void recordOverTheClientsLimitStallsOnlyItsFlow() throws IOException {
+    restartWith(BROKER.address(), "max.request.size=2000");
+    apply(logged("A", 1), sized("A", 2, 3_000), logged("A", 3), logged("B", 1));
+    publishTo("log");
+
+    awaitText("/last_error/error", "max.request.size");
+    awaitStatus("events", "/lag", 2);
+    assertThat(seqs(log, "A")).isEqualTo(upTo(1));
+  }
+
+  @Test
+  void missingTopicIsAnOutageUntilItIsCreated() {
+    publishTo("late");
+    requireOutage(".late does not exist");
+
+    var late = topic("late").create();
+    awaitHandled("events");
+    assertThat(seqs(late, "A")).isEqualTo(upTo(2));
+  }
+
+  @Test
+  void missingTopicOfOneTypeLeavesTheOthers() {
+    applyFlows("F", 10);
+    apply(
+        IntStream.range(0, 300)
+            .mapToObj(i -> event("O" + i, 1, "order.placed", "{}"))
+            .toArray(String[]::new));
+    applyFlows("G", 10);
+    publishTo("{type}");
+
+    awaitText("/last_error/error", ".order does not exist");
+    awaitStatus("events", "/lag", 300);
+    assertThat(log.records()).hasSize(20);
+
+    var orders = topic("order").create();
+    awaitHandled("events");
+    assertThat(orders.records()).hasSize(300);
+  }
+
+  @Test
+  void deletedTopicConfirmsNothing() {
+    subscribe("events", kafka("log").replace("}", ",\"timeout_ms\":1000}"));
+    apply(logged("A", 1));
+    awaitHandled("events");
+    log.delete();
+    eventually(() ->
+        assertThat(log.administer(admin -> admin.listTopics().names()).contains(log.name()))
+            .isFalse());
+
+    apply(logged("A", 2), logged("A", 3));
+
+    awaitText("/reason", "does not exist");
+    log.create();
+    awaitHandled("events");
+    assertThat(seqs(log, "A").stream().distinct()).containsExactly("1>2", "2>3");
+  }
+
+  @Test
+  void refusedLoginIsAnOutageWithoutThePassword() throws IOException {
+    logIn("hunter2");
+    publishTo("log");
+    requireOutage("Invalid username or password");
+    assertThat(status("events").toString()).doesNotContain("hunter2");
+
+    logIn("madeup");
+    awaitHandled("events");
+    assertThat(seqs(log, "A")).isEqualTo(upTo(2));
+  }
+
+  @Test
+  void missingPermissionIsAnOutageUntilItIsGranted() throws IOException {
+    grant(AclOperation.DESCRIBE);
+    logIn("madeup");
+    publishTo("log");
+    requireOutage("Not authorized");
+
+    grant(AclOperation.WRITE);
+    awaitHandled("events");
+    assertThat(seqs(log, "A")).isEqualTo(upTo(2));
+  }
+
+  @Test
+  void absentBrokerIsAnOutage() throws IOException {
+    restartWith("127.0.0.1:" + FreePort.find(), "max.block.ms=200");
+    publishTo("log");
+    requireOutage("no Kafka broker responded at 127.0.0.1:");
+
+    restartWith(BROKER.address(), "");
+    awaitHandled("events");
+    assertThat(seqs(log, "A")).isEqualTo(upTo(2));
+  }
+
+  @Test
+  void settingsThatCouldLoseOrReorderRecordsAreRefused() throws IOException {
+    for (var line :
+        List.of(
+            "acks=1",
+            "enable.idempotence=false",
+            "transactional.id=a",
+            "max.in.flight.requests.per.connection=5",
+            "partitioner.ignore.keys=true",
+            "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner")) {
+      writeProperties(line);
+      assertThatThrownBy(() -> KafkaDestination.brokers(new Settings(settings)))
+          .hasMessageStartingWith("CONSUMER_KAFKA_PROPERTIES")
+          .hasMessageContaining("sets " + line.substring(0, line.indexOf('=')));
+    }
+  }
+
+  /** Applies two events, which must wait while another subscription handles them. */
+  private void requireOutage(String cause) {
+    subscribe("mail", receiver.webhook(""));
+    apply(logged("A", 1), logged("A", 2));
+    awaitText("/reason", cause);
+    awaitHandled("mail");
+    assertThat(status("events").path("lag").asInt()).isEqualTo(2);
+    eventually(() ->
+        assertThat(Metrics.of(consumer).value("inorder_subscription_down{subscription=\"events\"}"))
+            .isEqualTo(1));
+  }
+
+  private void grant(AclOperation operation) {
+    var acl =
+        new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, log.name(), PatternType.LITERAL),
+            new AccessControlEntry("User:app", "*", operation, AclPermissionType.ALLOW));
+    log.administer(admin -> admin.createAcls(List.of(acl)).all());
+    eventually(() ->
+        assertThat(log.administer(admin -> admin.describeAcls(acl.toFilter()).values()).size())
+            .isOne());
+  }
+
+  private void logIn(String password) throws IOException {
+    restartWith(
+        BROKER.loginAddress(),
+        """
+        security.protocol=SASL_PLAINTEXT
+        sasl.mechanism=PLAIN
+        sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="app" password="%s";
+        """
+            .formatted(password));
+  }
+
+  private void restartWith(String address, String properties) throws IOException {
+    settings.put("CONSUMER_KAFKA", address);
+    writeProperties(properties);
+    restart();
+  }
+
+  private void writeProperties(String text) throws IOException {
+    settings.put(
+        "CONSUMER_KAFKA_PROPERTIES",
+        Files.writeString(folder.resolve("kafka.properties"), text).toString());
+  }
+}
