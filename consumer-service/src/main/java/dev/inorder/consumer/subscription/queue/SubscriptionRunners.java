@@ -100,8 +100,14 @@ public final class SubscriptionRunners implements AutoCloseable {
         return Duration.ZERO;
       }
     }
-    stored.forEach(each ->
-        runners.computeIfAbsent(each.id(), ignored -> new SubscriptionRunner(each, context)));
+    for (var each : stored) {
+      if (!runners.containsKey(each.id())) {
+        var runner = new SubscriptionRunner(each, context);
+        runners.put(each.id(), runner);
+        // It was already running, but could not yet be told of a change such as a pause.
+        runner.reload();
+      }
+    }
     context.events().accept(new SubscriptionEvent.Loaded(stored));
     var wait = IDLE;
     for (var source : used) {
