@@ -39,7 +39,7 @@ final class CloudEventRecords {
   private static ProducerRecord<String, String> record(
       String topic, String source, QueuedEvent queued, Optional<String> trace) {
     var event = queued.event().orElseThrow();
-    var record = new ProducerRecord<>(topic, event.flowId().value(), event.data().text());
+    var record = new ProducerRecord<>(topic, queued.flow().value(), event.payload());
     BiConsumer<String, String> header =
         (name, value) -> record.headers().add(name, value.getBytes(UTF_8));
     header.accept("id", event.eventId().value());
@@ -48,8 +48,8 @@ final class CloudEventRecords {
     header.accept("ce_id", event.eventId().value());
     header.accept("ce_source", source);
     header.accept("ce_type", event.kind().value());
-    header.accept("ce_subject", event.flowId().value());
-    header.accept("ce_sequence", padded(event.seq()));
+    header.accept("ce_subject", queued.flow().value());
+    header.accept("ce_sequence", padded(queued.seq()));
     header.accept("ce_previoussequence", padded(queued.previousSeq()));
     header.accept("ce_schema", Integer.toString(event.schema()));
     header.accept("ce_state", queued.state());

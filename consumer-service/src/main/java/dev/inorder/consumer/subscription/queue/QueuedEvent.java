@@ -1,7 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.model.EventText;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.Optional;
 public record QueuedEvent(
     FlowId flow,
     long seq,
-    Optional<Event> event,
+    Optional<EventText> event,
     String state,
     long previousSeq,
     int attempts,
@@ -31,7 +31,7 @@ public record QueuedEvent(
 
   /** Its size, or 0 if it is small. */
   public int largeBytes() {
-    return event.map(Event::bytes).filter(bytes -> bytes > SMALL_BYTES).orElse(0);
+    return event.map(text -> text.utf8().length).filter(bytes -> bytes > SMALL_BYTES).orElse(0);
   }
 
   /** The outcome of sending one event. */

@@ -1,12 +1,11 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.model.EventText;
 import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.subscription.queue.QueueStore.Wanted;
-import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
-import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.storage.Dialect.Sql;
@@ -138,9 +137,10 @@ public final class SqlQueuedEvents {
             now.toEpochMilli())
         .forEach(row -> flows.computeIfAbsent(row.flow, ignored -> new ArrayList<>()).add(row));
     List<List<QueuedEvent>> runs = new ArrayList<>();
+    var reader = new EventText.Reader();
     long budget = wanted.bytes();
     for (var rows : flows.values()) {
-      runs.add(run(view, rows, budget));
+      runs.add(run(view, reader, rows, budget));
       budget -= runs.getLast().stream().mapToLong(QueuedEvent::largeBytes).sum();
     }
     runs.removeIf(List::isEmpty);
@@ -153,14 +153,15 @@ public final class SqlQueuedEvents {
   }
 
   /** A run ends before a large event that exceeds the budget, and before a later damaged one. */
-  private List<QueuedEvent> run(Snapshot view, List<Found> rows, long budget) {
+  private List<QueuedEvent> run(
+      Snapshot view, EventText.Reader reader, List<Found> rows, long budget) {
     List<QueuedEvent> run = new ArrayList<>();
     long bytes = 0;
     for (var found : rows) {
       if (found.small.isEmpty() && bytes >= budget) {
         break;
       }
-      var next = load(view, found, run.isEmpty() ? found.handledSeq : run.getLast().seq());
+      var next = load(view, reader, found, run.isEmpty() ? found.handledSeq : run.getLast().seq());
       if (next.event().isEmpty()) {
         return run.isEmpty() ? List.of(next) : run;
       }
@@ -170,16 +171,18 @@ public final class SqlQueuedEvents {
     return run;
   }
 
-  private QueuedEvent load(Snapshot view, Found found, long previousSeq) {
+  private QueuedEvent load(Snapshot view, EventText.Reader reader, Found found, long previousSeq) {
     var stored =
         found
             .small
             .or(() -> view.find(STORED, Stored::read, found.flow.value(), found.seq))
             .orElseGet(() -> new Stored("", EventContext.UNKNOWN));
-    var event =
-        StoredBody.parse(stored.body)
-            .filter(parsed -> parsed.flowId().equals(found.flow) && parsed.seq() == found.seq);
-    var state = found.state.or(() -> event.map(intact -> stateAfter(view, intact))).orElse("");
+    var event = reader.read(stored.body, found.flow, found.seq);
+    var state =
+        found
+            .state
+            .or(() -> event.map(intact -> stateAfter(view, found, intact.kind())))
+            .orElse("");
     return new QueuedEvent(
         found.flow,
         found.seq,
@@ -193,13 +196,13 @@ public final class SqlQueuedEvents {
   }
 
   /** For an effect without {@code moved_to}. */
-  private String stateAfter(Snapshot view, Event event) {
-    var type = types.find(view, event.kind().type()).orElseThrow();
+  private String stateAfter(Snapshot view, Found found, Kind kind) {
+    var type = types.find(view, kind.type()).orElseThrow();
     Supplier<List<Kind>> kinds =
-        () -> view.list(KINDS, row -> new Kind(row.text(1)), event.flowId().value(), event.seq());
-    return BaseTable.find(view, event.flowId())
+        () -> view.list(KINDS, row -> new Kind(row.text(1)), found.flow.value(), found.seq);
+    return BaseTable.find(view, found.flow)
         .filter(base -> base.type().isPresent())
         .map(base -> type.replay(base.standing(), kinds.get()).state())
-        .orElseGet(() -> type.stateAfter(event.kind(), kinds));
+        .orElseGet(() -> type.stateAfter(kind, kinds));
   }
 }

@@ -6,7 +6,6 @@ import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunner.Sender;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.consumer.subscription.sender.Response.Result;
-import dev.inorder.event.Event;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.tracing.Tracing;
 import java.time.InstantSource;
@@ -57,15 +56,13 @@ public record Senders(
         parent
             .flatMap(ignored -> tracing)
             .map(spans -> spans.begin(Tracing.Kind.CLIENT, name, clock.instant(), parent));
-    return new Trace(
-        queued.event().orElseThrow(),
-        span,
-        span.flatMap(Tracing.Span::traceParent).or(() -> parent));
+    return new Trace(queued, span, span.flatMap(Tracing.Span::traceParent).or(() -> parent));
   }
 
-  private record Trace(Event event, Optional<Tracing.Span> span, Optional<String> header) {
+  private record Trace(QueuedEvent queued, Optional<Tracing.Span> span, Optional<String> header) {
     void end(String result) {
-      span.ifPresent(open -> open.end(event.flowId().value(), event.eventId().value(), result));
+      span.ifPresent(open ->
+          open.end(queued.flow().value(), queued.event().orElseThrow().eventId().value(), result));
     }
   }
 }

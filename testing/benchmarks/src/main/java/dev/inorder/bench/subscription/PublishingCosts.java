@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,13 +31,17 @@ import java.util.stream.Stream;
 public final class PublishingCosts {
   private static final int TURN_EVENTS = 30_000;
   private static final int BATCH = 100;
-  private static final int WARM_UP_ROUNDS = 4;
+  private static final int WARM_UP_ROUNDS = 9;
   private static final long POLL_NANOS = 20_000_000;
   private static final String SIGNATURE = "{\"actor\":\"bench\",\"reason\":\"a benchmark\"}";
-  private static final List<String> CONTENDERS = List.of("take", "kafka");
+  private static final List<String> CONTENDERS = List.of("take and insert", "take only", "kafka");
 
   /** The worker receives each payload, and does nothing with it. */
   private static final String TAKE = "SELECT event_id, seq, payload FROM take('bench', ?)";
+
+  /** The worker stores each event, as the broker does. */
+  private static final String TAKE_AND_INSERT =
+      "INSERT INTO public.handled " + TAKE + " RETURNING event_id, seq";
 
   private static final String APPLIED = "SELECT max(position) FROM effect";
   private static final String QUEUED = "SELECT max(position) FROM subscription_feed";
@@ -107,17 +112,20 @@ public final class PublishingCosts {
   private void measure(List<Shape> shapes, int rounds, PrintStream out) {
     for (int i = 0; i < WARM_UP_ROUNDS; i++) {
       var shape = shapes.get(i % shapes.size());
-      CONTENDERS.forEach(each -> live(each, shape));
+      List.of("take only", "kafka", "kafka").forEach(each -> live(each, shape));
     }
     for (var shape : shapes) {
-      out.println(shape + ", from the producer");
-      out.println(
-          new Rounds<>(CONTENDERS, rounds, each -> live(each, shape), out).ratio("kafka", "take"));
-      out.println(shape + ", from a backlog");
-      out.println(
-          new Rounds<>(CONTENDERS, rounds, each -> backlog(each, shape), out)
-              .ratio("kafka", "take"));
+      compare(shape + ", from the producer", each -> live(each, shape), rounds, out);
+      compare(shape + ", from a backlog", each -> backlog(each, shape), rounds, out);
     }
+  }
+
+  private static void compare(
+      String title, ToDoubleFunction<String> turn, int rounds, PrintStream out) {
+    out.println(title);
+    var results = new Rounds<>(CONTENDERS, rounds, turn, out);
+    out.println(results.ratio("kafka", "take and insert"));
+    out.println(results.ratio("kafka", "take only"));
   }
 
   private double live(String contender, Shape shape) {
@@ -138,10 +146,12 @@ public final class PublishingCosts {
     var topic = new ScratchTopic(broker, "turn" + ++turns).create();
     subscription(
         "PUT", "", isKafka ? "{\"kafka\":{\"topic\":\"" + topic.name() + "\"}}" : "{}", 201);
+    var sql = contender.equals("take only") ? TAKE : TAKE_AND_INSERT;
+    session.execute("CREATE TABLE public.handled (event_id text, seq bigint, payload json)");
     untimed.run();
     Map<String, Long> seqs = new HashMap<>();
     long begin = System.nanoTime();
-    var worker = CompletableFuture.runAsync(isKafka ? () -> {} : () -> take(seqs));
+    var worker = CompletableFuture.runAsync(isKafka ? () -> {} : () -> take(sql, seqs));
     timed.run();
     stand.await(() -> session.number(IS_EMPTY), 1, POLL_NANOS);
     worker.join();
@@ -154,13 +164,14 @@ public final class PublishingCosts {
     }
     subscription("DELETE", "", "", 200);
     stand.await(() -> 1 - session.number("SELECT count(*) FROM subscription_feed"), 1, POLL_NANOS);
+    session.execute("DROP TABLE public.handled");
     return rate;
   }
 
-  private void take(Map<String, Long> seqs) {
+  private void take(String sql, Map<String, Long> seqs) {
     try (var worker = new Session(stand.database(Service.CONSUMER))) {
       for (int left = events; left > 0; ) {
-        var taken = worker.numbers(TAKE, BATCH);
+        var taken = worker.numbers(sql, BATCH);
         taken.forEach((id, seq) -> count(seqs, id.substring(0, id.indexOf('.')), seq));
         left -= taken.size();
         FixedRate.sleep(taken.size() < BATCH ? 0.01 : 0);

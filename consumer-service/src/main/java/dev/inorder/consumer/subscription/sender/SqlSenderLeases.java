@@ -1,4 +1,4 @@
-package dev.inorder.consumer.subscription.queue;
+package dev.inorder.consumer.subscription.sender;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SenderLeases;
