@@ -29,7 +29,7 @@ crash: ## kill the services at random; ROUNDS=200, and SEED=n repeats a run
 	  -Dfailsafe.timeout=$$((300 + 15 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
-handlers: ## kill a consumer and webhook receivers on SQLite; ROUNDS=200, SEED=n
+handlers: ## kill a consumer on SQLite, webhook receivers and a broker; ROUNDS=200, SEED=n
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test=SubscriptionCrashIT \
 	  -Dfailsafe.timeout=$$((600 + 30 * $(ROUNDS))) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))

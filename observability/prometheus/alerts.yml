@@ -259,7 +259,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "The endpoint of subscription {{ $labels.subscription }} is down. Check the receiver."
+          summary: "The endpoint of subscription {{ $labels.subscription }} is down. Check the receiver or Kafka."
           runbook: docs/operate/alerts.md#inordersubscriptiondown
       - alert: InorderSubscriptionFailing
         # On a busy subscription, some flow may always be in its first retries.

@@ -51,7 +51,31 @@ public record NodeSettings(ProducerSettings producer, ConsumerSettings consumer,
     var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
     var console = EntranceSettings.read(settings, "RELAY", 8083);
     requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
-    return new NodeSettings(producer, consumer, console);
+    var node = new NodeSettings(producer, consumer, console);
+    if (!producer.hasRelay() && consumer.sources().isEmpty()) {
+      subscriptions.stream().filter(each -> each.kafka().isPresent()).forEach(node::checkUpstreams);
+    }
+    return node;
+  }
+
+  /** Without an upstream, a subscription would publish nothing and still have no lag. */
+  private void checkUpstreams(Definition subscription) {
+    var upstreams = consumer.upstreams().all();
+    var problem =
+        "has %s, which publishes only what the node reads; for its own events, add upstreams: { %s: { from: beginning } }"
+            .formatted(subscription.name(), name());
+    if (upstreams.isEmpty()) {
+      throw consumer.subscriptionsOrigin().fault(problem);
+    }
+    boolean namesOwnType =
+        producer.flowTypes().stream()
+            .flatMap(each -> each.type().stream())
+            .anyMatch(type ->
+                subscription.kinds().stream()
+                    .anyMatch(kind -> kind.equals("*") || kind.startsWith(type.name() + ".")));
+    if (namesOwnType && upstreams.stream().allMatch(each -> each.remote().isPresent())) {
+      consumer.subscriptionsOrigin().warn(problem);
+    }
   }
 
   public String name() {

@@ -10,6 +10,7 @@ import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.flowtypes.FlowFiles.FlowFile;
+import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.NodeFile;
@@ -110,6 +111,16 @@ class NodeSettingsTest {
                 Definition.From.BEGINNING,
                 Optional.empty(),
                 List.of("payments_app")));
+  }
+
+  @Test
+  void brokersAndTheirPropertiesAreReadFromTheFile() throws IOException {
+    Files.writeString(folder.resolve("kafka.properties"), "client.id=shop");
+    for (var brokers : List.of("a:1, b:2", "[a:1, b:2]")) {
+      var file = "name: a\nkafka_properties: kafka.properties\nkafka: " + brokers;
+      assertThat(read(file, Map.of()).consumer().kafka())
+          .contains(new Brokers("a:1,b:2", Map.of("client.id", "shop")));
+    }
   }
 
   @Test
@@ -232,6 +243,7 @@ class NodeSettingsTest {
           upstreams: { b: { url: "ftp://b" } } | must be the producer's http or https URL
           upstreams: { b: { url: b, token_file: ${PEM} } } | token_file (${PEM}), line 1: expected a token
           upstreams: { b: { url: b, authorities: x } } | needs a url that starts with https
+          subscriptions: { s: { kafka: { topic: t } } } | subscriptions has s, which publishes only what the node reads
           subscriptions: { s: { from: now } }  | subscriptions.s needs a webhook
           subscriptions: { s: { kind: a.b } }  | did you mean kinds?
           subscriptions: { s: { kinds: [${SECRET}] } } | subscriptions.s.kinds.0 must be a kind

@@ -29,9 +29,14 @@ public final class Crowd implements AutoCloseable {
   private final FaultProxy consumers = new FaultProxy(() -> next(Service.CONSUMER));
 
   public Crowd(Path folder, Storage producerDb, Storage consumerDb) {
+    this(folder, producerDb, consumerDb, Map.of());
+  }
+
+  public Crowd(Path folder, Storage producerDb, Storage consumerDb, Map<String, String> settings) {
     this.surroundings =
         Surroundings.closed(StackTest.HOME, folder)
             .forAShortLife()
+            .with(settings)
             .with(
                 Map.of(
                     "PRODUCER_DB", setting(producerDb),

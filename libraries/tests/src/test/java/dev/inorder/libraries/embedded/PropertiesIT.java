@@ -81,6 +81,8 @@ class PropertiesIT extends Applications {
           """
           inorder.upstream.depot.url=x | inorder.upstream is not a key; did you mean upstreams?
           inorder.upstreams.depot.url=8081 | inorder.upstreams.depot.from
+          inorder.kafka=127.0.0.1:1 | inorder.kafka is only for a separate node
+          inorder.subscriptions.events.kafka.topic=t | with its own KafkaTemplate
           inorder.host=0.0.0.0 | no tokens are configured
           inorder.database=data | inorder.database must be a PostgreSQL URL
           inorder.retention=${MISSING} | MISSING

@@ -6,6 +6,8 @@ import dev.inorder.check.LedgerCheck;
 import dev.inorder.check.Report;
 import dev.inorder.event.Event;
 import dev.inorder.fixtures.FreePort;
+import dev.inorder.fixtures.kafka.KafkaBroker;
+import dev.inorder.fixtures.kafka.ScratchTopic;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.service.Storage;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -40,8 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a consumer on SQLite and webhook receivers under load. A round waits until its victim has
- * work, kills it and starts a new one; {@code -Dinorder.rounds=} sets their number.
+ * Kills a consumer on SQLite, webhook receivers and a Kafka broker under load. A round waits until
+ * its victim has work, kills it and starts a new one; {@code -Dinorder.rounds=} sets their number.
  */
 @Tag("proof")
 class SubscriptionCrashIT {
@@ -58,6 +61,8 @@ class SubscriptionCrashIT {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final List<String> subscriptions = new ArrayList<>();
   private final List<Slot> receivers = new ArrayList<>();
+  private final KafkaBroker broker = KafkaBroker.begin();
+  private final ScratchTopic topic = new ScratchTopic(broker, "events").create();
   private final Path folder;
   private final Storage producerDb;
   private final Storage consumerDb;
@@ -66,14 +71,17 @@ class SubscriptionCrashIT {
 
   private enum Victim {
     CONSUMER,
-    RECEIVER
+    RECEIVER,
+    BROKER
   }
 
   SubscriptionCrashIT(@TempDir Path folder) {
     this.folder = folder;
     this.producerDb = new Storage.LocalFile(folder.resolve("producer.db"));
     this.consumerDb = new Storage.LocalFile(folder.resolve("consumer.db"));
-    this.crowd = new Crowd(folder, producerDb, consumerDb);
+    this.crowd =
+        new Crowd(folder, producerDb, consumerDb, Map.of("CONSUMER_KAFKA", broker.address()));
+    resources.push(broker);
     resources.push(crowd);
   }
 
@@ -100,6 +108,7 @@ class SubscriptionCrashIT {
   }
 
   private void startReceivers() {
+    subscribe("kafka", "\"kafka\":{\"topic\":\"events\",\"timeout_ms\":1000}");
     startReceiver("all", "");
     startReceiver("some", "\"kinds\":[\"%s\"],".formatted(String.join("\",\"", SOME_KINDS)));
   }
@@ -147,7 +156,20 @@ class SubscriptionCrashIT {
         crowd.start(Service.CONSUMER);
       }
       case RECEIVER -> anyOf(receivers).killAtWork();
+      case BROKER -> {
+        awaitKafka("active");
+        broker.kill();
+        awaitKafka("down");
+        broker.start();
+      }
     }
+  }
+
+  private void awaitKafka(String state) {
+    await()
+        .until(
+            () -> client(Service.CONSUMER).get("/subscriptions/kafka").body(),
+            status -> status.path("state").asText().equals(state));
   }
 
   private void startLoad() {
@@ -186,6 +208,7 @@ class SubscriptionCrashIT {
     var some = events(event -> SOME_KINDS.contains(event.kind().value()));
     var faults = new ArrayList<>(new Judge(some).ofReceiver(ReceiverLog.read(log("some"))));
     faults.addAll(new Judge(events(ignored -> true)).ofReceiver(ReceiverLog.read(log("all"))));
+    faults.addAll(new Judge(events(ignored -> true)).ofReceiver(ReceiverLog.read(topic)));
     return faults;
   }
 

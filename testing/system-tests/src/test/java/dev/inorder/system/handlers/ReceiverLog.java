@@ -1,16 +1,23 @@
 package dev.inorder.system.handlers;
 
+import static dev.inorder.fixtures.kafka.ScratchTopic.header;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.event.Data;
+import dev.inorder.event.Event;
+import dev.inorder.event.EventId;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Kind;
+import dev.inorder.fixtures.kafka.ScratchTopic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what a {@link Receiver} has logged. */
+/** Reads what a {@link Receiver} has logged, or what a topic holds. */
 public final class ReceiverLog {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -34,6 +41,33 @@ public final class ReceiverLog {
     public long previousSeq() {
       return body.path("previous_seq").asLong(-1);
     }
+  }
+
+  /** Each record counts as an acknowledged request with the same content. */
+  public static List<Entry> read(ScratchTopic topic) throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    for (var record : topic.records()) {
+      var event =
+          new Event(
+              new EventId(header(record, "ce_id")),
+              new FlowId(record.key()),
+              Long.parseLong(header(record, "ce_sequence")),
+              new Kind(header(record, "ce_type")),
+              Integer.parseInt(header(record, "ce_schema")),
+              Data.of(record.value()));
+      var text =
+          """
+          {"source":"%s","event":%s,"state":"%s","previous_seq":%d,"replayed_at":"%s"}\
+          """
+              .formatted(
+                  header(record, "ce_source").split("/", -1)[2],
+                  event.body(),
+                  header(record, "ce_state"),
+                  Long.parseLong(header(record, "ce_previoussequence")),
+                  header(record, "ce_replayedat"));
+      entries.add(new Entry(true, header(record, "id"), text, JSON.readTree(text)));
+    }
+    return entries;
   }
 
   public static List<Entry> read(Path log) throws IOException {

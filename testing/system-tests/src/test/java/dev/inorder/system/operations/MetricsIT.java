@@ -97,6 +97,8 @@ class MetricsIT extends StackTest {
     var watching = Files.readString(AlertsTest.ALERTS) + Files.readString(AlertsTest.DASHBOARD);
     // Only an embedded node has this gauge, which SameDatabaseIT tests.
     watching = watching.replace("inorder_databases_unread", "");
+    // This counter needs a broker, which PublishingTest has.
+    watching = watching.replace("inorder_kafka_records_total", "");
     // The gauge of a reader's copies has no series while there is none.
     return METRIC
         .matcher(watching)

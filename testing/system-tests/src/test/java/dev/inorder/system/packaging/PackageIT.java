@@ -159,10 +159,10 @@ class PackageIT {
   }
 
   @Test
-  void nodeNeedsNoKafkaLibrary() throws IOException {
+  void nodeNeedsNoRelay() throws IOException {
     assertThat(classPath(installed.home().resolve("node.jar")))
         .isNotEmpty()
-        .noneMatch(library -> library.matches("lib/(kafka|relay-worker).*"));
+        .noneMatch(library -> library.matches("lib/relay-worker.*"));
   }
 
   private static List<String> classPath(Path file) throws IOException {

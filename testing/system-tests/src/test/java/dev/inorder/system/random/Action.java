@@ -26,6 +26,7 @@ enum Action {
   KILL_WORKER(world -> world.anyOf(world.workers).killAtWork()),
   KILL_WORKER_IN_TRANSACTION(world -> world.anyOf(world.workers).killInTransaction()),
   KILL_RECEIVER(world -> world.anyOf(world.receivers).killAtWork()),
+  KILL_BROKER(Action::killBroker),
   CRASH_POSTGRES(Action::crashPostgres),
   WIDEN_SUBSCRIPTION(Action::widenSubscription),
   ROLL_OUT(Action::rollOut),
@@ -178,8 +179,15 @@ enum Action {
     });
   }
 
+  private static void killBroker(World world) {
+    world.awaitTraffic();
+    world.broker.kill();
+    world.awaitTraffic();
+    world.broker.start();
+  }
+
   private static void pauseSubscription(World world) {
-    var path = "/subscriptions/" + world.anyOf(List.of(World.ALL, World.FILTERED, World.WEBHOOK));
+    var path = "/subscriptions/" + world.anyOf(World.SUBSCRIPTIONS);
     world.post(world.anyConsumer(), path + "/pause", World.SIGNATURE);
     world.awaitTraffic();
     world.post(world.anyConsumer(), path + "/resume", World.SIGNATURE);
@@ -189,7 +197,7 @@ enum Action {
   private static void renameSubscriptions(World world) {
     for (var names : List.of(List.of("", "renamed_"), List.of("renamed_", ""))) {
       world.awaitTraffic();
-      for (var name : List.of(World.ALL, World.FILTERED, World.WEBHOOK)) {
+      for (var name : World.SUBSCRIPTIONS) {
         var old = names.getFirst() + name;
         var path = "/subscriptions/" + old;
         var consumer = world.anyConsumer();
@@ -197,11 +205,13 @@ enum Action {
             world
                 .await("GET " + path)
                 .until(() -> consumer.get(path).body().path("kinds"), JsonNode::isArray);
-        var webhook = name.equals(World.WEBHOOK) ? "," + world.webhook : "";
+        var destination =
+            world.destinations.containsKey(name) ? "," + world.destinations.get(name) : "";
         world.put(
             world.anyConsumer(),
             "/subscriptions/" + names.getLast() + name,
-            "{\"from\":{\"subscription\":\"%s\"},\"kinds\":%s%s}".formatted(old, kinds, webhook));
+            "{\"from\":{\"subscription\":\"%s\"},\"kinds\":%s%s}"
+                .formatted(old, kinds, destination));
         world.delete(world.anyConsumer(), path, "{}");
       }
     }

@@ -107,7 +107,7 @@ enum Invariant {
 
   private static List<String> lagging(World world) {
     var consumer = world.sites.getFirst().client(Service.CONSUMER);
-    return Stage.lagging(consumer, List.of(World.ALL, World.FILTERED, World.WEBHOOK));
+    return Stage.lagging(consumer, World.SUBSCRIPTIONS);
   }
 
   private static List<String> findings(World world, Source source) {

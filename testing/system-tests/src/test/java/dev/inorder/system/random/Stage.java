@@ -29,10 +29,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +81,9 @@ abstract class Stage {
 
   /** By the name of their {@link Subscriber}. */
   final Map<String, Decisions> decisions = new HashMap<>();
+
+  /** What each subscription with a destination has sent. */
+  final Map<String, Callable<List<ReceiverLog.Entry>>> logs = new ConcurrentHashMap<>();
 
   /** The names of the inboxes that have been restored. */
   final Set<String> restored = new HashSet<>();
@@ -213,20 +218,27 @@ abstract class Stage {
     int port = FreePort.find();
     receivers.add(
         own(new Slot(random, seed -> new Handler(Receiver.class, port, receiverLog, seed))));
+    logs.put(WEBHOOK, () -> ReceiverLog.read(receiverLog));
     var timer = own(Executors.newSingleThreadScheduledExecutor());
     var unused =
-        timer.scheduleWithFixedDelay(() -> resumeWebhook(consumer), 0, 500, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+            () -> logs.keySet().forEach(name -> resume(consumer, name)),
+            0,
+            500,
+            TimeUnit.MILLISECONDS);
     return Receiver.webhook(port);
   }
 
-  /** What the receiver has logged of one source. */
-  List<ReceiverLog.Entry> received(String source) throws IOException {
-    return ReceiverLog.read(receiverLog).stream()
+  /** What a subscription has sent of one source. */
+  List<ReceiverLog.Entry> received(String name, String source) throws Exception {
+    return Objects.requireNonNull(logs.get(name)).call().stream()
         .filter(entry -> entry.body().path("source").asText().equals(source))
         .toList();
   }
 
-  /** From now on the operator resumes the webhook whenever it pauses itself, as the manual says. */
+  /**
+   * From now on the operator resumes a subscription whenever it pauses itself, as the manual says.
+   */
   void consumerWasRestored() {
     wasConsumerRestored = true;
   }
@@ -326,8 +338,8 @@ abstract class Stage {
     }
   }
 
-  private void resumeWebhook(Client consumer) {
-    var path = "/subscriptions/" + WEBHOOK;
+  private void resume(Client consumer, String name) {
+    var path = "/subscriptions/" + name;
     try {
       if (wasConsumerRestored
           && consumer.get(path).body().path("reason").asText().contains("was restored")) {

@@ -23,14 +23,10 @@ record Subscriber(Stage stage, Inbox inbox, String name, Predicate<Event> wants)
     return stage.decisions.computeIfAbsent(toString(), ignored -> new Decisions());
   }
 
-  boolean isWebhook() {
-    return name.equals(Stage.WEBHOOK);
-  }
-
   /** What was handled is read first, so that the rest of the evidence is at least as new. */
   List<String> faults() throws Exception {
-    if (isWebhook()) {
-      var log = stage.received(inbox.source());
+    if (stage.logs.containsKey(name)) {
+      var log = stage.received(name, inbox.source());
       return judge().ofReceiver(log);
     }
     var rows = rows();

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.fixtures.Prerequisite;
+import dev.inorder.fixtures.kafka.KafkaBroker;
+import dev.inorder.fixtures.kafka.ScratchTopic;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.system.handlers.LibraryWorker;
+import dev.inorder.system.handlers.ReceiverLog;
 import dev.inorder.system.handlers.SqlWorker;
 import dev.inorder.system.wire.FaultProxy;
 import dev.inorder.system.workers.Packages;
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
 /** Two producers with their relays, and two replicas of one consumer. */
 final class World extends Stage {
   static final String FILTERED = "filtered";
+  static final String KAFKA = "kafka";
+  static final List<String> SUBSCRIPTIONS = List.of(ALL, FILTERED, WEBHOOK, KAFKA);
 
   final Database consumerDb = new Database(server, "stock", "inbox");
   final List<Site> sites = new ArrayList<>();
@@ -38,8 +43,10 @@ final class World extends Stage {
   /** The sources that the consumer accepts. The events of the others wait at their producer. */
   final List<Source> added = new CopyOnWriteArrayList<>();
 
-  /** The member {@code webhook} of the subscription of that name. */
-  String webhook = "";
+  final KafkaBroker broker = own(KafkaBroker.begin());
+
+  /** The member {@code webhook} or {@code kafka} of the subscriptions that have one. */
+  final Map<String, String> destinations = new HashMap<>();
 
   private volatile List<URI> balanced = List.of();
 
@@ -64,7 +71,8 @@ final class World extends Stage {
             Stream.of(
                 new Subscriber(this, inbox, ALL, Subscriber.WILDCARD),
                 filtered(inbox),
-                new Subscriber(this, inbox, WEBHOOK, Subscriber.WILDCARD)))
+                new Subscriber(this, inbox, WEBHOOK, Subscriber.WILDCARD),
+                new Subscriber(this, inbox, KAFKA, Subscriber.WILDCARD)))
         .toList();
   }
 
@@ -133,8 +141,12 @@ final class World extends Stage {
     subscribe(catalog.nextFilter());
     catalog.useNextVersion();
     catalog.useNextKind();
-    webhook = startReceiver(anyConsumer());
-    put(anyConsumer(), "/subscriptions/" + WEBHOOK, "{" + webhook + "}");
+    var topic = new ScratchTopic(broker, "events").create();
+    logs.put(KAFKA, () -> ReceiverLog.read(topic));
+    destinations.put(KAFKA, "\"kafka\":{\"topic\":\"events\",\"timeout_ms\":3000}");
+    destinations.put(WEBHOOK, startReceiver(anyConsumer()));
+    destinations.forEach(
+        (name, member) -> put(anyConsumer(), "/subscriptions/" + name, "{" + member + "}"));
     deliverFirstEvents();
     replays.start();
   }
@@ -180,7 +192,7 @@ final class World extends Stage {
     server.query(Database.ROLES);
     consumerDb.create();
     var balancer = own(new FaultProxy(this::nextReplica));
-    var surroundings = surroundings("");
+    var surroundings = surroundings("").with(Map.of("CONSUMER_KAFKA", broker.address()));
     for (var name : List.of("orders", "billing")) {
       var database = new Database(server, name, "outbox");
       database.create();

@@ -4,6 +4,8 @@ import static dev.inorder.system.StackTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.fixtures.kafka.KafkaBroker;
+import dev.inorder.fixtures.kafka.ScratchTopic;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.NodeProcess;
@@ -144,6 +146,41 @@ class MixedVersionsIT {
     append(oldLibrary.producer(), "loan:b", "opened");
     oldLibrary.close();
     Handled.takeOnly(billingUrl, "charge", "b 1");
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void releasedReplicaLeavesKafkaToAnUpgradedOne() throws Exception {
+    var broker = KafkaBroker.begin();
+    running.add(broker);
+    var topic = new ScratchTopic(broker, "shop.loan").create();
+    var library = startNode("library", Version.CURRENT, "flows: " + FLOWS);
+    var url = ReleasedData.newDatabase();
+    var keys =
+        "database: %s\n%s\nsubscriptions:\n  charge: {from: beginning}\n"
+            .formatted(url, upstream(library));
+    var released = startNode("billing", Version.RELEASED, keys);
+    released.awaitStart();
+    var withKafka = keys + "  events: {kafka: {topic: 'shop.{type}'}}\nkafka: " + broker.address();
+    try (var current = startNode("billing", Version.CURRENT, withKafka)) {
+      current.awaitStart();
+    }
+
+    append(library.producer(), "loan:a", "opened");
+    Handled.takeOnly(url, "charge", "a 1");
+    await()
+        .until(
+            () -> released.consumer().get("/subscriptions/events").body(),
+            status ->
+                status.path("state").asText().equals("down") && status.path("lag").asInt() == 1);
+
+    startNode("billing", Version.CURRENT, withKafka).awaitStart();
+    append(library.producer(), "loan:a", "noted");
+    await()
+        .untilAsserted(() ->
+            assertThat(topic.records())
+                .extracting(record -> ScratchTopic.header(record, "ce_type"))
+                .containsExactly("loan.opened", "loan.noted"));
   }
 
   /** The current nodes only migrate, so every row is written by a released replica. */
