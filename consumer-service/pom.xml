@@ -94,6 +94,13 @@
           <artifactId>scratch-kafka</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- Without it, javac warns of the annotations in the CloudEvents SDK. -->
+        <dependency>
+          <groupId>com.google.code.findbugs</groupId>
+          <artifactId>jsr305</artifactId>
+          <version>3.0.2</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.cloudevents</groupId>
           <artifactId>cloudevents-kafka</artifactId>

@@ -98,7 +98,7 @@ public record ConsumerSettings(
         subscriptions,
         settings.get(Definition.FILE_VARIABLE, ""),
         WebhookHosts.fromSetting(settings, subscriptions),
-        KafkaDestination.brokers(settings),
+        KafkaDestination.brokers(settings, subscriptions),
         upstreams,
         RetentionSetting.read(settings, "CONSUMER_RETENTION"));
   }

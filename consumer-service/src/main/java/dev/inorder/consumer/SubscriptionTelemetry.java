@@ -11,11 +11,16 @@ import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionE
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 
@@ -24,12 +29,15 @@ final class SubscriptionTelemetry {
   private static final String LABEL = "subscription";
   private static final String REQUESTS = "inorder.webhook.requests";
   private static final String RECORDS = "inorder.kafka.records";
+  private static final int WARNINGS_PER_MINUTE = 20;
 
   private final Logger log;
   private final MeterRegistry registry;
   private final InstantSource clock;
   private final Subscriptions subscriptions;
   private final Set<String> shown = new HashSet<>();
+  private final Map<String, Set<String>> errors = new HashMap<>();
+  private Instant errorsSince = Instant.EPOCH;
 
   SubscriptionTelemetry(KitTelemetry kit, InstantSource clock, Subscriptions subscriptions) {
     this.log = kit.log();
@@ -64,7 +72,9 @@ final class SubscriptionTelemetry {
     registry.counter(counter, LABEL, name, "result", result).increment();
     var event = attempt.event();
     if (attempt instanceof Attempt.Failed(var ignored, var error, var at, var retryAt)) {
-      LogMembers.of(event.attempts() == 0 ? log.atWarn() : log.atDebug(), event.flow().value())
+      boolean warns =
+          definition.kafka().isPresent() ? isNewError(name, error) : event.attempts() == 0;
+      LogMembers.of(warns ? log.atWarn() : log.atDebug(), event.flow().value())
           .log(
               "subscription {} failed at seq {} of flow {}{}; will retry: {}",
               name,
@@ -73,6 +83,16 @@ final class SubscriptionTelemetry {
               event.sourceName().map(" from "::concat).orElse(""),
               error);
     }
+  }
+
+  /** One cause at Kafka fails many flows, so each is a warning only once a minute. */
+  private synchronized boolean isNewError(String name, String error) {
+    if (Elapsed.exceeds(Duration.ofMinutes(1), errorsSince, clock.instant())) {
+      errors.clear();
+      errorsSince = clock.instant();
+    }
+    var known = errors.computeIfAbsent(name, ignored -> new HashSet<>());
+    return known.size() < WARNINGS_PER_MINUTE && known.add(error);
   }
 
   private void show(List<Subscription> all) {

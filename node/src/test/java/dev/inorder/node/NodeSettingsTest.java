@@ -114,6 +114,13 @@ class NodeSettingsTest {
   }
 
   @Test
+  void publishingWithoutAnUpstreamIsRefused() {
+    assertThatThrownBy(
+            () -> read("name: a\nkafka: a:1\nsubscriptions: {s: {kafka: {topic: t}}}", Map.of()))
+        .hasMessageContaining("add upstreams: { a: { from: beginning } }");
+  }
+
+  @Test
   void brokersAndTheirPropertiesAreReadFromTheFile() throws IOException {
     Files.writeString(folder.resolve("kafka.properties"), "client.id=shop");
     for (var brokers : List.of("a:1, b:2", "[a:1, b:2]")) {
@@ -243,7 +250,7 @@ class NodeSettingsTest {
           upstreams: { b: { url: "ftp://b" } } | must be the producer's http or https URL
           upstreams: { b: { url: b, token_file: ${PEM} } } | token_file (${PEM}), line 1: expected a token
           upstreams: { b: { url: b, authorities: x } } | needs a url that starts with https
-          subscriptions: { s: { kafka: { topic: t } } } | subscriptions has s, which publishes only what the node reads
+          subscriptions: { s: { kafka: { topic: t } } } | subscriptions has s, which needs brokers
           subscriptions: { s: { from: now } }  | subscriptions.s needs a webhook
           subscriptions: { s: { kind: a.b } }  | did you mean kinds?
           subscriptions: { s: { kinds: [${SECRET}] } } | subscriptions.s.kinds.0 must be a kind

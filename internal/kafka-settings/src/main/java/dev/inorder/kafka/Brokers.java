@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -17,13 +16,24 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 public record Brokers(String servers, Map<String, String> client) {
   public static final Pattern SERVERS =
-      Pattern.compile("%1$s( *, *%1$s)*".formatted("([^\\s,:]+|\\[[\\p{XDigit}:.]+]):\\d+"));
+      Pattern.compile(
+          "%1$s( *, *%1$s)*".formatted("(PLAINTEXT://)?([^\\s,:]+|\\[[\\p{XDigit}:.]+]):\\d+"));
 
   /** The services retry by themselves, so the client need not wait long for a broker. */
   public static final int LONGEST_WAIT_MS = 4_000;
 
   private static final Pattern SECRET =
       Pattern.compile("(?i)password|secret|jaas|\\.key=|://[^,]*[@?]");
+
+  /** What to do about errors that name no setting, by a part of their text. */
+  private static final Map<String, String> REMEDIES =
+      Map.of(
+          "RecordTooLarge", "check max.request.size, and max.message.bytes of topic %s",
+          "ClusterAuthorization", "allow the login to write to topic %s",
+          "'KafkaClient' entry", "set sasl.jaas.config",
+          "No serviceName", "set sasl.mechanism",
+          "Invalid keystore format", "for a PEM file, set ssl.truststore.type=PEM",
+          "CertPathBuilder", "check ssl.truststore.location");
 
   /** The settings of a Kafka producer. */
   public Map<String, Object> toWrite() {
@@ -58,13 +68,14 @@ public record Brokers(String servers, Map<String, String> client) {
           .formatted(topic, servers);
     }
     var root = causes(failure).reduce((ignored, cause) -> cause).orElse(failure);
+    var cause = redact(root.getClass().getSimpleName() + ": " + root.getMessage());
     var remedy =
-        root instanceof RecordTooLargeException
-            ? " Check max.request.size and the topic's max.message.bytes."
-            : "";
-    return "Kafka at %s: %s"
+        REMEDIES.entrySet().stream().filter(each -> cause.contains(each.getKey())).findAny();
+    return "Kafka at %s: %s%s"
         .formatted(
-            servers, redact(root.getClass().getSimpleName() + ": " + root.getMessage() + remedy));
+            servers,
+            cause,
+            remedy.map(each -> " (" + each.getValue().formatted(topic) + ")").orElse(""));
   }
 
   public static boolean isCausedBy(Throwable failure, Class<? extends Exception> kind) {

@@ -106,6 +106,7 @@ public record KafkaProperties(Settings settings, String variable, String service
     }
     Map<String, String> client = new HashMap<>();
     given.stringPropertyNames().forEach(name -> client.put(name, given.getProperty(name).trim()));
+    client.replace(ProducerConfig.ACKS_CONFIG, "-1", "all");
     return client;
   }
 

@@ -67,7 +67,7 @@ public record Definition(
     public static final String VARIABLE = "CONSUMER_KAFKA";
     public static final String TYPE = "{type}";
     public static final String NEEDS_BROKERS =
-        "needs brokers, but this consumer has none; set CONSUMER_KAFKA, or the top-level key kafka in a node's file";
+        "needs brokers, but this consumer has none; set CONSUMER_KAFKA, or the top-level key kafka in a node's file. An embedded node cannot publish";
 
     public String topicOf(Kind kind) {
       return topic.replace(TYPE, kind.type().orElse("builtin"));

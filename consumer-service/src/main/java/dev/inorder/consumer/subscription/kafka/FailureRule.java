@@ -1,19 +1,25 @@
 package dev.inorder.consumer.subscription.kafka;
 
 import static dev.inorder.kafka.Brokers.isCausedBy;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.consumer.subscription.definition.Definition.Kafka;
 import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.kafka.Brokers;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.utils.Utils;
 
 /** Decides whether a failure of Kafka's client stalls one flow or the whole subscription. */
 record FailureRule(Brokers brokers, Kafka destination) {
@@ -22,22 +28,35 @@ record FailureRule(Brokers brokers, Kafka destination) {
     if (isCausedBy(e, UnknownTopicOrPartitionException.class)
         || isCausedBy(e, TopicAuthorizationException.class)
         || isCausedBy(e, InvalidTopicException.class)) {
-      var result = topic.equals(destination.topic()) ? Result.UNREACHABLE : Result.FAILURE;
+      var result = topic.equals(destination.topic()) ? Result.UNREACHABLE : Result.REJECTED;
       return Optional.of(Response.of(result, brokers.describe(e, topic)));
     }
     return isCausedBy(e, RecordTooLargeException.class)
             || isCausedBy(e, RecordBatchTooLargeException.class)
             || isCausedBy(e, InvalidRecordException.class)
-        ? Optional.of(ofWrite(e, topic))
+        ? Optional.of(Response.of(Result.REJECTED, brokers.describe(e, topic)))
         : Optional.empty();
+  }
+
+  /** The response if a key's partition is offline. Waiting for it would hold up the other ones. */
+  Optional<Response> ofPartition(String key, List<PartitionInfo> partitions) {
+    int own = Utils.toPositive(Utils.murmur2(key.getBytes(UTF_8))) % partitions.size();
+    return partitions.stream()
+        .filter(each -> each.partition() == own && each.leader() == null)
+        .findAny()
+        .map(each ->
+            Response.of(
+                Result.REJECTED,
+                "partition %d of topic %s has no leader at %s"
+                    .formatted(own, each.topic(), brokers)));
   }
 
   /** The response if a producer could not even ask for the topic's partitions. */
   Response ofConnect(Throwable e, String topic) {
     return Response.of(
         Result.UNREACHABLE,
-        e instanceof TimeoutException && e.getCause() == null
-            ? "no Kafka broker responded at %s; check that one is running there, and security.protocol"
+        isCausedBy(e, TimeoutException.class)
+            ? "no Kafka broker responded at %s; check the address, that one is running there, and security.protocol"
                 .formatted(brokers)
             : brokers.describe(e, topic));
   }
@@ -46,6 +65,10 @@ record FailureRule(Brokers brokers, Kafka destination) {
    * Only one partition may be affected. The next producer finds out if the brokers are unusable.
    */
   Response ofWrite(Throwable e, String topic) {
+    if (isCausedBy(e, ClusterAuthorizationException.class)
+        || isCausedBy(e, AuthenticationException.class)) {
+      return ofConnect(e, topic);
+    }
     return Response.of(
         Result.FAILURE,
         e instanceof java.util.concurrent.TimeoutException
@@ -56,7 +79,7 @@ record FailureRule(Brokers brokers, Kafka destination) {
 
   /** The response for the other records in flight, when a write has ended their producer. */
   Response ofAbort(Throwable e, String topic) {
-    return Response.of(
-        Result.FAILURE, "cancelled because another record failed: " + ofWrite(e, topic).error());
+    var cause = ofWrite(e, topic);
+    return Response.of(cause.result(), "cancelled because another record failed: " + cause.error());
   }
 }

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.kafka;
 
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.Kafka;
 import dev.inorder.consumer.subscription.sender.DestinationClient;
 import dev.inorder.consumer.subscription.sender.Response;
@@ -23,6 +24,9 @@ public final class KafkaDestination implements DestinationClient {
   private static final int READ_AHEAD = 1_000;
   private static final int BATCH_BYTES = 128 << 10;
   private static final int BUFFER_BYTES = 8 << 20;
+
+  /** Nothing is sent to an offline partition, so only this refresh shows that it is back. */
+  private static final int METADATA_AGE_MS = 5_000;
 
   /** With other values for these settings, a record could overtake an earlier one of its flow. */
   private static final Map<String, String> FIXED =
@@ -53,8 +57,15 @@ public final class KafkaDestination implements DestinationClient {
   }
 
   /** Reads {@code CONSUMER_KAFKA} and {@code CONSUMER_KAFKA_PROPERTIES}. */
-  public static Optional<Brokers> brokers(Settings settings) {
+  public static Optional<Brokers> brokers(Settings settings, List<Definition> declared) {
     if (!settings.has(Kafka.VARIABLE)) {
+      for (var each : declared) {
+        if (each.kafka().isPresent()) {
+          throw settings
+              .get(Definition.FILE_VARIABLE, "")
+              .fault("has %s, which %s".formatted(each.name(), Kafka.NEEDS_BROKERS));
+        }
+      }
       return Optional.empty();
     }
     var servers =
@@ -79,6 +90,7 @@ public final class KafkaDestination implements DestinationClient {
       var settings = brokers.toWrite();
       settings.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
       settings.putIfAbsent(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
+      settings.putIfAbsent(ProducerConfig.METADATA_MAX_AGE_CONFIG, METADATA_AGE_MS);
       settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
       producer = new OrderedProducer(settings, new FailureRule(brokers, destination));
     }
@@ -86,10 +98,8 @@ public final class KafkaDestination implements DestinationClient {
   }
 
   @Override
-  public void close() {
-    synchronized (this) {
-      isClosed = true;
-    }
+  public synchronized void close() {
+    isClosed = true;
     producer().ifPresent(open -> open.abort(CLOSED));
   }
 }

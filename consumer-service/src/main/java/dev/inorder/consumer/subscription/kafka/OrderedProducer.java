@@ -1,6 +1,8 @@
 package dev.inorder.consumer.subscription.kafka;
 
 import dev.inorder.consumer.subscription.sender.Response;
+import dev.inorder.kafka.Brokers;
+import dev.inorder.kafka.PortCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +11,15 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +30,26 @@ import org.jspecify.annotations.Nullable;
  * failed record that may have successors. Its I/O thread then sends nothing more (decision 0053).
  */
 final class OrderedProducer {
+  /** Opening and closing can wait for the network in ways that pin a virtual thread on Java 21. */
+  private static final Executor BACKGROUND =
+      work -> Thread.ofPlatform().name("kafka").daemon().start(work);
+
   private final CompletableFuture<Producer<String, String>> producer;
   private final FailureRule rule;
   private final Map<String, TopicState> topics = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Response> abortedBy = new AtomicReference<>();
   private volatile boolean isClosed;
 
-  /** Opens the producer in the background, because that resolves names and may log in. */
   OrderedProducer(Map<String, Object> settings, FailureRule rule) {
     this.rule = rule;
-    this.producer =
-        CompletableFuture.supplyAsync(
-            () -> new KafkaProducer<>(settings), Thread.ofPlatform().name("kafka").daemon()::start);
+    this.producer = CompletableFuture.supplyAsync(() -> open(settings, rule.brokers()), BACKGROUND);
+  }
+
+  private static Producer<String, String> open(Map<String, Object> settings, Brokers brokers) {
+    if (!PortCheck.run(brokers, Brokers.LONGEST_WAIT_MS)) {
+      throw new org.apache.kafka.common.errors.TimeoutException();
+    }
+    return new KafkaProducer<>(settings);
   }
 
   /** Returns a response for each of one flow's records, up to the first that has failed. */
@@ -44,7 +57,11 @@ final class OrderedProducer {
     var name = records.getFirst().topic();
     var topic = topics.computeIfAbsent(name, ignored -> new TopicState());
     try {
-      topic.require(() -> producer.join().partitionsFor(name));
+      var partitions = topic.require(() -> producer.join().partitionsFor(name));
+      var offline = rule.ofPartition(records.getFirst().key(), partitions);
+      if (offline.isPresent()) {
+        return List.of(offline.get());
+      }
     } catch (RuntimeException e) {
       return List.of(rule.ofRejection(e, name).orElseGet(() -> abort(rule.ofConnect(e, name))));
     }
@@ -68,44 +85,20 @@ final class OrderedProducer {
       List<ProducerRecord<String, String>> records, TopicState topic) {
     List<CompletableFuture<Response>> writes = new ArrayList<>();
     for (var record : records) {
-      int size = record.value().length();
-      boolean isLast = !topic.hasTaken(size) || writes.size() == records.size() - 1;
-      var write = new Write(record.topic(), isLast, new CompletableFuture<>());
+      boolean isLast =
+          !topic.hasTaken(record.value().length()) || writes.size() == records.size() - 1;
+      var write = new Write(record, topic, isLast);
       writes.add(write.response);
       try {
-        var unused =
-            producer
-                .join()
-                .send(
-                    record,
-                    (ignored, e) -> {
-                      if (e == null) {
-                        topic.confirmed(size);
-                        write.response.complete(Response.SUCCESS);
-                      } else {
-                        fail(write, e);
-                      }
-                    });
+        var unused = producer.join().send(record, write);
       } catch (RuntimeException e) {
-        fail(write, e);
+        write.fail(e);
       }
       if (isLast || isAborted()) {
         break;
       }
     }
     return writes;
-  }
-
-  private record Write(String topic, boolean isLast, CompletableFuture<Response> response) {}
-
-  private void fail(Write write, Exception e) {
-    var rejection = rule.ofRejection(e, write.topic);
-    var response =
-        rejection.orElse(Objects.requireNonNullElse(abortedBy.get(), rule.ofWrite(e, write.topic)));
-    if (rejection.isEmpty() || !write.isLast) {
-      abort(rule.ofAbort(e, write.topic));
-    }
-    write.response.complete(response);
   }
 
   private Response await(CompletableFuture<Response> write, String topic) {
@@ -124,19 +117,56 @@ final class OrderedProducer {
     return abortedBy.get() != null;
   }
 
-  /**
-   * Closes the producer at once. Returns the first cause, with which its records in flight fail.
-   */
+  /** Has the producer closed. Returns the first cause, with which its records in flight fail. */
   Response abort(Response cause) {
-    var first = Objects.requireNonNullElse(abortedBy.compareAndExchange(null, cause), cause);
-    // A callback must not rely on another thread that has only begun to close it.
-    if (!isClosed) {
-      var unused =
-          producer.thenAccept(open -> {
-            open.close(Duration.ZERO);
-            isClosed = true;
-          });
+    var earlier = abortedBy.compareAndExchange(null, cause);
+    if (earlier == null) {
+      var unused = producer.thenRunAsync(this::close, BACKGROUND);
     }
-    return first;
+    return Objects.requireNonNullElse(earlier, cause);
+  }
+
+  private void close() {
+    if (!isClosed) {
+      producer.join().close(Duration.ZERO);
+      isClosed = true;
+    }
+  }
+
+  private final class Write implements Callback {
+    private final CompletableFuture<Response> response = new CompletableFuture<>();
+    private final Thread writer = Thread.currentThread();
+    private final ProducerRecord<String, String> record;
+    private final TopicState topic;
+    private final boolean isLast;
+
+    Write(ProducerRecord<String, String> record, TopicState topic, boolean isLast) {
+      this.record = record;
+      this.topic = topic;
+      this.isLast = isLast;
+    }
+
+    @Override
+    public void onCompletion(RecordMetadata ignored, @Nullable Exception e) {
+      if (e == null) {
+        topic.confirmed(record.value().length());
+        response.complete(Response.SUCCESS);
+      } else {
+        fail(e);
+      }
+    }
+
+    void fail(Exception e) {
+      var rejection = rule.ofRejection(e, record.topic());
+      var otherwise = Objects.requireNonNullElse(abortedBy.get(), rule.ofWrite(e, record.topic()));
+      if (rejection.isEmpty() || !isLast) {
+        abort(rule.ofAbort(e, record.topic()));
+        // The I/O thread would send the next batch before the background thread has stopped it.
+        if (!Thread.currentThread().equals(writer)) {
+          close();
+        }
+      }
+      response.complete(rejection.orElse(otherwise));
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.kafka;
 
 import dev.inorder.kit.service.Mutex;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What one producer has learned about a topic. */
@@ -15,12 +16,11 @@ final class TopicState {
    * Runs a lookup of the topic, which takes seconds if it fails. While one thread retries it, the
    * others get the last failure at once, so that a missing topic does not hold up the other topics.
    */
-  void require(Runnable lookup) {
+  <T> T require(Supplier<T> lookup) {
     try (var held = lock.hold()) {
       var last = failure;
       if (last == null) {
-        run(lookup);
-        return;
+        return run(lookup);
       }
       if (isRetrying) {
         throw last;
@@ -28,16 +28,17 @@ final class TopicState {
       isRetrying = true;
     }
     try {
-      run(lookup);
+      return run(lookup);
     } finally {
       isRetrying = false;
     }
   }
 
-  private void run(Runnable lookup) {
+  private <T> T run(Supplier<T> lookup) {
     try {
-      lookup.run();
+      var result = lookup.get();
       failure = null;
+      return result;
     } catch (RuntimeException e) {
       failure = e;
       throw e;

@@ -125,6 +125,7 @@ public final class SqlQueuedEvents {
           case RETRIES -> RETRIES;
         };
     var busy = wanted.busy().stream().map(FlowId::value).toList();
+    view.reusePlans();
     view.followIndexes();
     Map<FlowId, List<Found>> flows = new LinkedHashMap<>();
     view.list(

@@ -89,7 +89,7 @@ final class CircuitBreaker {
    * @param earlierAttempts of its event; retries of known failures say little about the endpoint
    */
   void record(Response response, int earlierAttempts, Instant now) {
-    if (response.result() == Result.SUCCESS) {
+    if (response.result() == Result.SUCCESS || response.result() == Result.REJECTED) {
       outage = Optional.empty();
       lastSuccess = now;
       streak = 0;

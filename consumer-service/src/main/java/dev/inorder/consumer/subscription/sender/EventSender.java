@@ -57,6 +57,8 @@ final class EventSender implements Sender {
   private CircuitBreaker breaker;
   private Optional<String> gone = Optional.empty();
   private Instant lastRetryAt = Instant.EPOCH;
+  private long retriesReadAt = System.nanoTime();
+  private boolean expectsRetries;
   private int workers;
   private boolean isPacing;
 
@@ -89,8 +91,15 @@ final class EventSender implements Sender {
     }
   }
 
+  /** A healthy sender is woken often, and need not look for retries each time. */
   private List<Selection> selections() {
     try (var held = lock.hold()) {
+      long now = System.nanoTime();
+      if (!expectsRetries && !breaker.isOpen() && now - retriesReadAt < BUSY_POLL.toNanos()) {
+        return List.of(breaker.nextTrial());
+      }
+      retriesReadAt = now;
+      expectsRetries = window.retries() > 0;
       return List.of(Selection.RETRIES, breaker.nextTrial());
     }
   }
@@ -149,6 +158,7 @@ final class EventSender implements Sender {
           breaker.trialStarted(senders.clock().instant());
         }
       }
+      expectsRetries |= selection == Selection.RETRIES;
       runs.forEach(events -> window.add(new Run(queue, source, events, false)));
       addWorkers();
     }
@@ -291,6 +301,7 @@ final class EventSender implements Sender {
     try (var held = lock.hold()) {
       window.dropWaiting();
       breaker.probeNow();
+      expectsRetries = true;
       var old = definition;
       definition = runner.subscription().definition();
       if (definition.hasOtherEndpointThan(old)) {

@@ -22,6 +22,8 @@ public record Response(Result result, String error, Duration retryAfter) {
     SUCCESS,
     /** The cause may be this event. */
     FAILURE,
+    /** The destination works, but does not take this event now. */
+    REJECTED,
     /** The destination is unusable, so the cause is not this event. */
     UNREACHABLE,
     /** Status 410. */
@@ -39,7 +41,7 @@ public record Response(Result result, String error, Duration retryAfter) {
     // Where the event is not the cause, the breaker or the pause holds it back instead.
     return switch (result) {
       case SUCCESS -> Optional.of(new Attempt.Handled(event));
-      case FAILURE -> {
+      case FAILURE, REJECTED -> {
         var retryAt = now.plus(Backoff.FLOW.after(event.attempts() + 1, retryAfter, random));
         yield Optional.of(new Attempt.Failed(event, error, now, retryAt));
       }

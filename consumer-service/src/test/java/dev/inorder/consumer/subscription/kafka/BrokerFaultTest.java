@@ -4,13 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.consumer.Metrics;
+import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.FreePort;
+import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.service.Settings;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -68,21 +78,20 @@ class BrokerFaultTest extends KafkaFixture {
 
   @Test
   void missingTopicOfOneTypeLeavesTheOthers() {
+    applyOrders("O");
     applyFlows("F", 10);
-    apply(
-        IntStream.range(0, 300)
-            .mapToObj(i -> event("O" + i, 1, "order.placed", "{}"))
-            .toArray(String[]::new));
-    applyFlows("G", 10);
+    applyOrders("P");
     publishTo("{type}");
 
     awaitText("/last_error/error", ".order does not exist");
-    awaitStatus("events", "/lag", 300);
-    assertThat(log.records()).hasSize(20);
+    eventually(() -> assertThat(status("events").path("failing_flows").asInt()).isEqualTo(600));
+    awaitStatus("events", "/lag", 600);
+    assertThat(status("events").path("state").asText()).isEqualTo("active");
+    assertThat(log.records()).hasSize(10);
 
     var orders = topic("order").create();
     awaitHandled("events");
-    assertThat(orders.records()).hasSize(300);
+    assertThat(orders.records()).hasSize(600);
   }
 
   @Test
@@ -129,13 +138,54 @@ class BrokerFaultTest extends KafkaFixture {
 
   @Test
   void absentBrokerIsAnOutage() throws IOException {
-    restartWith("127.0.0.1:" + FreePort.find(), "max.block.ms=200");
+    restartWith("127.0.0.1:" + FreePort.find(), "");
     publishTo("log");
     requireOutage("no Kafka broker responded at 127.0.0.1:");
 
     restartWith(BROKER.address(), "");
     awaitHandled("events");
     assertThat(seqs(log, "A")).isEqualTo(upTo(2));
+  }
+
+  @Test
+  void tlsPortIsNamedBeforeKafkasClientConnects() throws IOException {
+    try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(() -> {
+        while (!server.isClosed()) {
+          try (var socket = server.accept()) {
+            socket.getOutputStream().write(HexFormat.of().parseHex("1503030002020a"));
+            socket.getInputStream().readAllBytes();
+          } catch (IOException e) {
+            // The consumer or the test has closed its socket.
+          }
+        }
+      });
+      restartWith(
+          "PLAINTEXT://" + BROKER.address() + ", 127.0.0.1:" + server.getLocalPort(), "acks=-1");
+      publishTo("log");
+      requireOutage("port %d expects TLS".formatted(server.getLocalPort()));
+    }
+  }
+
+  @Test
+  void offlinePartitionRejectsExactlyTheFlowsThatKafkaPutsInIt() {
+    applyFlows("Zoë", 40);
+    publishTo("log");
+    awaitHandled("events");
+    var rule =
+        new FailureRule(
+            new Brokers(BROKER.address(), Map.of()),
+            new Definition.Kafka(log.name(), Duration.ZERO));
+    var partitions =
+        Stream.of(3, 0, 2, 1)
+            .map(i ->
+                new PartitionInfo(log.name(), i, i == 1 ? null : new Node(1, "a", 1), null, null))
+            .toList();
+
+    assertThat(log.records())
+        .anyMatch(record -> record.partition() == 1)
+        .allMatch(record ->
+            rule.ofPartition(record.key(), partitions).isPresent() == (record.partition() == 1));
   }
 
   @Test
@@ -149,7 +199,7 @@ class BrokerFaultTest extends KafkaFixture {
             "partitioner.ignore.keys=true",
             "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner")) {
       writeProperties(line);
-      assertThatThrownBy(() -> KafkaDestination.brokers(new Settings(settings)))
+      assertThatThrownBy(() -> KafkaDestination.brokers(new Settings(settings), List.of()))
           .hasMessageStartingWith("CONSUMER_KAFKA_PROPERTIES")
           .hasMessageContaining("sets " + line.substring(0, line.indexOf('=')));
     }
@@ -165,6 +215,13 @@ class BrokerFaultTest extends KafkaFixture {
     eventually(() ->
         assertThat(Metrics.of(consumer).value("inorder_subscription_down{subscription=\"events\"}"))
             .isEqualTo(1));
+  }
+
+  private void applyOrders(String prefix) {
+    apply(
+        IntStream.range(0, 300)
+            .mapToObj(i -> event(prefix + i, 1, "order.placed", "{}"))
+            .toArray(String[]::new));
   }
 
   private void grant(AclOperation operation) {

@@ -95,6 +95,8 @@ public final class LogSettings extends ContextAwareBase implements Configurator 
     context.getLogger("com.zaxxer.hikari").setLevel(Level.OFF);
     // That a broker is away is said once by who needs it, and not at each try.
     context.getLogger("org.apache.kafka.clients.NetworkClient").setLevel(Level.ERROR);
+    // It warns of every batch that it splits or retries. The services report those that fail.
+    context.getLogger("org.apache.kafka.clients.producer.internals.Sender").setLevel(Level.ERROR);
     // It logs OAuth URLs with their credentials. The relay reports the same failures, redacted.
     context.getLogger("org.apache.kafka.common.security").setLevel(Level.OFF);
     context.getLogger("inorder").setLevel(Level.valueOf(told.level().name()));

@@ -2,6 +2,7 @@ package dev.inorder.relay.transport.kafka;
 
 import dev.inorder.kafka.Brokers;
 import dev.inorder.kafka.KafkaProperties;
+import dev.inorder.kafka.PortCheck;
 import dev.inorder.kit.service.Settings;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +25,9 @@ public record Topic(Brokers brokers, String name) {
           ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG,
           StringDeserializer.class.getName());
 
+  /** Short, because a new client is opened within the time of a delivery. */
+  private static final int PORT_CHECK_MS = 900;
+
   /** Whose relay was killed goes on with another after so long, as with a claim. */
   private static final int SESSION_MS = 10_000;
 
@@ -39,6 +43,12 @@ public record Topic(Brokers brokers, String name) {
     return new Topic(
         file.read(servers, FIXED, each -> new ConsumerConfig(new Topic(each, name).toRead())),
         name);
+  }
+
+  /** Returns this topic, unless a client must not connect to its brokers' ports. */
+  Topic checked() {
+    PortCheck.run(brokers, Math.ceilDiv(PORT_CHECK_MS, brokers.servers().split(",", -1).length));
+    return this;
   }
 
   @Override

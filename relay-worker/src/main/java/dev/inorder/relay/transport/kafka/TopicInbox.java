@@ -46,7 +46,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   private record Unwritten(EventId event, long nanoTime) {}
 
   public TopicInbox(Topic topic, Consumer<RelayEvent> events) {
-    this(topic, settled -> new KafkaProducer<>(settled.brokers().toWrite()), events);
+    this(topic, settled -> new KafkaProducer<>(settled.checked().brokers().toWrite()), events);
   }
 
   TopicInbox(
@@ -54,7 +54,9 @@ public final class TopicInbox implements Inbox, AutoCloseable {
     this.topic = topic;
     this.events = events;
     this.client = new Client<>(() -> open.apply(topic), old -> old.close(Duration.ZERO));
-    this.admin = new Client<>(() -> Admin.create(topic.toProbe()), old -> old.close(Duration.ZERO));
+    this.admin =
+        new Client<>(
+            () -> Admin.create(topic.checked().toProbe()), old -> old.close(Duration.ZERO));
   }
 
   /**

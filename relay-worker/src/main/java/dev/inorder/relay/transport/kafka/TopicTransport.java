@@ -40,7 +40,7 @@ public final class TopicTransport implements Transport, AutoCloseable {
   private boolean mustRejoin;
 
   public TopicTransport(Topic topic, java.util.function.Consumer<RelayEvent> events) {
-    this(topic, settled -> new KafkaConsumer<>(settled.toRead()), events);
+    this(topic, settled -> new KafkaConsumer<>(settled.checked().toRead()), events);
   }
 
   TopicTransport(

@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.spring.InorderHandler;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.springframework.kafka.core.KafkaTemplate;
@@ -20,9 +25,17 @@ class ParcelPublisher {
   @InorderHandler(subscription = "kafka", kinds = "parcel.*", external = true)
   void publish(ReceivedEvent event) throws Exception {
     var record = new ProducerRecord<>("parcels", event.flowId(), event.payload());
-    record.headers().add("id", event.eventId().getBytes(UTF_8));
-    record.headers().add("kind", event.kind().getBytes(UTF_8));
-    record.headers().add("seq", Long.toString(event.seq()).getBytes(UTF_8));
+    var headers =
+        Map.of(
+            "id", event.eventId(),
+            "content-type", "application/json",
+            "ce_specversion", "1.0",
+            "ce_id", event.eventId(),
+            "ce_source", "/" + event.source() + "/" + URLEncoder.encode(event.flowId(), UTF_8),
+            "ce_type", event.kind(),
+            "ce_sequence", String.format(Locale.ROOT, "%016d", event.seq()),
+            "ce_time", Objects.requireNonNullElse(event.committedAt(), Instant.EPOCH).toString());
+    headers.forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
     kafka.send(record).get(10, TimeUnit.SECONDS);
   }
 }

@@ -60,8 +60,12 @@ class SpringKafkaIT extends Applications {
 
     eventually(() ->
         assertThat(topic.records())
-            .extracting(
-                each -> each.key() + " " + ScratchTopic.header(each, "seq") + " " + each.value())
+            .extracting(each ->
+                each.key()
+                    + " "
+                    + Long.parseLong(ScratchTopic.header(each, "ce_sequence"))
+                    + " "
+                    + each.value())
             .containsExactly("parcel:1 1 {}", "parcel:1 2 {}"));
   }
 
