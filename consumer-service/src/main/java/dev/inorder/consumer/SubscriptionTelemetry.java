@@ -67,9 +67,13 @@ final class SubscriptionTelemetry {
 
   private void sent(Definition definition, Attempt attempt) {
     var name = definition.name();
-    var counter = definition.kafka().isPresent() ? RECORDS : REQUESTS;
     var result = attempt instanceof Attempt.Handled ? "handled" : "failed";
-    registry.counter(counter, LABEL, name, "result", result).increment();
+    var tags = Tags.of(LABEL, name, "result", result);
+    var counter =
+        definition.kafka().isPresent()
+            ? registry.counter(RECORDS, tags)
+            : registry.counter(REQUESTS, tags);
+    counter.increment();
     var event = attempt.event();
     if (attempt instanceof Attempt.Failed(var ignored, var error, var at, var retryAt)) {
       boolean warns =
