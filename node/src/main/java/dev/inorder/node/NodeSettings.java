@@ -7,6 +7,7 @@ import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Entrance.EntranceSettings;
 import dev.inorder.kit.service.DatabaseVariable;
+import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.NodeFile;
@@ -52,29 +53,23 @@ public record NodeSettings(ProducerSettings producer, ConsumerSettings consumer,
     var console = EntranceSettings.read(settings, "RELAY", 8083);
     requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
     var node = new NodeSettings(producer, consumer, console);
-    if (!producer.hasRelay() && consumer.sources().isEmpty()) {
-      subscriptions.stream().filter(each -> each.kafka().isPresent()).forEach(node::checkUpstreams);
+    if (consumer.kafka().isPresent() && !producer.hasRelay() && consumer.sources().isEmpty()) {
+      node.checkUpstreams(settings.get(Definition.Kafka.VARIABLE, ""));
     }
     return node;
   }
 
-  /** Without an upstream, a subscription would publish nothing and still have no lag. */
-  private void checkUpstreams(Definition subscription) {
+  /** Without an upstream, a subscription from the file or a PUT would publish nothing at lag 0. */
+  private void checkUpstreams(Setting brokers) {
     var upstreams = consumer.upstreams().all();
     var problem =
-        "has %s, which publishes only what the node reads; for its own events, add upstreams: { %s: { from: beginning } }"
-            .formatted(subscription.name(), name());
+        "is set, but a node publishes only what it reads; for its own events, add upstreams: { %s: { from: beginning } }"
+            .formatted(name());
     if (upstreams.isEmpty()) {
-      throw consumer.subscriptionsOrigin().fault(problem);
+      throw brokers.fault(problem);
     }
-    boolean namesOwnType =
-        producer.flowTypes().stream()
-            .flatMap(each -> each.type().stream())
-            .anyMatch(type ->
-                subscription.kinds().stream()
-                    .anyMatch(kind -> kind.equals("*") || kind.startsWith(type.name() + ".")));
-    if (namesOwnType && upstreams.stream().allMatch(each -> each.remote().isPresent())) {
-      consumer.subscriptionsOrigin().warn(problem);
+    if (upstreams.stream().allMatch(each -> each.remote().isPresent())) {
+      brokers.warn(problem);
     }
   }
 

@@ -115,6 +115,8 @@ class NodeSettingsTest {
 
   @Test
   void publishingWithoutAnUpstreamIsRefused() {
+    assertThatThrownBy(() -> read("name: a\nkafka: a:1", Map.of()))
+        .hasMessageContaining("kafka is set, but a node publishes only what it reads");
     assertThatThrownBy(
             () -> read("name: a\nkafka: a:1\nsubscriptions: {s: {kafka: {topic: t}}}", Map.of()))
         .hasMessageContaining("add upstreams: { a: { from: beginning } }");
@@ -124,7 +126,9 @@ class NodeSettingsTest {
   void brokersAndTheirPropertiesAreReadFromTheFile() throws IOException {
     Files.writeString(folder.resolve("kafka.properties"), "client.id=shop");
     for (var brokers : List.of("a:1, b:2", "[a:1, b:2]")) {
-      var file = "name: a\nkafka_properties: kafka.properties\nkafka: " + brokers;
+      var file =
+          "name: a\nupstreams: {a: {from: now}}\nkafka_properties: kafka.properties\nkafka: "
+              + brokers;
       assertThat(read(file, Map.of()).consumer().kafka())
           .contains(new Brokers("a:1,b:2", Map.of("client.id", "shop")));
     }
