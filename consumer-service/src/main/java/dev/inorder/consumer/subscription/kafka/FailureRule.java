@@ -78,8 +78,7 @@ record FailureRule(Brokers brokers, Kafka destination) {
   }
 
   /** The response for the other records in flight, when a write has ended their producer. */
-  Response ofAbort(Throwable e, String topic) {
-    var cause = ofWrite(e, topic);
+  static Response ofAbort(Response cause) {
     return Response.of(cause.result(), "cancelled because another record failed: " + cause.error());
   }
 }

@@ -158,9 +158,10 @@ final class OrderedProducer {
 
     void fail(Exception e) {
       var rejection = rule.ofRejection(e, record.topic());
-      var otherwise = Objects.requireNonNullElse(abortedBy.get(), rule.ofWrite(e, record.topic()));
+      var otherwise =
+          Objects.requireNonNullElseGet(abortedBy.get(), () -> rule.ofWrite(e, record.topic()));
       if (rejection.isEmpty() || !isLast) {
-        abort(rule.ofAbort(e, record.topic()));
+        abort(FailureRule.ofAbort(otherwise));
         // The I/O thread would send the next batch before the background thread has stopped it.
         if (!Thread.currentThread().equals(writer)) {
           close();
