@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * An applied event's stored body. Like {@code take}, a sender checks only that it is well-formed
- * JSON for the right event, because validating the payload again costs more than sending it.
+ * An applied event's stored body. Like {@code take}, its reader checks only that it is well-formed
+ * JSON for the right event, because validating the payload again costs more than publishing it.
  */
 @SuppressWarnings("ArrayRecordComponent") // Bodies are sent, never compared.
 public record EventText(

@@ -18,6 +18,9 @@ public record Response(Result result, String error, Duration retryAfter) {
 
   public static final Response RESEND = of(Result.RESEND, "");
 
+  public static final Response DAMAGED =
+      of(Result.FAILURE, "the stored body is damaged; evict the event to replace it");
+
   public enum Result {
     SUCCESS,
     /** The cause may be this event. */

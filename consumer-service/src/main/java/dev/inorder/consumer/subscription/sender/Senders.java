@@ -37,8 +37,7 @@ public record Senders(
       return List.of(Response.of(Result.UNREACHABLE, refusal.get()));
     }
     if (run.first().event().isEmpty()) {
-      return List.of(
-          Response.of(Result.FAILURE, "the stored body is damaged; evict the event to replace it"));
+      return List.of(Response.DAMAGED);
     }
     var name = subscription.definition().kafka().isPresent() ? "publish" : "webhook";
     var traces = run.events().stream().map(event -> begin(name, event)).toList();

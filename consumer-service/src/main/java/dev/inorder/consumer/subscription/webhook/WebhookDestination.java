@@ -9,6 +9,7 @@ import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.consumer.subscription.sender.Run;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Message;
 import dev.inorder.consumer.subscription.webhook.WebhookClient.Via;
+import dev.inorder.event.StoredBody;
 import dev.inorder.kit.proxy.ForwardProxy;
 import dev.inorder.peer.ProxyRoute;
 import java.time.InstantSource;
@@ -47,6 +48,10 @@ public final class WebhookDestination implements DestinationClient {
 
   @Override
   public List<Response> send(Run run, List<Optional<String>> traces, Runnable onDoubt) {
+    // The webhook-id is a digest of the body, so that must be in canonical form.
+    if (StoredBody.parse(run.first().event().orElseThrow().body()).isEmpty()) {
+      return List.of(Response.DAMAGED);
+    }
     var via = run.isResend() ? Via.NEW_CONNECTION : Via.POOL;
     return List.of(
         client.send(Message.of(run.source(), run.first()), traces.getFirst(), via, onDoubt));

@@ -44,6 +44,17 @@ class WebhookContextTest extends SubscriptionFixture {
   }
 
   @Test
+  void bodyThatWouldGetAnotherIdIsNotSent() {
+    apply(logged("A", 1));
+    consumer.tables().change("UPDATE inbox SET body = replace(body, '{}', '{ }')");
+    subscribe("mail", "\"from\":\"beginning\"," + receiver.webhook(""));
+
+    eventually(
+        () -> assertThat(status("mail").at("/last_error/error").asText()).contains("damaged"));
+    assertThat(receiver.steps()).isEmpty();
+  }
+
+  @Test
   void archivedAndLargeEventsKeepTheirContext() {
     var amount = "{\"amount\":3}";
     applyWithContext(
