@@ -74,7 +74,6 @@
     <jackson.version>2.22.2</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <javalin.version>7.2.3</javalin.version>
-    <jetty.version>12.1.12</jetty.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -219,12 +218,6 @@
         <version>${jspecify.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.eclipse.jetty.ee10</groupId>
-        <artifactId>jetty-ee10-servlet</artifactId>
-        <version>${jetty.version}</version>
-      </dependency>
-      <dependency>
-        <!-- Only the benchmarks' baseline uses Javalin. -->
         <groupId>io.javalin</groupId>
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>

@@ -9,7 +9,7 @@ import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.server.HttpServer.Listening;
-import dev.inorder.kit.http.server.Router;
+import dev.inorder.kit.http.server.JavalinApp;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.service.Memo;
@@ -45,7 +45,7 @@ final class GuestNode implements StartedNode {
   private final Listening listening;
   private final KindWarnings warnings;
   private final GuestMetrics metrics;
-  private final Function<Part, Router> routers;
+  private final Function<Part, JavalinApp> apps;
 
   GuestNode(NodeSettings settings, KitTelemetry kit, NodeHost host, Listening listening) {
     this.listening = listening;
@@ -66,12 +66,12 @@ final class GuestNode implements StartedNode {
         .register(kit.registry());
     metrics = new GuestMetrics(Map.of("producer", kit, "consumer", node.consumerKit));
     var entrance = settings.console();
-    routers =
+    apps =
         new Memo<>(part ->
             switch (part) {
-              case PRODUCER -> router(node.producer.routes(), entrance, kit);
-              case CONSUMER -> router(node.consumer.routes(), entrance, node.consumerKit);
-              case CONSOLE -> router(node.console.routes(), entrance, kit);
+              case PRODUCER -> app(node.producer.routes(), entrance, kit);
+              case CONSUMER -> app(node.consumer.routes(), entrance, node.consumerKit);
+              case CONSOLE -> app(node.console.routes(), entrance, kit);
             });
     var own =
         settings.producer().flowTypes().stream().flatMap(file -> file.type().stream()).toList();
@@ -86,8 +86,8 @@ final class GuestNode implements StartedNode {
   }
 
   /** The application's port may be public, so even the probes and the API's pages need a token. */
-  private static Router router(List<Route> routes, Entrance entrance, KitTelemetry kit) {
-    return new Router(
+  private static JavalinApp app(List<Route> routes, Entrance entrance, KitTelemetry kit) {
+    return new JavalinApp(
         routes.stream()
             .map(route ->
                 route.role() == Role.ANYBODY
@@ -161,7 +161,7 @@ final class GuestNode implements StartedNode {
   public void serve(Part part, NodeCall.Head head, NodeCall call) {
     GuestThreads.VIRTUAL.execute(() -> {
       try {
-        routers.apply(part).handle(new GuestCall(head, call));
+        apps.apply(part).handle(new GuestCall(head, call));
       } finally {
         call.end();
       }

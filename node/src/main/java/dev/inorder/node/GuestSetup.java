@@ -179,12 +179,11 @@ public final class GuestSetup implements PreparedNode {
                 settings.producer().entrance(), settings.consumer().entrance(), settings.console())
             .anyMatch(entrance -> entrance.port() != 0);
     boolean hasSubscription = !settings.consumer().subscriptions().isEmpty();
-    var onPorts = hasFixedPort ? Listening.AT_ONCE : Listening.ON_DEMAND;
+    var listening = host.hasPorts() ? Listening.ON_DEMAND : Listening.NEVER;
     var thread = Thread.ofPlatform().name("inorder").daemon(!hasFixedPort && !hasSubscription);
     try {
       return CompletableFuture.supplyAsync(
-              () -> new GuestNode(settings, kit, host, host.hasPorts() ? onPorts : Listening.NEVER),
-              GuestThreads.of(thread))
+              () -> new GuestNode(settings, kit, host, listening), GuestThreads.of(thread))
           .join();
     } catch (CompletionException e) {
       throw explain(requireNonNull(e.getCause()));

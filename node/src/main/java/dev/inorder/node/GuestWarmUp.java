@@ -20,7 +20,8 @@ public final class GuestWarmUp {
   /** A start needs few of the classes that have one of these in their name. */
   private static final List<String> LATER =
       List.of(
-          "nodeapi", "Jetty", "peer", "webhook", "sqlite", "Routes", "model", "queue", ".event.");
+          "nodeapi", "Jetty", "Javalin", "peer", "webhook", "sqlite", "Routes", "model", "queue",
+          ".event.");
 
   private final Set<Class<?>> linked = new HashSet<>();
 

@@ -1,6 +1,7 @@
 package dev.inorder.kit.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.kit.http.Problem.ProblemCode;
@@ -24,7 +25,7 @@ public final class Request {
   /** No segment is empty or starts with a dot, so a link cannot lead to another host. */
   private static final Pattern PREFIX = Pattern.compile("(/[\\w~%@:+=-][\\w~%@:+=.-]*+)*+");
 
-  private final String template;
+  private final Map<String, String> encodedPath;
   private final Head head;
   private final Body body;
   private final Map<String, String> query;
@@ -34,14 +35,16 @@ public final class Request {
   /**
    * Reads all but the body.
    *
+   * @param encodedPath the parameters of the path by their names, still percent-encoded
    * @throws Refused if the query has a parameter that the route does not know, or has one twice
    */
-  public Request(Route route, Head head, Body body) {
-    this(route.path(), head, body, query(head.query(), route.parameters()));
+  public Request(Route route, Map<String, String> encodedPath, Head head, Body body) {
+    this(encodedPath, head, body, query(head.query(), route.parameters()));
   }
 
-  private Request(String template, Head head, Body body, Map<String, String> query) {
-    this.template = template;
+  private Request(
+      Map<String, String> encodedPath, Head head, Body body, Map<String, String> query) {
+    this.encodedPath = encodedPath;
     this.head = head;
     this.body = body;
     this.query = query;
@@ -49,7 +52,7 @@ public final class Request {
 
   /** The same client's request with other parameters, for calling another endpoint directly. */
   public Request withQuery(Map<String, String> other) {
-    return new Request(template, head, body, other);
+    return new Request(encodedPath, head, body, other);
   }
 
   /** The same request, with its roles, and with one more parameter. */
@@ -64,9 +67,7 @@ public final class Request {
 
   /** The part of the path that the route names so, decoded. */
   public String path(String name) {
-
-    int segment = List.of(template.split("/", -1)).indexOf("{" + name + "}");
-    return decode(head.path().split("/", -1)[segment].replace("+", "%2B"));
+    return decode(requireNonNull(encodedPath.get(name), name).replace("+", "%2B"));
   }
 
   /** The query as it came, without its question mark; empty where there was none. */

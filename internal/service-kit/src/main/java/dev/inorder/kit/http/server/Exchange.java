@@ -1,6 +1,7 @@
 package dev.inorder.kit.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.database.CommitUnknown;
@@ -15,36 +16,99 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Turns one request into one answer, whatever happens in between. */
-public record Exchange(
-    Consumer<HttpEvent> events, BodyReader.Limits limits, ResponseMemory memory, LineStreams lines)
-    implements AutoCloseable {
-  void handle(Route route, HttpCall call) {
-    long start = System.nanoTime();
-    var answer = answer(route, call);
-    if (answer.stream().isPresent()) {
-      try {
-        send(answer, call);
-      } catch (RuntimeException | Error e) {
-        events.accept(new HttpEvent.Failed(route.method(), route.path(), e));
-      }
-      tellAnswered(route, answer, start);
-    } else {
-      sendWhole(route, answer, call, start);
+/**
+ * One request on its way through the hooks and handlers of {@link JavalinApp}. It gets one
+ * response, whatever happens in between.
+ */
+public final class Exchange {
+  private final long start = System.nanoTime();
+  private final HttpCall call;
+  private final Shared shared;
+  private @Nullable Route route;
+  private @Nullable BodyReader body;
+  private @Nullable Request request;
+  private @Nullable Response response;
+
+  Exchange(HttpCall call, Shared shared) {
+    this.call = call;
+    this.shared = shared;
+  }
+
+  HttpCall call() {
+    return call;
+  }
+
+  /** Refuses a query that the route does not understand, and a write from another site's page. */
+  void admit(Route matched, Map<String, String> encodedPath) {
+    route = matched;
+    body = new BodyReader(call, shared.limits());
+    request = new Request(matched, encodedPath, call, body);
+    if (!matched.method().equals("GET")) {
+      OtherSites.refuse(request);
     }
   }
 
-  private void sendWhole(Route route, Response answer, HttpCall call, long start) {
+  /** Calls the endpoint of an admitted request. */
+  void run() throws InterruptedException {
+    var matched = requireNonNull(route);
+    var admitted = requireNonNull(request);
+    // Only the own server can read a body while it responds.
+    if (matched.lines().isPresent()
+        && requireNonNull(body).isLines()
+        && call instanceof JettyCall own) {
+      var lines = matched.lines().get().begin(admitted);
+      response = Response.stream(BodyReader.LINES, to -> answerLines(own, lines, to));
+    } else {
+      response = withPrefix(matched.endpoint().answer(admitted), admitted);
+    }
+  }
 
+  void refuse(Response refusal) {
+    response = refusal;
+  }
+
+  void fail(Throwable failure) {
+    response = problem(failure).answer();
+  }
+
+  /** Frees the request's body, and sends the response. */
+  void send() {
+    var answer = requireNonNull(response);
+    request = null;
+    try (var read = body) {
+      // A stream may have lines yet to read.
+      if (answer.stream().isEmpty() && !call.dropRest()) {
+        answer = answer.with("Connection", "close");
+      }
+    }
+    if (route == null) {
+      write(answer);
+    } else if (answer.stream().isPresent()) {
+      sendStream(route, answer);
+    } else {
+      sendWhole(route, answer);
+    }
+  }
+
+  private void sendStream(Route matched, Response answer) {
+    try {
+      write(answer);
+    } catch (RuntimeException | Error e) {
+      tellFailed(e);
+    }
+    tellAnswered(matched, answer);
+  }
+
+  private void sendWhole(Route matched, Response answer) {
     Runnable sending =
         () -> {
-          tellAnswered(route, answer, start);
-          send(answer, call);
+          tellAnswered(matched, answer);
+          write(answer);
         };
-    if (!memory.send(route.role(), answer.body().length, sending)) {
-      sendWhole(route, withoutRoom(route).answer(), call, start);
+    if (!shared.memory().send(matched.role(), answer.body().length, sending)) {
+      sendWhole(matched, withoutRoom(matched).answer());
     }
   }
 
@@ -56,44 +120,20 @@ public record Exchange(
         : ProblemCode.COMMIT_UNKNOWN.problem(detail + "; retry with the same body");
   }
 
-  private void tellAnswered(Route route, Response answer, long start) {
+  private void tellAnswered(Route matched, Response answer) {
     long spent = System.nanoTime() - start;
-    events.accept(new HttpEvent.Answered(route.method(), route.path(), answer.status(), spent));
+    shared
+        .events()
+        .accept(new HttpEvent.Answered(matched.method(), matched.path(), answer.status(), spent));
   }
 
-  private Response answer(Route route, HttpCall call) {
-    try (var body = new BodyReader(call, limits)) {
-      var answer = answer(route, call, body);
-      // A stream may have lines yet to read.
-      boolean mayGoOn = answer.stream().isPresent() || call.dropRest();
-      return mayGoOn ? answer : answer.with("Connection", "close");
-    }
-  }
-
-  /** Lets those streams end that would go on for as long as their clients send. */
-  @Override
-  public void close() {
-    lines.close();
-  }
-
-  private Response answer(Route route, HttpCall call, BodyReader body) {
-    try {
-      var request = new Request(route, call, body);
-      if (!route.method().equals("GET")) {
-        OtherSites.refuse(request);
-      }
-      // Only the own server can read a body while it responds.
-      if (route.lines().isEmpty() || !body.isLines() || !(call instanceof JettyCall own)) {
-        return withPrefix(route.endpoint().answer(request), request);
-      }
-      var lines = route.lines().get().begin(request);
-      return Response.stream(BodyReader.LINES, to -> answerLines(route, own, lines, to));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return LineStreams.stopping().problem().answer();
-    } catch (RuntimeException | Error e) {
-      return problem(route, e).answer();
-    }
+  private void tellFailed(Throwable failure) {
+    shared
+        .events()
+        .accept(
+            route == null
+                ? new HttpEvent.Failed("serving", "an unknown path", failure)
+                : new HttpEvent.Failed(route.method(), route.path(), failure));
   }
 
   private static Response withPrefix(Response answer, Request request) {
@@ -101,9 +141,13 @@ public record Exchange(
     return location.startsWith("/") ? answer.with("Location", request.prefix() + location) : answer;
   }
 
-  private Problem problem(Route route, Throwable failure) {
+  private Problem problem(Throwable failure) {
     return switch (failure) {
       case Refused refused -> refused.problem();
+      case InterruptedException ignored -> {
+        Thread.currentThread().interrupt();
+        yield LineStreams.stopping().problem();
+      }
       case StorageUnavailable ignored ->
           ProblemCode.STORAGE_UNAVAILABLE.problem("nothing was written; retry the request later");
       case CommitUnknown ignored -> {
@@ -112,14 +156,14 @@ public record Exchange(
         yield ProblemCode.COMMIT_UNKNOWN.problem(detail);
       }
       default -> {
-        events.accept(new HttpEvent.Failed(route.method(), route.path(), failure));
+        tellFailed(failure);
         yield ProblemCode.INTERNAL.problem("the request failed and nothing was written");
       }
     };
   }
 
   /** However it ends, the client comes back if it wants to, and says what it has. */
-  static void send(Response answer, HttpCall call) {
+  private void write(Response answer) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("Cache-Control", "no-store");
     headers.putAll(answer.headers());
@@ -140,11 +184,12 @@ public record Exchange(
   }
 
   /** Answers lines while they come. What ends that before their end is told by a last line. */
-  private void answerLines(Route route, JettyCall call, Route.Lines answering, OutputStream to)
+  private void answerLines(JettyCall own, Route.Lines answering, OutputStream to)
       throws IOException {
-    try (var in = lines.open(call);
-        var ahead = limits.memory().place();
-        var reader = new LineReader(Proxied.readAhead(call, in, ahead), limits.memory())) {
+    var memory = shared.limits().memory();
+    try (var in = shared.lines().open(own);
+        var ahead = memory.place();
+        var reader = new LineReader(Proxied.readAhead(own, in, ahead), memory)) {
       for (var group = reader.next(); !group.isEmpty(); group = reader.next()) {
         var answers = reader.process(group, answering::answer).iterator();
         while (answers.hasNext()) {
@@ -153,7 +198,7 @@ public record Exchange(
         to.flush();
       }
     } catch (RuntimeException | Error e) {
-      writeLine(problem(route, e).document(), to);
+      writeLine(problem(e).document(), to);
     }
   }
 

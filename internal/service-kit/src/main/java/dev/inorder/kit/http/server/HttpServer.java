@@ -22,7 +22,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Serves routes over HTTP/1.1, each request on a virtual thread of its own. */
+/** Serves routes with Javalin over HTTP/1.1, each request on a virtual thread of its own. */
 public final class HttpServer implements AutoCloseable {
   private static final Duration LONGEST_FINISH = Duration.ofSeconds(10);
 
@@ -31,7 +31,7 @@ public final class HttpServer implements AutoCloseable {
 
   private final Entrance entrance;
   private final Supplier<List<Route>> routes;
-  private final Exchange exchange;
+  private final Shared shared;
   private final IntSupplier connectionLimit;
   private final Mutex lock = new Mutex();
   private @Nullable ServerSocketChannel channel;
@@ -42,20 +42,17 @@ public final class HttpServer implements AutoCloseable {
   /** Whether and when a service runs a server of its own. */
   public enum Listening {
     AT_ONCE,
-    /** The port is bound at once, but Jetty is loaded only when a client connects. */
+    /** The port is bound at once, but Javalin and Jetty are loaded only when a client connects. */
     ON_DEMAND,
-    /** There is no port. An application may serve the routes with a {@link Router}. */
+    /** There is no port. An application may serve the routes with a {@link JavalinApp}. */
     NEVER
   }
 
   HttpServer(
-      Entrance entrance,
-      Supplier<List<Route>> routes,
-      Exchange exchange,
-      IntSupplier connectionLimit) {
+      Entrance entrance, Supplier<List<Route>> routes, Shared shared, IntSupplier connectionLimit) {
     this.entrance = entrance;
     this.routes = Memo.lazy(() -> entrance.guarded(routes.get()));
-    this.exchange = exchange;
+    this.shared = shared;
     this.connectionLimit = connectionLimit;
   }
 
@@ -73,7 +70,7 @@ public final class HttpServer implements AutoCloseable {
       Listening listening) {
     // A method reference would load Jetty's classes.
     IntSupplier limit = () -> ClientConnections.most();
-    return new HttpServer(entrance, routes, Router.exchange(events), limit).listen(listening);
+    return new HttpServer(entrance, routes, Shared.standard(events), limit).listen(listening);
   }
 
   /** Starts to serve at once. */
@@ -118,7 +115,7 @@ public final class HttpServer implements AutoCloseable {
       close();
       throw e;
     }
-    exchange.events().accept(new HttpEvent.Serving(entrance.scheme(), entrance.host(), port));
+    shared.events().accept(new HttpEvent.Serving(entrance.scheme(), entrance.host(), port));
     return this;
   }
 
@@ -133,13 +130,13 @@ public final class HttpServer implements AutoCloseable {
     } catch (ClosedSelectorException | ClosedChannelException e) {
       // The server was closed before its first client came.
     } catch (IOException | RuntimeException e) {
-      exchange.events().accept(new HttpEvent.Failed("serving", "port " + port, e));
+      shared.events().accept(new HttpEvent.Failed("serving", "port " + port, e));
       close();
     }
   }
 
   private void startJetty(ServerSocketChannel bound) throws IOException {
-    jetty = new JettyServer(entrance, routes.get(), exchange, connectionLimit.getAsInt());
+    jetty = new JettyServer(entrance, routes.get(), shared, connectionLimit.getAsInt());
     jetty.start(bound);
   }
 

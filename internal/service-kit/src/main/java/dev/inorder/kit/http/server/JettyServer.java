@@ -5,13 +5,15 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.service.Mutex;
-import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
@@ -29,12 +31,11 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 
-/** Runs Jetty on a bound port. Its threads are daemons if the thread that creates it is one. */
+/** Runs Javalin on a bound port. Its threads are daemons if the thread that creates it is one. */
 final class JettyServer {
   private static final Duration LONGEST_STOP = Duration.ofSeconds(1);
   private static final Duration IDLE_CONNECTION = Duration.ofSeconds(30);
@@ -42,30 +43,39 @@ final class JettyServer {
   private static final int HEADER_BYTES = 8 * 1024;
 
   private final Taken taken = new Taken();
-  private final Exchange exchange;
+  private final Shared shared;
   private final Server server;
   private final PortConnector connector;
+  private final JavalinApp app;
 
-  JettyServer(Entrance entrance, List<Route> routes, Exchange exchange, int connections) {
-    this.exchange = exchange;
+  JettyServer(Entrance entrance, List<Route> routes, Shared shared, int connections) {
+    this.shared = shared;
     var threads = threads();
     server =
         new Server(threads, new ScheduledExecutorScheduler("http timer", threads.isDaemon()), null);
-    server.setHandler(servlets(new Router(routes, exchange)));
     prepare(server, taken);
     entrance
         .limit()
-        .ifPresent(limit -> server.insertHandler(new RateLimit(limit, exchange.events())));
+        .ifPresent(limit -> server.insertHandler(new RateLimit(limit, shared.events())));
     var http = new HttpConfiguration();
     prepare(http);
     connector = new PortConnector(entrance, server, http);
-    ClientConnections.prepare(connector, exchange.limits().deadline(), connections);
+    ClientConnections.prepare(connector, shared.limits().deadline(), connections);
     server.addConnector(connector);
+    app =
+        new JavalinApp(
+            routes,
+            shared,
+            config -> {
+              // Javalin's default server has a timer that would keep an application's JVM alive.
+              config.unsafe.jettyInternal.server = server;
+              config.jetty.modifyServletContextHandler(this::prepare);
+            });
   }
 
   void start(ServerSocketChannel port) throws IOException {
     connector.open(port);
-    LifeCycle.start(server);
+    app.start();
   }
 
   void close(Duration longestFinish) {
@@ -73,7 +83,7 @@ final class JettyServer {
     // with a body that is still coming.
     var finished = taken.shutdown();
     connector.close();
-    exchange.close();
+    shared.lines().close();
     finished.completeOnTimeout(null, longestFinish.toMillis(), MILLISECONDS).join();
     try {
       server.stop();
@@ -84,18 +94,18 @@ final class JettyServer {
     }
   }
 
-  private static ServletContextHandler servlets(Router router) {
-    var context = new ServletContextHandler();
+  private void prepare(ServletContextHandler context) {
     context.getServletHandler().setDecodeAmbiguousURIs(true);
-    context.addServlet(
-        new HttpServlet() {
-          @Override
-          protected void service(HttpServletRequest request, HttpServletResponse response) {
-            router.handle(new JettyCall(request, response));
-          }
-        },
-        "/*");
-    return context;
+    // There are no sessions, and looking for one would parse the cookies of other local programs.
+    context.getSessionHandler().setUsingCookies(false);
+    context.getSessionHandler().setUsingUriParameters(false);
+    Filter view =
+        (request, response, javalin) -> {
+          var http = (HttpServletRequest) request;
+          var call = new JettyCall(http, (HttpServletResponse) response);
+          javalin.doFilter(new ServletView(http, new Exchange(call, shared)), response);
+        };
+    context.addFilter(view, "/*", EnumSet.of(DispatcherType.REQUEST));
   }
 
   private static QueuedThreadPool threads() {

@@ -15,6 +15,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class HttpFailureTest {
@@ -55,6 +58,28 @@ class HttpFailureTest {
     var failure = new StackOverflowError();
     failing(failure).isProblem(500, "internal");
     assertThat(failures()).containsExactly(failure);
+  }
+
+  @Test
+  void failureThatJavalinTakesForAClientTimeoutIsOurOwn() throws IOException {
+    var failure = new CompletionException(new IOException(new TimeoutException()));
+    failing(failure).isProblem(500, "internal");
+    assertThat(failures()).containsExactly(failure);
+  }
+
+  @Test
+  void failureWhileSendingIsNoSuccess() throws IOException {
+    var route = Route.get(Role.ANYBODY, "/", ignored -> Response.text(200, "text/plain", "done"));
+    Consumer<HttpEvent> broken =
+        event -> {
+          if (event instanceof HttpEvent.Answered) {
+            throw new IllegalStateException("the metrics are broken");
+          }
+        };
+    try (var server = HttpServer.start("127.0.0.1", 0, List.of(route), broken)) {
+      assertThat(RawClient.ask(server.port(), head("GET / HTTP/1.1", "Host: x")).status())
+          .isEqualTo(500);
+    }
   }
 
   @Test

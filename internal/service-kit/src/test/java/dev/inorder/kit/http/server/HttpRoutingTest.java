@@ -68,7 +68,20 @@ class HttpRoutingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"PUT", "DELETE", "PATCH", "OPTIONS", "TRACE", "QUERY", "BREW", "get"})
+  @ValueSource(
+      strings = {
+        "PUT",
+        "DELETE",
+        "PATCH",
+        "OPTIONS",
+        "TRACE",
+        "QUERY",
+        "BREW",
+        "get",
+        "BEFORE",
+        "BEFORE_MATCHED",
+        "AFTER"
+      })
   void anotherMethodIsNotAllowedAndTheAllowedOnesAreNamed(String method) throws IOException {
     var answer = ask(method, "/things/a").isProblem(405, "method_not_allowed");
     assertThat(methods(answer)).containsExactlyInAnyOrder("GET", "HEAD", "POST");
@@ -172,6 +185,22 @@ class HttpRoutingTest {
     assertThat(ask("GET", "/things/a;v=1").json().path("id").asText()).isEqualTo("a;v=1");
     assertThat(ask("GET", "/things/a+b").json().path("id").asText()).isEqualTo("a+b");
     assertThat(ask("GET", "/things/a%20b").json().path("id").asText()).isEqualTo("a b");
+  }
+
+  @Test
+  void malformedEscapeInAPathParameterIsRefused() throws IOException {
+    ask("GET", "/things/a;%zz").isProblem(400, "invalid_request");
+  }
+
+  @Test
+  void cookiesAndSessionIdsAreIgnored() throws IOException {
+    var request =
+        head(
+            "GET /things/a;jsessionid=1 HTTP/1.1",
+            "Host: x",
+            "Cookie: a b=\"c; JSESSIONID=1; JSESSIONID=2");
+    assertThat(RawClient.ask(things.port(), request).body())
+        .isEqualTo("{\"id\":\"a;jsessionid=1\"}");
   }
 
   @Test

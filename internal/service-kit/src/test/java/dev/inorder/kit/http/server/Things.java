@@ -39,7 +39,7 @@ final class Things implements AutoCloseable {
         new HttpServer(
                 Entrance.open("127.0.0.1", 0),
                 this::routes,
-                new Exchange(events::add, limits, answers, lines),
+                new Shared(events::add, limits, answers, lines),
                 () -> CONNECTIONS)
             .listen(HttpServer.Listening.AT_ONCE);
     this.port = server.port();
