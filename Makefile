@@ -8,30 +8,31 @@ EVENTS := 100000
 ORDERS := 10000
 KILLS = $$(($(ORDERS) / 100))
 GRUELBOX := 7.0.707
+timeout = -Dinorder.hang.seconds=$$(($(1))) -Dfailsafe.timeout=$$((120 + $(1)))
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
 
-check: ## build, run the everyday tests, and analyse the Java code
+check: ## build, run the fast tests, and analyse the Java code
 	mvn verify
-	$(MAKE) analyse BUILT=true
+	$(MAKE) analyse
 
 analyse: FOLDER = .
-analyse: ## run Error Prone and NullAway; FOLDER=internal/storage
-	mvn -q test-compile dependency:build-classpath -Dmdep.outputFile=target/analysis.classpath $(if $(BUILT),-Dbuilt)
+analyse: ## check the format, and run Error Prone and NullAway; FOLDER=internal/storage
+	mvn -q package -Dcomplete -Dmaven.javadoc.skip -DskipTests dependency:build-classpath -Dmdep.outputFile=target/analysis.classpath
 	mvn -q -N validate -Panalysis -Dbuilt -Danalysis.folder=$(FOLDER)
 
-proof: examples ## run the slow tests: end to end, console, package, images, crashes, network and disk faults
-	time mvn verify -Pproof
+proof: ## run every shard of the slow tests at its full size (hours); build/shard runs one
+	TEST_SIZE=full build/shard all
 
 crash: ## kill the services at random; ROUNDS=200, and SEED=n repeats a run
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='CrashIT#however*' \
-	  -Dfailsafe.timeout=$$((300 + 15 * $(ROUNDS))) \
+	  $(call timeout,300 + 15 * $(ROUNDS)) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
 handlers: ## kill a consumer on SQLite, webhook receivers and a broker; ROUNDS=200, SEED=n
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test=SubscriptionCrashIT \
-	  -Dfailsafe.timeout=$$((600 + 30 * $(ROUNDS))) \
+	  $(call timeout,600 + 30 * $(ROUNDS)) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
 random: ROUNDS = 60
@@ -42,19 +43,19 @@ network: TEST = RandomNetworkIT
 network: ## the same for a saga of nodes, with network faults; ROUNDS=20, SEED=n
 random network:
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='$(TEST)#every*' \
-	  -Dfailsafe.timeout=$$((600 + 600 * $(ROUNDS))) \
+	  $(call timeout,600 + 600 * $(ROUNDS)) \
 	  -Dinorder.rounds=$(ROUNDS) $(if $(SEED),-Dinorder.seed=$(SEED))
 
 orders: libraries payments ## kill every process of the example shop; ORDERS=10000, KILLS=100, SEED=n
 	mvn -q -f examples package -DskipTests
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test=OrdersCrashIT \
-	  -Dfailsafe.timeout=$$((600 + 30 * $(KILLS) + $(ORDERS) / 4)) \
+	  $(call timeout,600 + 30 * $(KILLS) + $(ORDERS) / 4) \
 	  -Dinorder.orders=$(ORDERS) -Dinorder.rounds=$(KILLS) $(if $(SEED),-Dinorder.seed=$(SEED))
 	@grep -h '^orders: ' testing/system-tests/target/failsafe-reports/*.OrdersCrashIT-output.txt
 
 storm: ## deliver EVENTS=100000 events through three relays while services are killed
 	time mvn -q verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='ManyRelaysIT#whatever*' \
-	  -Dfailsafe.timeout=1800 -Dinorder.events=$(EVENTS)
+	  $(call timeout,1800) -Dinorder.events=$(EVENTS)
 	./inorder check --producer-db testing/system-tests/target/storm/producer.db \
 	  --consumer-db testing/system-tests/target/storm/consumer.db
 
@@ -129,6 +130,6 @@ lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type
 	build/lint/run
 
 format: ## format every Java file
-	mvn -q -N validate -Dformat.mode=write
+	mvn -q -N validate -Dformat.phase=validate -Dformat.mode=write
 
 .PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments packages typescript images again licences format

@@ -12,6 +12,7 @@
   <description>An ordered transactional outbox and inbox for services that talk over a network</description>
 
   <modules>
+    <module>testing/summary</module>
     <module>event-contract</module>
     <module>libraries/flow-rules</module>
     <module>testing/fixtures/databases</module>
@@ -32,7 +33,6 @@
     <module>internal/checker/backup-restore</module>
     <module>launcher</module>
     <module>libraries</module>
-    <module>testing/benchmarks</module>
     <module>testing/system-tests</module>
   </modules>
 
@@ -41,17 +41,19 @@
     <!-- A module that is a program says true, and names its main class. -->
     <program>false</program>
     <program.main />
-    <format.phase>validate</format.phase>
+    <format.phase>none</format.phase>
     <generated.files.phase>generate-resources</generated.files.phase>
     <format.mode>check</format.mode>
-    <api.check.phase>verify</api.check.phase>
+    <api.check.phase>none</api.check.phase>
+    <!-- Class archives pay off only in the slow tests, which start many more JVMs. -->
+    <archive.classes.phase>none</archive.classes.phase>
     <!-- The JVMs of a build live for seconds: what takes long to pay off is left out. -->
     <!-- That level would shrink the code cache to 48 MB, which the tests of a node can fill. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</argLine>
-    <!-- Seconds; a test that hangs fails, and does not hold the build for ever. -->
-    <surefire.timeout>2400</surefire.timeout>
-    <failsafe.timeout>2400</failsafe.timeout>
-    <!-- Tests that take minutes; `make proof` runs them and no other. -->
+    <!-- Seconds for all tests of a module, in case the JVM is too broken for its own watchdog. -->
+    <surefire.timeout>1200</surefire.timeout>
+    <failsafe.timeout>1200</failsafe.timeout>
+    <!-- The slow tests, which build/shard runs. -->
     <excludedGroups>proof</excludedGroups>
     <!-- What tests print goes to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -465,9 +467,44 @@
         <maven.test.skip>true</maven.test.skip>
         <exec.skip>true</exec.skip>
         <enforcer.skip>true</enforcer.skip>
-        <!-- Unlike japicmp.skip, this also saves the plugin's download. -->
-        <api.check.phase>none</api.check.phase>
       </properties>
+      <modules>
+        <module>testing/benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- -Dcomplete adds the benchmarks, the tests on Spring Boot 3, Javadoc and the API comparison. -->
+      <id>complete</id>
+      <activation>
+        <property>
+          <name>complete</name>
+        </property>
+      </activation>
+      <properties>
+        <api.check.phase>verify</api.check.phase>
+      </properties>
+      <modules>
+        <module>testing/benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Every module with tests gets the fixtures, and with them the watchdog for hanging tests. -->
+      <id>test-fixtures</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.inorder</groupId>
+          <artifactId>scratch</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- -Dbuilt reuses what `mvn verify` has compiled and checked. -->
@@ -480,7 +517,6 @@
       <properties>
         <!-- CI runs two such builds at once, so they must not write the same files. -->
         <generated.files.phase>none</generated.files.phase>
-        <format.phase>none</format.phase>
         <api.check.phase>none</api.check.phase>
         <enforcer.skip>true</enforcer.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -500,8 +536,11 @@
       </build>
     </profile>
     <profile>
-      <!-- `make analyse` runs Error Prone and NullAway with this. -->
+      <!-- `make analyse` checks the format, and runs Error Prone and NullAway with this. -->
       <id>analysis</id>
+      <properties>
+        <format.phase>validate</format.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -565,7 +604,9 @@
       <id>proof</id>
       <properties>
         <groups>proof</groups>
+        <archive.classes.phase>pre-integration-test</archive.classes.phase>
         <excludedGroups />
+        <surefire.timeout>7200</surefire.timeout>
         <failsafe.timeout>7200</failsafe.timeout>
       </properties>
     </profile>
@@ -812,6 +853,10 @@
             <statelessTestsetInfoReporter>
               <disable>true</disable>
             </statelessTestsetInfoReporter>
+            <environmentVariables>
+              <!-- The tests remove their containers, so they need not pull the reaper's image. -->
+              <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -828,6 +873,10 @@
             <statelessTestsetInfoReporter>
               <disable>true</disable>
             </statelessTestsetInfoReporter>
+            <environmentVariables>
+              <!-- The tests remove their containers, so they need not pull the reaper's image. -->
+              <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>

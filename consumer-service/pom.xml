@@ -86,11 +86,6 @@
       <dependencies>
         <dependency>
           <groupId>dev.inorder</groupId>
-          <artifactId>scratch</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.inorder</groupId>
           <artifactId>scratch-kafka</artifactId>
           <scope>test</scope>
         </dependency>

@@ -28,16 +28,24 @@
 
   <profiles>
     <profile>
-      <id>complete</id>
+      <id>tests</id>
       <activation>
         <property>
           <name>!quick</name>
         </property>
       </activation>
       <modules>
-        <!-- Merely listing them makes Maven download both Spring Boot BOMs, so -Dquick does not. -->
+        <!-- Merely listing them makes Maven download a Spring Boot BOM, so -Dquick does not. -->
         <module>tests</module>
       </modules>
+    </profile>
+    <profile>
+      <id>javadoc</id>
+      <activation>
+        <property>
+          <name>complete</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>

@@ -78,11 +78,6 @@
       <dependencies>
         <dependency>
           <groupId>dev.inorder</groupId>
-          <artifactId>scratch</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.inorder</groupId>
           <artifactId>launcher</artifactId>
           <scope>test</scope>
         </dependency>

@@ -13,7 +13,7 @@ jobs:
   verify:
     name: mvn verify on PostgreSQL ${{ matrix.postgres }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 30
     # The tests look for programs where Debian installs them. Debian 12 also has Java 17.
     container:
       image: debian:12
@@ -47,13 +47,84 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.postgres == 13 && 21 || 25 }}
       - run: mvn verify
-      - run: make analyse typescript BUILT=true
+      - run: make analyse
         if: matrix.postgres == 15
       - name: Keep the tests' output
         if: failure()
         uses: actions/upload-artifact@v7
         with:
           name: reports-postgres-${{ matrix.postgres }}
+          path: "**/target/*-reports/"
+          retention-days: 7
+
+  list-shards:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "names=$(build/shard --list | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  shard:
+    name: shard ${{ matrix.shard }}
+    needs: list-shards
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    # The shards that need Docker run on the runner itself. The disk faults mount a file system.
+    container:
+      image: ${{ !startsWith(matrix.shard, 'docker-') && 'debian:12' || '' }}
+      options: --init --privileged
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.list-shards.outputs.names) }}
+    env:
+      CI: "true"
+      LANG: C.UTF-8
+      SHARD: ${{ matrix.shard }}
+    steps:
+      - name: Install the programs that the tests need
+        if: ${{ !startsWith(matrix.shard, 'docker-') }}
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends ca-certificates curl git gnupg postgresql-common
+          /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
+          apt-get install -y --no-install-recommends postgresql-13 postgresql-15 postgresql-18 pgbouncer \
+            nginx-light chromium chromium-driver python3 python3-psycopg python3-venv prometheus strace procps \
+            e2fsprogs openjdk-17-jre-headless maven make
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+          echo INORDER_POSTGRES_BIN=/usr/lib/postgresql/15/bin >>"$GITHUB_ENV"
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # Some tests build an earlier release.
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: |
+            21
+            25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - name: Prepare Python and Java 21
+        run: |
+          python3 -m venv "$RUNNER_TEMP/python"
+          "$RUNNER_TEMP/python/bin/pip" install './libraries/python[postgres,webhooks]' build hatchling \
+            opentelemetry-sdk pytest 'sqlalchemy[asyncio]'
+          printf '%s\n' "INORDER_PYTHON=$RUNNER_TEMP/python/bin/python" "JAVA_21_HOME=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
+      - run: build/shard "$SHARD"
+      - name: Keep the tests' output
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: reports-${{ matrix.shard }}
           path: "**/target/*-reports/"
           retention-days: 7
 

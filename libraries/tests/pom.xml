@@ -17,7 +17,6 @@
   </description>
 
   <modules>
-    <module>boot-3</module>
     <module>boot-4</module>
   </modules>
 
@@ -154,6 +153,20 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <id>boot-3</id>
+      <activation>
+        <property>
+          <name>complete</name>
+        </property>
+      </activation>
+      <modules>
+        <module>boot-3</module>
+      </modules>
+    </profile>
+  </profiles>
+
   <build>
     <testSourceDirectory>../src/test/java</testSourceDirectory>
     <testResources>
@@ -202,10 +215,6 @@
                   <!-- Its own tests switch it on. -->
                   <inorder.embedded.enabled>false</inorder.embedded.enabled>
                 </systemPropertyVariables>
-                <environmentVariables>
-                  <!-- Spring stops the container, so the reaper's image is not needed. -->
-                  <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-                </environmentVariables>
               </configuration>
             </execution>
           </executions>

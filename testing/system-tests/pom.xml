@@ -60,7 +60,13 @@
     </dependency>
     <dependency>
       <groupId>dev.inorder</groupId>
-      <artifactId>scratch</artifactId>
+      <artifactId>test-summary</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -138,7 +144,7 @@
         <executions>
           <execution>
             <id>archive-classes</id>
-            <phase>pre-integration-test</phase>
+            <phase>${archive.classes.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -161,11 +167,6 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <environmentVariables>
-                <!-- The helper that Testcontainers would pull to clean up after itself: the tests
-                     clean up, and need no image but the project's own. -->
-                <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-              </environmentVariables>
               <systemPropertyVariables>
                 <inorder.home>${maven.multiModuleProjectDirectory}</inorder.home>
               </systemPropertyVariables>

@@ -41,11 +41,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class ConsumerMigrationTest {
   private static final String OTHER_SOURCE = "bc679113-a754-4cc8-84a4-e6b60a6157db";
   private static final Migration MIGRATION =

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Two consumers on one database. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class TwoProcessesTest {
   private static final InstantSource CLOCK = InstantSource.system();
 
@@ -51,7 +52,6 @@ class TwoProcessesTest {
 
   /** Each applies what it has taken, and sees a gap or not. */
   @Test
-  @Tag("proof")
   void noGapStaysWhereTheStepsCameToBothAtOnce() {
     for (int i = 0; i < 200; i++) {
       var flow = "F" + i;

@@ -12,12 +12,14 @@ import java.util.Random;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import net.jqwik.api.domains.DomainContext;
 
 /** What holds of the canonical form of every event, whatever the event says. */
 @Domain(EventDomain.class)
 @Domain(DomainContext.Global.class)
+@Tag("proof")
 class CanonicalFormPropertyTest {
   @Property
   void whatWasWrittenReadsBackAsTheSameEventAndTheSameBytes(@ForAll Event event) {

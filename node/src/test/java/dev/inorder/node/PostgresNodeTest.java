@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresNodeTest {
   private static final PostgresServer SERVER =
       PostgresServer.with("fsync=off", "shared_preload_libraries=pg_stat_statements");
@@ -89,7 +90,6 @@ class PostgresNodeTest {
 
   /** Each node reads both others, and has a webhook and a subscription for SQL workers. */
   @Test
-  @Tag("proof")
   void sagaStaysWithinItsConnectionsAndIdleStatementsAndWakesUp() throws Exception {
     SERVER.query("CREATE EXTENSION pg_stat_statements");
     RunningNode.defineOrders(folder);

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two producers on one database, which hear different things of the same. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class TwoProcessesTest {
   private static final InstantSource CLOCK = InstantSource.system();
 
@@ -63,7 +64,6 @@ class TwoProcessesTest {
 
   /** As after a lapsed lease, where the consumer was asked twice and gave two answers. */
   @Test
-  @Tag("proof")
   void noEventIsBothAcceptedAndRefused() {
     for (int i = 0; i < 200; i++) {
       var event = step("F" + i, 1);

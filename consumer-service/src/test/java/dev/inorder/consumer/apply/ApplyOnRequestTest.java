@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** CONSUMER_APPLY=manual: POST /projection/{flow_id}/apply and POST /apply. */
+@Tag("proof")
 class ApplyOnRequestTest {
   @TempDir Path folder;
   private RunningConsumer consumer;

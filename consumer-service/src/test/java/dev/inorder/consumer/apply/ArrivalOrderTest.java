@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** However the three steps of a flow arrive, the projection and the effects are the same. */
+@Tag("proof")
 class ArrivalOrderTest {
   private static final List<List<Integer>> ORDERS =
       List.of(
@@ -40,7 +41,6 @@ class ArrivalOrderTest {
 
   @ParameterizedTest
   @EnumSource(Bringing.class)
-  @Tag("proof")
   void everyOrderEndsTheSameWhenEventsAreAppliedAsTheyArrive(Bringing bringing) {
     try (var consumer = RunningConsumer.auto(folder)) {
       ORDERS.forEach(order -> bring(consumer, bringing, events(order)));

@@ -9,12 +9,14 @@ import dev.inorder.consumer.Metrics;
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step whose effect cannot be written is not done at all, and is done once when it can be. */
+@Tag("proof")
 class RefusedEffectTest {
   private static final String FAILED = "inorder_database_undone_total";
 

@@ -16,10 +16,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A consumer that archives the events of flows that were finished a day ago. */
+@Tag("proof")
 class InboxArchiveTest {
   private final HandClock clock = new HandClock("2030-01-01T00:00:00Z");
   @TempDir Path folder;

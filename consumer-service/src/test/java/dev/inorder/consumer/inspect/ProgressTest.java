@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** GET /projection and /projection/{flow_id}: where each flow stands and what it waits for. */
+@Tag("proof")
 class ProgressTest {
   private static final HandClock CLOCK = new HandClock("2026-12-01T04:22:17.412125885Z");
   private static final String SINCE = ",\"since\":\"2026-12-01T04:22:17.412Z\"";

@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** GET /inbox, /inbox/{event_id} and /effects. */
+@Tag("proof")
 class ReadingTest {
   @TempDir Path folder;
   private static final String NOW = "2026-12-01T04:22:17.400Z";

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** GET /progress: whoever follows hears of every change, and waits where there is none. */
 @Timeout(60)
+@Tag("proof")
 class FollowingTest {
   private static final HandClock CLOCK = new HandClock("2026-12-01T04:22:17.412125885Z");
 

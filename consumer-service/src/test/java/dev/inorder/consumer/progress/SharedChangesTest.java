@@ -19,10 +19,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class SharedChangesTest extends ChangesContract {
   private final String place = PostgresServer.newPlace();
   private final SqlStores stores = new SqlStores(Engine.POSTGRES, place);

@@ -6,8 +6,10 @@ import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.fixtures.Engine;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("proof")
 class SqlChangesTest extends ChangesContract {
   private final SqlStores stores;
 

@@ -9,10 +9,12 @@ import dev.inorder.fixtures.PostgresServer;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresUnnamedSourceTest extends UnnamedSourceContract {
   PostgresUnnamedSourceTest() {
     engine = Engine.POSTGRES;

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Events of several producers, whose ids may be the same. */
+@Tag("proof")
 class SourcesTest {
   private static final String ONE = "?source=1ba75bdb-67d0-40af-965d-4caadd4c52d1";
   private static final String OTHER = "?source=2ba75bdb-67d0-40af-965d-4caadd4c52d1";

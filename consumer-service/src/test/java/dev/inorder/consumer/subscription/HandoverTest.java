@@ -7,6 +7,7 @@ import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** {@code from: {subscription: old}} with webhooks. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class HandoverTest extends SubscriptionFixture {
   private static final String FROM_OLD = "\"from\":{\"subscription\":\"old\"},";
   private final Engine engine;

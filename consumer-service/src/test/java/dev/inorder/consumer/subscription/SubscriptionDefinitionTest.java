@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Definitions over HTTP and from the file, and the host allow-list. */
+@Tag("proof")
 class SubscriptionDefinitionTest extends SubscriptionFixture {
   @Override
   public Engine engine() {

@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The effects are A1, A2, B1 and A3, at positions 1 to 4. Only A1 is handled. */
+@Tag("proof")
 class SubscriptionCheckTest {
   private static final String SOURCE = "00000000-0000-4000-8000-000000000002";
   private static final String RESET =

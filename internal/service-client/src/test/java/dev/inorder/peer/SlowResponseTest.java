@@ -12,9 +12,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Responses over a slow link, which take longer than the timeout for silence. */
+@Tag("proof")
 class SlowResponseTest {
   private static final Duration SILENCE = Duration.ofSeconds(2);
   private static final Duration BETWEEN_CHUNKS = Duration.ofMillis(50);

@@ -27,6 +27,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,6 +56,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ContextConfiguration(classes = KitOutboxIT.Empty.class)
 @TestPropertySource(properties = "inorder.flows=classpath:kit-flows/")
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
+@Tag("proof")
 class KitOutboxIT {
   private static final String WEIGHT = "{ \"net_weight\": 1.50 }";
   private static final AnnotationConfigApplicationContext REAL =

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** Only a real process shows that a log line survives the JVM's exit. */
 @EnabledIf(Stack.NEEDED)
+@Tag("proof")
 class ShutdownIT {
   static class Application {
     @InorderHandler(subscription = "${name}")

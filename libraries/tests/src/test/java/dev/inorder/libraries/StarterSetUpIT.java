@@ -26,6 +26,7 @@ import javax.sql.DataSource;
 import org.hibernate.jpa.HibernatePersistenceProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** With hand-made data sources and managers, the starter joins the transaction or refuses. */
 @EnabledIf(Stack.NEEDED)
+@Tag("proof")
 class StarterSetUpIT {
   private final String name = Stack.newName();
   private final AnnotationConfigApplicationContext context =

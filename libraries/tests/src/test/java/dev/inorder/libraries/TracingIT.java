@@ -12,6 +12,7 @@ import io.micrometer.tracing.Tracer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Traces cross the services with the real tracers, as Spring Boot configures them. */
 @EnabledIf(Stack.NEEDED)
+@Tag("proof")
 class TracingIT {
   private static final String SHORT_UNSAMPLED =
       "00-0000000000000000a3ce929d0e0e4736-00f067aa0ba902b7-00";

@@ -16,12 +16,14 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.postgresql.PGConnection;
 
 /** Handlers that are slow or hang, and what a shutdown does to them. */
 @EnabledIf(Stack.NEEDED)
+@Tag("proof")
 class WorkerTimingIT extends WorkerFixture {
   private static final Logger LOGGER = Logger.getLogger(Worker.class.getName());
 

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.fixtures.Engine;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Stored times that are an hour ahead, as after a backward step of the clock. */
+@Tag("proof")
 class ClockStepTest extends Network {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")

@@ -7,12 +7,14 @@ import dev.inorder.fixtures.Engine;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checking, backing up and migrating the databases of nodes. */
+@Tag("proof")
 class DatabaseCommandsTest extends Network {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")

@@ -4,9 +4,11 @@ import static dev.inorder.node.feed.CommandRun.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the commands say about retention and erasure at a node and at its reader. */
+@Tag("proof")
 class DeletionCommandsTest extends Network {
   @Test
   void goneReaderHoldsRetentionAndComesBackToADeletedHistory() throws Exception {

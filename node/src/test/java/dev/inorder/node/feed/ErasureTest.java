@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.fixtures.Engine;
 import java.sql.SQLException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Erasure with readers, and without retention. */
+@Tag("proof")
 class ErasureTest extends Network {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")

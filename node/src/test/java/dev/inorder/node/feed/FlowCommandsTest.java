@@ -7,12 +7,14 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.launcher.InorderCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The commands for running nodes keep a node's own flows apart from those of its upstreams. */
+@Tag("proof")
 class FlowCommandsTest extends Network {
   private static final String RIVAL =
       "{'event_id':'rival','flow_id':'-A','seq':1,'kind':'order.noted','schema':1,'payload':{}}";

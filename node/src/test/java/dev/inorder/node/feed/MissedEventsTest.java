@@ -9,6 +9,7 @@ import dev.inorder.fixtures.PostgresServer;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Deleted events that a reader lacks. A flow Z is appended last, because the newest event always
  * stays.
  */
+@Tag("proof")
 class MissedEventsTest extends Network {
   private static final String SHORT = "retention: 1s\n";
 

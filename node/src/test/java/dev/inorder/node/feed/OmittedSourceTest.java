@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.fixtures.Engine;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Requests and commands without a source, at nodes that read upstreams. */
+@Tag("proof")
 class OmittedSourceTest extends Network {
   private static final String POSTED =
       "{'event_id':'B1','flow_id':'B','seq':1,'kind':'reserved','schema':1,'payload':{'amount':1}}";

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.Engine;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A flow that the inbox cannot take stops no other, and continues after the operator's action. */
+@Tag("proof")
 class ParkingTest extends Network {
   private static final String RIVAL =
       "{'event_id':'rival','flow_id':'A','seq':1,'kind':'order.noted','schema':1,'payload':{}}";

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.Engine;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Several copies of one reader's database fetch under its name. */
+@Tag("proof")
 class ReaderCopyTest extends Network {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")

@@ -8,12 +8,14 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Check, resume and migrate for readers, after retention or an erasure has deleted events. */
+@Tag("proof")
 class ReaderRecoveryTest extends Network {
   private static final String RETENTION = "retention: 1s\n";
   private static final String MARKER = "ann@personal.example";

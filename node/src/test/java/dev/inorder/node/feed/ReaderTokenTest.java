@@ -16,11 +16,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A reader has no effect at the producer beyond the types that its token permits. */
+@Tag("proof")
 class ReaderTokenTest extends Network {
   private static final String OPERATOR = "o".repeat(32);
 

@@ -4,12 +4,14 @@ import static dev.inorder.node.feed.CommandRun.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A restored producer gets its events back from its readers. */
+@Tag("proof")
 class ResumeCommandTest extends Network {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A restored producer lacks an event that its reader has already deleted. */
+@Tag("proof")
 class ReusedSeqTest extends Network {
   @SuppressWarnings("NullAway.Init")
   private TestNode orders;

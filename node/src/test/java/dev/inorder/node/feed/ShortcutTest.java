@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.postgresql.PGNotification;
 
 /** A reader accepts, applies and queues in one transaction, or falls back to separate ones. */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
+@Tag("proof")
 class ShortcutTest extends Network {
   private static final String POSTGRES = "dev.inorder.fixtures.PostgresServer#isInstalled";
   private static final String TAKE = "SELECT event_id FROM inbox.take('stock')";

@@ -7,11 +7,13 @@ import dev.inorder.fixtures.Engine;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Positions stay ascending for a role that may use the tables but not their sequences. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class TableGrantsTest extends TunedNetwork {
 
   /** The session plays an applier, which takes its snapshot before it waits for its turn. */

@@ -14,10 +14,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Events arrive once and in order after the changes that an administrator may make. */
+@Tag("proof")
 class TunedDatabaseTest extends TunedNetwork {
   /** Each is applied on top of the earlier ones. */
   private static final List<String> SEQUENCE_CHANGES =

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An upstream's {@code types} differ between replicas, or between one start and the next. */
+@Tag("proof")
 class TypeChangeTest extends Network {
   private static final String ONLY_ORDERS = BEGINNING + ", types: [order]";
 

@@ -17,12 +17,14 @@ import java.sql.DriverManager;
 import java.util.Iterator;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** POST /flows/advance with lines: steps without an end, answered while they come. */
 @Timeout(60)
+@Tag("proof")
 class AdvanceLinesTest {
   private static final String TYPE = "application/x-ndjson";
 

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SQL and Java write the same bytes for generated events, however those are spelled. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class AppendCanonicalFormTest {
   private static final long SEED = Long.getLong("inorder.seed", 35);
   private static final int EVENTS = Integer.getInteger("inorder.events", TestSize.of(600, 150));

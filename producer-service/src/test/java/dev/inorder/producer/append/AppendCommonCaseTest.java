@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The common case of {@code append} runs without {@code append_general}, and has the same results.
  */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class AppendCommonCaseTest {
   private static final String DOOR =
       """

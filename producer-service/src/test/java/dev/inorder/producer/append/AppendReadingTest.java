@@ -12,12 +12,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SQL functions {@code read_flow} and {@code read_events}. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class AppendReadingTest {
   private final AppendFixture fixture;
 

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A producer whose database was put back to an older state gives no number to a second event. */
+@Tag("proof")
 class RestoredProducerTest {
   private static final int APPLICATION_ID = 0x494E4F50;
   private static final String SIGNED = "{\"actor\":\"anna\",\"reason\":\"disk died\"}";

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(60)
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class ClaimOrderTest {
   private static final String CLAIM = "{\"max\":500,\"wait_ms\":0}";
   private static final String STEP =
@@ -73,7 +74,6 @@ class ClaimOrderTest {
   }
 
   @Test
-  @Tag("proof")
   void manySmallFlowsPassALongOneThatGoesOnAllTheTime() {
     List<String> flows = new ArrayList<>(List.of("hot 100000"));
     for (int i = 0; i < 1_000; i++) {

@@ -10,6 +10,7 @@ import dev.inorder.producer.relay.sqlite.LocalDispatchFixture;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * Runs {@link DispatchSimulation} on both implementations. {@code -Dinorder.seeds} sets the number
  * of seeds and {@code -Dinorder.seed} the first one.
  */
+@Tag("proof")
 class DispatchPropertyTest {
   @Test
   void everyFlowIsHandedOutInOrderAndEverythingIsDeliveredInTheEnd() {

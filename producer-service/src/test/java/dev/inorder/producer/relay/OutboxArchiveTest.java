@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A producer that archives the events of flows that were finished a day ago. */
+@Tag("proof")
 class OutboxArchiveTest {
   private final RunningProducer producer;
 
@@ -138,7 +139,6 @@ class OutboxArchiveTest {
   }
 
   @Test
-  @Tag("proof")
   void theRoomOfWhatIsArchivedIsGivenBackToTheDisk() {
     finish(IntStream.range(0, 100).mapToObj(i -> i + "-".repeat(100)).toArray(String[]::new));
     producer.commit("last", 1);

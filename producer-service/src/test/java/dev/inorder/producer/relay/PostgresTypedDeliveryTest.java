@@ -6,11 +6,13 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.producer.RunningProducer;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresTypedDeliveryTest extends TypedDeliveryContract {
   PostgresTypedDeliveryTest(@TempDir Path folder) throws IOException {
     super(Engine.POSTGRES, folder);

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a relay asks of the producer: claims and receipts. */
 @Timeout(30)
+@Tag("proof")
 class RelayTest {
   private static final String CLAIMS = "/outbox/claims";
   private static final String RECEIPTS = "/outbox/receipts";

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(30)
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class WaitingTest {
   private static final int MANY = 2_000;
 
@@ -124,7 +125,6 @@ class WaitingTest {
   }
 
   @Test
-  @Tag("proof")
   void thousandsMayWaitForTheSameFlow() {
     var waiting =
         IntStream.range(0, MANY)

@@ -24,11 +24,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Timeouts after a restore, and after a move to PostgreSQL. */
+@Tag("proof")
 class RestoredTimeoutTest {
   private static final int APPLICATION_ID = ProducerSchema.SQLITE.applicationId();
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The rule is the same in Java, on both engines, and in the SQL function. */
 @ParameterizedClass
 @MethodSource("dev.inorder.producer.timeout.TimedProducer$Way#all")
+@Tag("proof")
 class TimeoutTest {
   private final TimedProducer producer;
 

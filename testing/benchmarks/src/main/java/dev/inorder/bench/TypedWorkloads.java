@@ -70,7 +70,7 @@ final class TypedWorkloads {
   private TypedWorkloads() {}
 
   static boolean canRun(Workload workload) {
-    return !workload.name().equals(ON_POSTGRES) || PostgresServer.isInstalled();
+    return !workload.name().equals(ON_POSTGRES) || PostgresServer.isLocal();
   }
 
   static void register(Stand stand) {

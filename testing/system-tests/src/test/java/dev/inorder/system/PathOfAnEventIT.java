@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** From advance to projection, on the three real programs. */
 @Processes({})
+@Tag("proof")
 class PathOfAnEventIT extends StackTest {
 
   @Test
@@ -144,7 +145,6 @@ class PathOfAnEventIT extends StackTest {
 
   /** The events come back with the lease of the dead relay. */
   @Test
-  @Tag("proof")
   @Processes(Service.RELAY)
   void aRelayThatWasKilledLosesNothingAndDoublesNothing() {
     stack.startAll();

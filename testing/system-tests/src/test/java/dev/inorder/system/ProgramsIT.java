@@ -168,7 +168,6 @@ class ProgramsIT extends StackTest {
   }
 
   @Test
-  @Tag("extended")
   void aThousandLongListsAtOnceFitIntoASmallHeap() throws IOException {
     var list = "/inbox?limit=500";
     var events =

@@ -7,10 +7,12 @@ import dev.inorder.launcher.stack.Demo.Step;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database that refuses one of the writes of a step, from inside. */
 @Processes({})
+@Tag("proof")
 class RefusedInsideIT extends StackTest {
   private final Step step = Step.of("A", AMOUNT).getFirst();
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What a subscription gets and misses when its kinds change. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class KindChangeTest extends KindFixture {
   KindChangeTest(Engine engine) {
     super(engine);

@@ -7,6 +7,7 @@ import dev.inorder.consumer.Tables;
 import dev.inorder.fixtures.Engine;
 import java.time.InstantSource;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a subscription misses when a restore of the first database has removed it. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class LostSubscriptionTest extends KindFixture {
   private static final String THIRD_SOURCE = "00000000-0000-4000-8000-000000000003";
 

@@ -6,6 +6,7 @@ import dev.inorder.consumer.subscription.Receiver;
 import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Replays to a webhook. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class ReplayTest extends SubscriptionFixture {
   private final Engine engine;
 

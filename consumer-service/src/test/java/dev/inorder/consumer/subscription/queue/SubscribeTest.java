@@ -17,11 +17,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The function {@code subscribe}. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class SubscribeTest extends TakeFixture {
   @SuppressWarnings("NullAway.Init")
   private Connection app;

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Argument types, {@code roles} and {@code peek}. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class TakeAccessTest extends TakeFixture {
   private static final String PEEK = "SELECT flow_id || seq FROM $.peek('stock')";
   private static final List<String> CALLS =

@@ -43,6 +43,7 @@ import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client against raw sockets, with and without TLS. */
 @SuppressWarnings("NullAway.Init")
+@Tag("proof")
 class WebhookClientTest {
   private static SSLContext tls;
   private static X509TrustManager trust;

@@ -8,6 +8,7 @@ import dev.inorder.fixtures.Engine;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What a request says beside the event: its commit time, trace, attempt and source. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class WebhookContextTest extends SubscriptionFixture {
   private static final String CONTEXT = " " + TIME + " " + TRACE + " ";
 

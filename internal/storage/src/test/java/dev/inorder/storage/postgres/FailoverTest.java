@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("proof")
 @Timeout(90)
-@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isLocal")
 class FailoverTest {
   private static final Schema SCHEMA = new Schema(79, FailoverTest.class, List.of("001-note.sql"));
   private static final String WAITING =

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresDatabaseTest {
   private static final int SERVICE = 77;
   private static final Schema FIRST = schema(SERVICE, "001-note.sql");
@@ -259,7 +260,6 @@ class PostgresDatabaseTest {
   }
 
   @Test
-  @Tag("proof")
   void itGoesOnAfterTheServerWasAway() {
     try (var server = PostgresServer.with();
         var database = open(server.url(), FIRST)) {
@@ -276,7 +276,6 @@ class PostgresDatabaseTest {
   }
 
   @Test
-  @Tag("proof")
   void slowMigrationAndWaitingInstanceOutlastTheRequestTimeouts() {
     // The migration lock is per service, so other tests do not wait for this one.
     int service = SERVICE + 100;

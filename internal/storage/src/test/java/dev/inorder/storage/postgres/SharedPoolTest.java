@@ -21,12 +21,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @Timeout(90)
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class SharedPoolTest {
   private static final Schema SCHEMA =
       new Schema(79, SharedPoolTest.class, List.of("001-note.sql"));

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -22,8 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The server takes TLS and plain text alike, so only the client can refuse a connection. */
-@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isLocal")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("proof")
 class TlsSocketsTest {
   private static final String CERTIFICATES =
       """

@@ -19,12 +19,14 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a database that another process serves: within one process SQLite hides lost locks. */
 @Timeout(120)
+@Tag("proof")
 class FrozenFileTest {
   private static final Schema SCHEMA =
       new Schema(77, FrozenFileTest.class, List.of("001-note.sql"));

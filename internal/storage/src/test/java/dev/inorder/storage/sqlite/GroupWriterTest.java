@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of a group of writes when something fails, by real failures of SQLite. */
 @Timeout(30)
+@Tag("proof")
 class GroupWriterTest {
   private static final Schema SCHEMA =
       new Schema(77, GroupWriterTest.class, List.of("001-faults.sql"));

@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of a database that vanish or lose some of their content, while it is served or after. */
 @Timeout(30)
+@Tag("proof")
 class LostFilesTest {
   private static final Schema SCHEMA = new Schema(77, LostFilesTest.class, List.of("001-note.sql"));
   private static final String INSERT = "INSERT INTO note (name, size) VALUES (?, 1)";

@@ -135,6 +135,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void handlersSelectSourceAndSchemaAndNoOtherEventIsDropped() throws IOException {
     var depot =
         start(
@@ -163,6 +164,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void eventOfANewKindThatWaitsAtTheStartIsNotPassedOver() {
     start(database).close();
     database.jdbc().execute("SELECT outbox.append('A', 'parcel.scanned', '{}')");
@@ -173,6 +175,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   @Tag("one-boot")
   void oldReplicaHoldsAnEventOfANewKindUntilANewOneTakesIt() {
     start(database, "--release=2").close();
@@ -190,6 +193,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   @Tag("one-boot")
   void kindsThatARestoreHasUndoneAreDeclaredAgain() {
     start(database, "--release=2");
@@ -208,6 +212,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void subscriptionFromNowGetsTheFirstEventOfTheFirstStart() {
     start(new SpringApplicationBuilder(Parcels.class, FromNow.class), database);
 
@@ -215,6 +220,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void propertiesRenameASubscriptionBeforeItsHandlerDeclaresIt() {
     Parcels.append(start(database), "A", "sent");
     eventually(() -> assertThat(database.handled()).hasSize(1));
@@ -231,6 +237,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void deletedSubscriptionTurnsHealthDownAndIsNotCreatedAgain() throws Exception {
     var context = start(database);
     Parcels.append(context, "A", "sent");
@@ -245,6 +252,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void ownFeedMayHaveItsSourceIdAsKeyAndIsDownUnderAnother() throws Exception {
     start(database, "--inorder.embedded.own-events=false").close();
     var id = database.rows("SELECT id FROM outbox.identity").get(0);
@@ -259,6 +267,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   @ExtendWith(OutputCaptureExtension.class)
   void mistypedKindAndRenamedApplicationAreExplained(CapturedOutput output) throws IOException {
     Files.writeString(
@@ -278,6 +287,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void faultyFlowFileIsNamedByItsLocation() throws IOException {
     Files.writeString(folder.resolve("flows/parcel.yaml"), "type: parcel\nstats: {}");
 
@@ -287,6 +297,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   void poolSettingsBehindAProxyReachTheNode() {
     assertThatThrownBy(() ->
             start(
@@ -299,6 +310,7 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  @Tag("proof")
   @Tag("one-boot")
   void applicationSwitchesToASeparateNodeAndBack() throws Exception {
     var schemas = "--inorder.schemas.outbox=sent";

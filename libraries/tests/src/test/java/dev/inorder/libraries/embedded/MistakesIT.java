@@ -37,6 +37,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("proof")
 class MistakesIT extends Applications {
   private final ApplicationContextRunner bare =
       new ApplicationContextRunner()

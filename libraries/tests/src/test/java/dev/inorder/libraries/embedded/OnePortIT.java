@@ -32,6 +32,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class OnePortIT extends Applications {
   private static final String ADMIN = "the-token-of-the-operator";
   private static final String FEED = "--inorder.embedded.feed-path=feed/";

@@ -34,6 +34,7 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class ResetIT extends Applications {
   private static final AtomicReference<List<String>> PROPERTIES = new AtomicReference<>(List.of());
 

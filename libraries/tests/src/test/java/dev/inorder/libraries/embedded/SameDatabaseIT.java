@@ -32,6 +32,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class SameDatabaseIT extends Applications {
   /** Chooses a database for each thread. */
   static class Tenants extends AbstractRoutingDataSource {

@@ -29,6 +29,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class WakeupsIT {
   private static final String LISTENERS =
       "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND query = 'LISTEN inorder_inbox'";

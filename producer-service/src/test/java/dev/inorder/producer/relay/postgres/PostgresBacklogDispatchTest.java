@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresBacklogDispatchTest extends BacklogDispatchContract {
   private static final String READ_SO_FAR =
       """
@@ -62,7 +63,6 @@ class PostgresBacklogDispatchTest extends BacklogDispatchContract {
   /** Statistics are absent, from an outbox without a backlog, or current. */
   @ParameterizedTest
   @ValueSource(strings = {"never", "before", "after"})
-  @Tag("proof")
   void postgresReadsNoMoreForALongerBacklog(String analyzed) throws InterruptedException {
     run(APPEND, "long", LONG / 2, "{}", 1, 1);
     if (analyzed.equals("before")) {
@@ -87,7 +87,6 @@ class PostgresBacklogDispatchTest extends BacklogDispatchContract {
   /** The plans are made while the tables are empty, and are kept while they fill. */
   @ParameterizedTest
   @ValueSource(strings = {"backlog", "quarantine", "old snapshot"})
-  @Tag("proof")
   void claimCostDoesNotGrow(String burden) throws InterruptedException, SQLException {
     server.query("VACUUM ANALYZE");
     for (int round = 0; round < 12; round++) {

@@ -11,10 +11,12 @@ import dev.inorder.producer.relay.RetryContract;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class SharedDispatchTest {
   private final PostgresDispatchFixture fixture = new PostgresDispatchFixture();
 

@@ -22,7 +22,7 @@ public final class Cluster implements AutoCloseable {
 
   /** Commit timestamps give the time of each effect without a poller that competes for CPU. */
   public Cluster(String... settings) {
-    if (!PostgresServer.isInstalled()) {
+    if (!PostgresServer.isLocal()) {
       throw new IllegalStateException("this benchmark needs PostgreSQL");
     }
     server =

@@ -27,7 +27,7 @@ public final class RetentionCosts {
       Path checkout, double scale, Predicate<String> isSelected, PrintStream out) {
     var rows =
         Stream.of(Engine.values())
-            .filter(engine -> engine == Engine.SQLITE || PostgresServer.isInstalled())
+            .filter(engine -> engine == Engine.SQLITE || PostgresServer.isLocal())
             .map(engine -> new Setup(checkout, engine, scale, out))
             .flatMap(setup ->
                 Stream.of(

@@ -74,8 +74,7 @@ public final class SubscriptionCosts {
 
   public static void run(
       Path checkout, double scale, Predicate<String> isSelected, PrintStream out) {
-    var engines =
-        PostgresServer.isInstalled() ? List.of("SQLite", "PostgreSQL") : List.of("SQLite");
+    var engines = PostgresServer.isLocal() ? List.of("SQLite", "PostgreSQL") : List.of("SQLite");
     var names =
         engines.stream()
             .flatMap(engine -> Stream.of(Measurement.values()).map(each -> each.on(engine)))

@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The relay's consumer is restored to before events that the producer has deleted. */
+@Tag("proof")
 class DeletedHistoryTest extends CommandStack {
   @Test
   void explanationLeadsToTheVoidOfTheBase() throws IOException {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.sql.DriverManager;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Flow types over HTTP, with the three services in this process. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class FlowTypesTest extends InProcessStack {
   @Test
   void wideIdsAndExactDataReachTheProjection() throws Exception {

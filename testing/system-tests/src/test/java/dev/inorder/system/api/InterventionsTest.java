@@ -7,6 +7,7 @@ import dev.inorder.fixtures.PostgresServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Void, evict, acknowledge and bulk retry, from the stall to a passing check. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class InterventionsTest extends InProcessStack {
   private static final String DRY_RUN = ",'dry_run':true";
 

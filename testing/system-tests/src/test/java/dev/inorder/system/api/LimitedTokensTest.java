@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tokens with the role metrics, and relay tokens that are bound to a source, on every route. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class LimitedTokensTest extends InProcessStack {
   private static final String OTHER = "9ba75bdb-67d0-40af-965d-4caadd4c52d1";
   private static final String OURS = "ours".repeat(5);

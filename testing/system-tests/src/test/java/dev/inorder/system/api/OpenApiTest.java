@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What each program says of itself is all that it serves, and every answer in it is given: the
  * files beside this class ask for them one by one.
  */
+@Tag("proof")
 class OpenApiTest {
   @TempDir Path folder;
 

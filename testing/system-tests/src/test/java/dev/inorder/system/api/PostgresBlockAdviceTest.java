@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresBlockAdviceTest extends BlockAdviceContract {
   PostgresBlockAdviceTest() {
     engine = Engine.POSTGRES;

@@ -6,10 +6,12 @@ import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresSecondSourceCommandsTest extends SecondSourceCommandsContract {
   PostgresSecondSourceCommandsTest() {
     engine = Engine.POSTGRES;

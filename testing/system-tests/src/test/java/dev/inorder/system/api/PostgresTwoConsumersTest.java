@@ -6,10 +6,12 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresTwoConsumersTest extends TwoConsumersContract {
   PostgresTwoConsumersTest() {
     engine = Engine.POSTGRES;

@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class PostgresUnhandledFlowsTest extends UnhandledFlowsContract {
   PostgresUnhandledFlowsTest() throws IOException {
     engine = Engine.POSTGRES;

@@ -26,11 +26,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The separate services, with a relay and readers at one producer. */
+@Tag("proof")
 class RelayAndReadersTest {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 

@@ -3,6 +3,7 @@ package dev.inorder.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The producer keeps the bookmark of the relay's consumer. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class RelayBookmarkTest extends InProcessStack {
   @Test
   void newSubscriptionReachesTheProducerWithoutAnyProgress() throws Exception {

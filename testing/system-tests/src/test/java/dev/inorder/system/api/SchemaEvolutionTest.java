@@ -7,6 +7,7 @@ import dev.inorder.kit.service.Settings.SettingsInvalid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Changes to the schemas of a type that has events. */
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
+@Tag("proof")
 class SchemaEvolutionTest extends InProcessStack {
   private static final String NOTE = "type: note\nevents: { left: { 1: { properties: { %s } } } }";
 

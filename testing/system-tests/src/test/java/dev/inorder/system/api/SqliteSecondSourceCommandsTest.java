@@ -10,9 +10,11 @@ import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
+@Tag("proof")
 class SqliteSecondSourceCommandsTest extends SecondSourceCommandsContract {
   SqliteSecondSourceCommandsTest() {
     engine = Engine.SQLITE;

@@ -6,8 +6,10 @@ import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("proof")
 class SqliteTwoConsumersTest extends TwoConsumersContract {
   SqliteTwoConsumersTest() {
     engine = Engine.SQLITE;

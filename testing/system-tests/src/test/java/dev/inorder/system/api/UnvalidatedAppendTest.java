@@ -6,11 +6,13 @@ import dev.inorder.fixtures.Engine;
 import java.io.IOException;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** SQL appends are not checked against the JSON Schema, so the rest must cope with a violation. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class UnvalidatedAppendTest extends InProcessStack {
   UnvalidatedAppendTest() {
     engine = Engine.POSTGRES;

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands that resolve stalled flows, and backup and resume after them. */
 @Processes({})
+@Tag("proof")
 class InterventionCommandsIT extends StackTest {
   private static final String REASON = "--reason=ticket 42";
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The packaged services and commands, with settings as people type them. */
 @Tag("proof")
-@Tag("extended")
 class MistypedSettingsIT extends StackTest {
   @Test
   void operatorTokenOfTheDocumentedRecipeCanResume() throws Exception {

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The scripts of {@code inorder schema}, run by psql. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @Processes({})
+@Tag("proof")
 class SchemaCommandIT extends StackTest {
   private static final PostgresServer SERVER = PostgresServer.with("fsync=off");
   private static final List<String> SERVICES = List.of("producer", "consumer");

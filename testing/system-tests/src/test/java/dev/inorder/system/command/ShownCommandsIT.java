@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * without a command continues the output of the last process that was left running. A YAML or SQL
  * block that starts with a file name in a comment is saved as that file.
  */
+@Tag("proof")
 public class ShownCommandsIT {
   private static final Pattern BLOCK = Pattern.compile("(?s)```console\n(.*?)\n```");
   private static final Pattern FILE =

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands subscriptions, explain and listen against real services. */
 @Processes({})
+@Tag("proof")
 class SubscriptionCommandsIT extends StackTest {
   private static final String COMMAND = HOME.resolve("inorder").toAbsolutePath().toString();
   private static final String WEBHOOK =

@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Erases a flow in a node's console, and watches it at both ends. */
-@Tag("extended")
 class ErasureConsoleIT extends NetworkPageTest {
   ErasureConsoleIT() throws IOException {}
 

@@ -25,14 +25,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each service under a path of one nginx, which is configured as the manual says. */
 @ExtendWith(Nginx.Installed.class)
-@Tag("extended")
 class PathPrefixIT extends PageTest {
   private static final String ADVANCE =
       "{\"event_id\":\"%s\",\"expected_seq\":0,\"kind\":\"log.noted\",\"payload\":{}}";

@@ -11,11 +11,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A relay's console shows a map only if its services have readers or upstreams. */
-@Tag("extended")
 class RelayMapIT extends NetworkPageTest {
   private static final int LIMIT = 1000;
 

@@ -12,11 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resolving stalled flows in the console. Each test has its own flows. */
-@Tag("extended")
 class StalledFlowsIT extends BrowserTest {
   @BeforeAll
   void prepare() {

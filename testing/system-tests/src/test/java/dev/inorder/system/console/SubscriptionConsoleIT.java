@@ -24,7 +24,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +65,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void pausedSubscriptionShowsItsReasonAndLagUntilResumed() {
     subscribe("mail");
     open("");
@@ -84,7 +82,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void failingFlowIsListedWithItsErrorAsTextAndRetried() {
     subscribe("stock");
     refused.add("eu/S 1#1");
@@ -107,7 +104,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void eventSkippedOnTheFlowPageIsNeverHandled() {
     subscribeTo("billing", Step.of("B", 3).stream().map(Step::kind).toList());
     refused.add("B#2");
@@ -130,7 +126,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void skipIsRefusedIfTheFlowFailsAtAnotherEventByThen() {
     subscribe("stale");
     refused.addAll(List.of("T#1", "T#2"));
@@ -147,7 +142,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void skipInAnotherSourceLeavesTheFlowWithTheSameIdAlone() {
     subscribe("multi");
     refused.add("X#1");
@@ -172,7 +166,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void secondProducersConsoleShowsAndSkipsItsOwnFlow(@TempDir Path folder) {
     subscribe("twin");
     refused.add("W#1");
@@ -206,7 +199,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void busyPagePollsSubscriptionsAtMostEveryTwoSeconds() {
     register("busy", "type: busy");
     open("");
@@ -220,7 +212,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  @Tag("extended")
   void consumerWithoutSubscriptionRoutesHidesOnlyThatSection() {
     subscribe("old");
     open("#starts_with=O");

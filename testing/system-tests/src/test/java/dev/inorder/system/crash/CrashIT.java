@@ -3,15 +3,20 @@ package dev.inorder.system.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.AdvanceWord;
+import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.storage.service.Storage;
 import dev.inorder.system.PatientClient;
 import dev.inorder.system.SampleFlow;
 import dev.inorder.system.StackTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Programs that end in the middle of load. A round has clients advance flows of its own, ends
@@ -39,10 +45,16 @@ class CrashIT extends StackTest {
 
   private final PatientClient client = new PatientClient(this::producer);
   private final Random random = seeded();
+  private final Map<String, String> databases = new HashMap<>();
   private int rounds;
 
-  @Test
-  void whateverIsKilledEveryCommittedStepTakesEffectOnceAndInOrder() throws Exception {
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void whateverIsKilledEveryCommittedStepTakesEffectOnceAndInOrder(Engine engine) throws Exception {
+    if (engine == Engine.POSTGRES) {
+      databases.put("PRODUCER_DB", PostgresServer.newPlace());
+      databases.put("CONSUMER_DB", PostgresServer.newPlace());
+    }
     killInRounds(ROUNDS);
   }
 
@@ -61,6 +73,16 @@ class CrashIT extends StackTest {
     runRounds(TestSize.of(3, 1), () -> assertThat(stack.process(service).stop()).isZero());
   }
 
+  @Override
+  public Storage storage(Service service) {
+    var url = databases.get(service.prefix() + "DB");
+    return url == null ? super.storage(service) : Storage.of(url);
+  }
+
+  private void start(Service service) {
+    stack.start(service, service == Service.RELAY ? Map.of() : databases);
+  }
+
   private void killInRounds(int number) throws Exception {
     runRounds(number, this::killSome);
   }
@@ -74,7 +96,7 @@ class CrashIT extends StackTest {
     switch (random.nextInt(4)) {
       case 0 -> stack.kill(victims.getLast());
       case 1 -> {
-        stack.start(victim);
+        start(victim);
         LockSupport.parkNanos(random.nextLong(START.toNanos()));
         stack.process(victim).kill();
       }
@@ -91,7 +113,8 @@ class CrashIT extends StackTest {
   }
 
   private void runRounds(int number, Runnable end) throws Exception {
-    stack.startAll();
+    List.of(Service.PRODUCER, Service.CONSUMER, Service.RELAY).forEach(this::start);
+    stack.client(Service.RELAY);
     SampleFlow.registerTypes(producer(), consumer());
     for (int i = 0; i < number; i++) {
       round(end);
@@ -121,7 +144,7 @@ class CrashIT extends StackTest {
           .until(() ->
               client.told().size() >= moment || clients.stream().anyMatch(CrashIT::hasFailed));
       end.run();
-      SERVICES.stream().filter(service -> !stack.process(service).isAlive()).forEach(stack::start);
+      SERVICES.stream().filter(service -> !stack.process(service).isAlive()).forEach(this::start);
       for (var running : clients) {
         running.get();
       }

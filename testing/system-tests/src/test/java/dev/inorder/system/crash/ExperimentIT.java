@@ -79,7 +79,6 @@ class ExperimentIT {
   @ParameterizedTest
   @MethodSource("postgresPoints")
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  @Tag("extended")
   void crashOnPostgresLeavesTheSameRowsAndOneEffect(CrashPoint exit) throws IOException {
     var urls =
         Map.of(

@@ -204,7 +204,6 @@ class KafkaIT extends StackTest {
   }
 
   @Test
-  @Tag("extended")
   void aRelayThatDoesNotReachTheConsumerLeavesTheTopicToOneThatDoes() {
     stack.start(Service.PRODUCER);
     stack.start(Service.CONSUMER);

@@ -39,7 +39,6 @@ class LargeBacklogIT extends StackTest {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  @Tag("extended")
   void drainsFromPostgresOverHttp() throws IOException {
     commitBacklog(settings(Engine.POSTGRES));
     stack.start(Service.RELAY);
@@ -48,7 +47,6 @@ class LargeBacklogIT extends StackTest {
 
   /** Compressed, a single fetch can hold hundreds of these events. */
   @Test
-  @Tag("extended")
   void drainsFromSqliteOverKafka() throws IOException {
 
     var client = Files.writeString(folder.resolve("kafka.properties"), "compression.type=gzip");

@@ -71,7 +71,6 @@ class ManyRelaysIT extends StackTest {
    * stay in {@code target/storm}.
    */
   @Test
-  @Tag("extended")
   void whateverIsKilledThreeRelaysBringEveryStepOnceAndInOrder() throws Exception {
     stack = new Stack(Surroundings.closed(HOME, emptied(STORM)), (ignored, line) -> log.add(line));
     startServices();

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A service whose disk fails under it: what it answers, and what is there afterwards. */
 @Tag("proof")
 @ExtendWith({NeedsMount.class, NeedsStrace.class})
-@Tag("extended")
 class FailingDiskIT {
   private static final int AMOUNT = 3;
   private static final int BROKEN = 70;

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * arrive.
  */
 @Tag("proof")
-@Tag("extended")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @ExtendWith(NeedsExamples.class)
 class EmbeddedUpgradeIT {

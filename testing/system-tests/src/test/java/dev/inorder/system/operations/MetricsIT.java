@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the programs tell of their ledgers is what is in the tables. */
+@Tag("proof")
 class MetricsIT extends StackTest {
   private static final int AMOUNT = 3;
 

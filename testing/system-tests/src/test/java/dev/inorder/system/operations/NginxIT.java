@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The services behind a real nginx. */
 @Tag("proof")
 @ExtendWith(Nginx.Installed.class)
-@Tag("extended")
 class NginxIT extends StackTest {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

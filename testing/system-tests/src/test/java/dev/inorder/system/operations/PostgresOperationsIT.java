@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The three services while their PostgreSQL server fails, is replaced or is pooled. */
 @Tag("proof")
-@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isLocal")
 @Processes({})
 class PostgresOperationsIT extends StackTest {
   private static final String SESSION_STATE =

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith({NeedsEngine.class, NeedsPsycopg.class})
 @Tag("proof")
 @ResourceLock(StackTest.NETWORK_INTERFACES)
-@Tag("extended")
 class ExampleComposeIT {
   private static final Map<String, String> DOCUMENTED_PORTS =
       Map.of(

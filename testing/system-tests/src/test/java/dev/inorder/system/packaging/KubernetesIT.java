@@ -27,7 +27,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith({NeedsEngine.class, NeedsKubectl.class})
 @Tag("proof")
 @ResourceLock(StackTest.NETWORK_INTERFACES)
-@Tag("extended")
 class KubernetesIT {
   /** Of the image and the network, and the prefix of the containers. */
   private static final String NAME = "inorder-kubernetes-" + ProcessHandle.current().pid();

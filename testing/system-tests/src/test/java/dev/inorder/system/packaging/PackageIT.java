@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Inorder from its package. */
 @Tag("proof")
-@Tag("extended")
 class PackageIT {
   private static UnpackedPackage installed;
   private static List<Path> installedFiles;

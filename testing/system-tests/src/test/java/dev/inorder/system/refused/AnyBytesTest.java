@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is kept of it is an event in canonical form. The seed that a failure names repeats it with {@code
  * -Dinorder.seed=}.
  */
+@Tag("proof")
 class AnyBytesTest {
   private static final ObjectMapper ANOTHER_READER =
       new ObjectMapper(
@@ -60,7 +61,6 @@ class AnyBytesTest {
   }
 
   @Test
-  @Tag("proof")
   void bothKeepEventsOrNothingHoweverOftenOneTries() throws IOException {
     // In a small random sample, the share of accepted inputs could be out of bounds by chance.
     long first = TestSize.of(System.nanoTime(), 50_000L);

@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The real services of 5c62a616 together with the current ones. */
 @Tag("proof")
-@Tag("extended")
 class MixedVersionsIT {
   private static final String FLOWS = Release.THIRD.file("nodes/flows").toString();
   private static final String SOURCE = "?source=library";

@@ -26,11 +26,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current node on the files and data of 5c62a616; see src/test/released/README.md. */
+@Tag("proof")
 class ReleasedNodesTest {
   private static final Release RELEASE = Release.THIRD;
   private static final String SOURCE = "?source=library";

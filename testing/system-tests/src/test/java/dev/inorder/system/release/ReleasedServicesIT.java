@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current build on the data and requests of releases; see src/test/released/README.md. */
 @Processes({})
+@Tag("proof")
 class ReleasedServicesIT extends StackTest {
 
   private static final String RELEASED_COUNTS =
@@ -70,7 +71,6 @@ class ReleasedServicesIT extends StackTest {
   @ParameterizedTest
   @MethodSource("slowCases")
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  @Tag("proof")
   void schemaScriptKeepsEveryWaitingEvent(Release release) throws Exception {
     var data = redirect(release.installed(Engine.POSTGRES, folder));
     ReleasedData.execute(
@@ -98,7 +98,6 @@ class ReleasedServicesIT extends StackTest {
   @ParameterizedTest
   @MethodSource("slowCases")
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  @Tag("proof")
   void dumpIsRestoredAndEveryWaitingEventIsHandledOnce(Release release) throws Exception {
     var data = redirect(release.loadDumps());
     startRestored(release, data);
@@ -110,7 +109,6 @@ class ReleasedServicesIT extends StackTest {
   @ParameterizedTest
   @MethodSource("slowCases")
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  @Tag("proof")
   void filesMoveToPostgresAndEveryWaitingEventIsHandledOnce(Release release) throws Exception {
     var files = redirect(release.installed(Engine.SQLITE, folder));
     var moved = Release.in(ReleasedData.newDatabase());

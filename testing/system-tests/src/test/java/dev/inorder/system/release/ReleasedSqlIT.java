@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The schema scripts, grants, SQL calls and client jars of releases, on the current schema. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @Processes({})
+@Tag("proof")
 class ReleasedSqlIT extends StackTest {
   private static final PostgresServer SERVER = PostgresServer.with("fsync=off");
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current build on the data and requests of 92487ad; see src/test/released/README.md. */
 @Processes({})
+@Tag("proof")
 class UpgradeIT extends StackTest {
   private static final List<Service> SERVICES = List.of(Service.PRODUCER, Service.CONSUMER);
   private static final List<String> UNFINISHED = List.of("open", "gap", "quarantined", "unsent");
@@ -95,7 +96,6 @@ class UpgradeIT extends StackTest {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
-  @Tag("proof")
   @Processes({Service.PRODUCER, Service.CONSUMER})
   void killDuringMigrationLosesNothing(Engine engine) throws Exception {
     var data = ReleasedData.installed(engine, folder);
@@ -119,8 +119,6 @@ class UpgradeIT extends StackTest {
   }
 
   @Test
-  @Tag("proof")
-  @Tag("extended")
   @Processes({Service.PRODUCER, Service.CONSUMER})
   void launcherWaitsForAMigrationBeyondItsStartTimeout() throws Exception {
     var data = ReleasedData.installed(Engine.SQLITE, folder);
@@ -150,14 +148,12 @@ class UpgradeIT extends StackTest {
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  @Tag("proof")
   void releasedDumpIsRestoredAndEveryFlowFinishes() throws Exception {
     resumeAndFinish(ReleasedData.loadDumps());
   }
 
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-  @Tag("proof")
   void releasedFilesMoveToPostgresAndEveryFlowFinishes() throws Exception {
     var files = ReleasedData.installed(Engine.SQLITE, folder);
     var moved = new ReleasedData(PostgresServer.newPlace(), PostgresServer.newPlace());

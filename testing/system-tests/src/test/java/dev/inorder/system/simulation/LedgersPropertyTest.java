@@ -18,6 +18,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
@@ -26,6 +27,7 @@ import net.jqwik.api.lifecycle.BeforeContainer;
  * Whatever is asked, delivered, doubled, reordered, lost, applied and started again: model and real
  * stores answer the same each time, and hold the same in the end.
  */
+@Tag("proof")
 class LedgersPropertyTest {
   private static final Clients CLIENTS = new Clients(List.of(Script.BUILT_IN, Script.AGENT_RUN), 3);
 

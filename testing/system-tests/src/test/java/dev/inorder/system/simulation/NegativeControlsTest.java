@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** That the simulation would notice: each mistake is found by some schedule. */
 @Tag("proof")
-@Tag("extended")
 class NegativeControlsTest {
   private static final int MOST_SCHEDULES = 300;
 

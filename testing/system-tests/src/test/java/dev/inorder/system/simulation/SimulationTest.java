@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * Schedules by seed. A failure names its seed; {@code -Dinorder.simulation.seed=} runs that one
  * alone.
  */
+@Tag("proof")
 class SimulationTest {
   private static final int SCHEDULES = TestSize.of(200, 50);
   private static final int MANY_SCHEDULES = TestSize.of(1_000, 200);
@@ -38,7 +39,6 @@ class SimulationTest {
   }
 
   @Test
-  @Tag("proof")
   void everyOneOfManySchedulesComesToRestAsTheModelSays() {
     run(MANY_SCHEDULES);
   }

@@ -4,12 +4,10 @@ import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.TestSize;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The same faults, with both services on PostgreSQL. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
-@Tag("extended")
 class PostgresWireIT extends WireIT {
   /** A small run omits the faults that the proxy answers itself: no database sees them. */
   @Override

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Faults on the wire that are over only when a time-out or a lease is. */
 @Tag("proof")
-@Tag("extended")
 class SlowWireIT extends WireTest {
   private static final long LEASE_NANOS = 10_000_000_000L;
 

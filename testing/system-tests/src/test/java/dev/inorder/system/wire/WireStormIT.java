@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients, three relays and both services, with every fault of the wire at random. */
 @Tag("proof")
-@Tag("extended")
 class WireStormIT {
   private static final int CLIENTS = 4;
   private static final int FLOWS = 60;

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Long answers to clients that do not take them, which must not use up the heap. */
+@Tag("proof")
 class HttpAnswerMemoryTest {
   private static final String GET = "GET /long HTTP/1.1\r\nHost: x\r\n\r\n";
   private static final String POST =

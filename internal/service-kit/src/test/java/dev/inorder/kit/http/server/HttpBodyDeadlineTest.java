@@ -9,9 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bodies that do not come whole before their deadline. */
+@Tag("proof")
 class HttpBodyDeadlineTest {
   /** So long that a whole request is answered within it on a machine under load. */
   private static final Duration DEADLINE = Duration.ofSeconds(2);

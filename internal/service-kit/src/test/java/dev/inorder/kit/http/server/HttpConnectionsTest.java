@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that hold connections and send nothing, or too little. */
+@Tag("proof")
 class HttpConnectionsTest {
   private static final String GET = head("GET /things/a HTTP/1.1", "Host: x");
 

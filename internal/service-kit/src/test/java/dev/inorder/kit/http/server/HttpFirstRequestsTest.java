@@ -8,7 +8,9 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 
+@Tag("proof")
 class HttpFirstRequestsTest {
   private static final int CLIENTS = 8;
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.storage.Schema;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class SchemaScriptTest {
   @Test
   void migrationWithPlaceholderSyntaxIsHiddenFromFlywayAndRunsUnchanged() {

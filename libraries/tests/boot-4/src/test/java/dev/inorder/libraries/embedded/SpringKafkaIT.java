@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +28,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Runs the code and the properties of spring-kafka.md against a broker. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("proof")
 class SpringKafkaIT extends Applications {
   @AutoClose private static final KafkaBroker BROKER = KafkaBroker.begin();
 
