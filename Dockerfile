@@ -17,8 +17,8 @@ FROM jdk AS build
 WORKDIR /source
 COPY . .
 # The cache keeps Maven's downloads from one build to the next, whichever file changed; a layer of
-# its own for the poms would keep them only until a pom changes. Tests, checks of the code and the
-# format are for `mvn verify`, not again for here.
+# its own for the poms would keep them only until a pom changes. Tests and checks of the code
+# are for `mvn verify` and `make analyse`, not again for here.
 RUN --mount=type=cache,target=/root/.m2 \
     mvn -B -ntp -q -T1C package -Pimage -Dquick -am \
         -pl producer-service,consumer-service,relay-worker,node
