@@ -21,7 +21,7 @@ x-container: &container
 
 x-program: &program
   <<: *container
-  # A service takes up to 10 seconds to finish requests in flight.
+  # A service gives up its stop after 15 seconds, and logs what it was waiting for.
   stop_grace_period: 20s
   read_only: true
   tmpfs: /tmp:size=16m,mode=1777,noexec,nosuid,nodev

@@ -13,6 +13,8 @@ x-database: &database
 x-spring: &spring
   restart: unless-stopped
   mem_limit: 1g
+  # Handlers have 20 seconds to finish, and then the embedded node has 15 to stop.
+  stop_grace_period: 40s
   environment:
     # The embedded node serves its feed on this port, and its console two above.
     INORDER_PORTS: 8081
@@ -37,6 +39,7 @@ services:
   payment-service:
     build: {context: .., dockerfile: examples/payment-service/Dockerfile}
     restart: unless-stopped
+    stop_grace_period: 25s
     environment:
       DATABASE_URL: &payments postgres://payments:example@payment-db/payments
     ports: ["127.0.0.1:${PAYMENT_PORT:-8093}:8080"]
@@ -47,6 +50,7 @@ services:
     build: {context: .., target: node}
     restart: unless-stopped
     mem_limit: 512m
+    stop_grace_period: 20s
     environment:
       DATABASE_URL: *payments
       ORDERS_URL: http://order-service:8081

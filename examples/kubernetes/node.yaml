@@ -15,7 +15,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # A node takes up to 10 seconds to finish requests in flight.
+      # A node gives up its stop after 15 seconds, and logs what it was waiting for.
       terminationGracePeriodSeconds: 30
       containers:
         - name: node

@@ -13,11 +13,13 @@ import dev.inorder.kit.http.server.JavalinApp;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.service.Memo;
+import dev.inorder.kit.service.StopDeadline;
 import dev.inorder.nodeapi.NodeCall;
 import dev.inorder.nodeapi.NodeHost;
 import dev.inorder.nodeapi.NodeMetric;
 import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.nodeapi.StartedNode;
+import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowType;
 import io.micrometer.core.instrument.Gauge;
 import java.net.URI;
@@ -42,6 +44,7 @@ final class GuestNode implements StartedNode {
       new CompletableFuture<Boolean>().completeOnTimeout(true, POSTPONED_SECONDS, TimeUnit.SECONDS);
   private final AtomicInteger unreadDatabases = new AtomicInteger();
   private final Node node;
+  private final Storage storage;
   private final Listening listening;
   private final KindWarnings warnings;
   private final GuestMetrics metrics;
@@ -49,6 +52,7 @@ final class GuestNode implements StartedNode {
 
   GuestNode(NodeSettings settings, KitTelemetry kit, NodeHost host, Listening listening) {
     this.listening = listening;
+    storage = settings.producer().database();
     warnings = new KindWarnings(host.kinds(), kit.log());
     var hosting = new Hosting(listening, host.workers(), warnings::checkSoon);
     node =
@@ -193,10 +197,30 @@ final class GuestNode implements StartedNode {
 
   @Override
   public void close() {
-    try {
-      node.close();
-    } finally {
-      metrics.close();
+    close(StopDeadline.DEFAULT);
+  }
+
+  /**
+   * After the deadline the stop goes on in the background. It then waits for no database, so the
+   * node's threads and ports do not outlive it by long.
+   */
+  void close(StopDeadline deadline) {
+    var stopping = new CompletableFuture<Thread>();
+    var end =
+        CompletableFuture.runAsync(
+            () -> {
+              stopping.complete(Thread.currentThread());
+              node.close();
+            },
+            GuestThreads.of(Thread.ofPlatform().name("inorder stop").daemon()));
+    var missed = deadline.await(end, stopping.join());
+    metrics.close();
+    if (missed.isPresent()) {
+      if (storage instanceof Storage.Server server) {
+        GuestThreads.VIRTUAL.execute(server.pools()::disconnect);
+      }
+      throw missed.get();
     }
+    end.join();
   }
 }

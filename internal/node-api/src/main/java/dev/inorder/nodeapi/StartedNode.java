@@ -51,6 +51,9 @@ public interface StartedNode extends AutoCloseable {
   /** Registers the present and all later metrics. They are removed when the node is closed. */
   void publishMetrics(Function<NodeMetric, NodeMetric.Registration> registry);
 
+  /**
+   * Stops the node. After a deadline it throws, and the rest of the stop runs in the background.
+   */
   @Override
   void close();
 }

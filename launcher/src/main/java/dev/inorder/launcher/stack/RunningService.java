@@ -24,7 +24,9 @@ public final class RunningService implements Stack.Member, AutoCloseable {
   /** A node sets up a schema for each upstream too, and several nodes start at once. */
   private static final Duration LONGEST_NODE_START = Duration.ofMinutes(2);
 
-  private static final Duration LONGEST_STOP = Duration.ofSeconds(15);
+  /** Longer than a service's own deadline, so that its log can say what it waited for. */
+  private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
+
   private static final Pattern SERVING = Pattern.compile("serving (https?)://[^ \"]*(:\\d+)");
 
   private static final Pattern NODE_READY =

@@ -9,6 +9,7 @@ import dev.inorder.event.Intervention;
 import dev.inorder.event.Kind;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.retention.ErasureTable;
+import dev.inorder.kit.service.Loop;
 import dev.inorder.producer.append.SqlFlows;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.Flow;
@@ -68,6 +69,7 @@ public record ErasureStore(Database database, InstantSource clock, BooleanSuppli
   /** Writes the audit entries of the erasures that were appended in SQL, or recovered. */
   static void audit(Database database) {
     while (database.peek(UNAUDITED, ignored -> true).isPresent()) {
+      Loop.endStepIfClosed();
       database.write(ErasureStore::auditSome);
     }
   }

@@ -1,5 +1,7 @@
 package dev.inorder.kit.service;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -7,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats a step on a thread of its own until it is closed. Each step says how long to wait before
@@ -18,11 +21,14 @@ public final class Loop implements AutoCloseable {
   private static final ThreadLocal<CompletableFuture<?>> POSTPONED =
       ThreadLocal.withInitial(() -> CompletableFuture.completedFuture(true));
 
+  private static final ThreadLocal<Loop> OF_THREAD = new ThreadLocal<>();
+
   private final CountDownLatch begin = new CountDownLatch(1);
   private final Signal signal = new Signal();
   private final Step step;
   private final Consumer<Throwable> failures;
   private final ExecutorService executor;
+  private volatile @Nullable Thread thread;
   private volatile boolean closed;
 
   private Loop(String name, Step step, Consumer<Throwable> failures) {
@@ -67,16 +73,37 @@ public final class Loop implements AutoCloseable {
     signal.raise();
   }
 
-  /** Lets the running step end and starts no other. */
+  /**
+   * Ends the calling thread's step if its loop has been closed, by an exception that the loop does
+   * not report. Work that takes many transactions calls this between them. It does nothing on a
+   * thread that is not a loop's.
+   */
+  public static void endStepIfClosed() {
+    var loop = OF_THREAD.get();
+    if (loop != null && loop.closed) {
+      throw new Closed();
+    }
+  }
+
+  private static final class Closed extends RuntimeException {
+    Closed() {
+      super("the service is stopping");
+    }
+  }
+
+  /** Lets the running step end and starts no other. Only a {@link StopDeadline} limits the wait. */
   @Override
   public void close() {
     closed = true;
     begin.countDown();
     wake();
-    executor.close();
+    // A thread that has yet to begin takes no step.
+    StopDeadline.waitFor(requireNonNullElse(thread, Thread.currentThread()), executor::close);
   }
 
   private void repeat() {
+    thread = Thread.currentThread();
+    OF_THREAD.set(this);
     try {
       begin.await();
       for (long seen = signal.last(); !closed; seen = signal.last()) {
@@ -90,6 +117,8 @@ public final class Loop implements AutoCloseable {
   private Duration runStep() throws InterruptedException {
     try {
       return step.run();
+    } catch (Closed e) {
+      return Duration.ZERO;
     } catch (RuntimeException | Error e) {
       failures.accept(e);
       return AFTER_FAILURE;

@@ -154,6 +154,23 @@ class LoopTest {
     assertThat(steps.availablePermits()).isEqualTo(done);
   }
 
+  @Test
+  void longStepEndsAtItsNextCheckWithoutAFailure() throws Exception {
+    Loop.Step endless =
+        () -> {
+          while (true) {
+            Loop.endStepIfClosed();
+            steps.release();
+            Thread.yield();
+          }
+        };
+    try (var ignored = Loop.start("test", endless, failures::add)) {
+      steps.acquire(2);
+      Loop.endStepIfClosed();
+    }
+    assertThat(failures).isEmpty();
+  }
+
   private Duration stepThenWait(Duration pause) {
     steps.release();
     return pause;

@@ -201,13 +201,22 @@ final class Pool {
       return monitorConnection;
     }
 
-    @Override
-    public void close() {
+    private void disconnect() {
       isClosed = true;
       inUse.forEach(Pool::abort);
+    }
+
+    @Override
+    public void close() {
+      disconnect();
       tenant.leave();
       leave(this);
     }
+  }
+
+  /** Fails the running and all later work of its schemas, which still have to be closed. */
+  void disconnect() {
+    shares.forEach(Share::disconnect);
   }
 
   private void retire() {

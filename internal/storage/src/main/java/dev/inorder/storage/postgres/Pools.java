@@ -81,6 +81,16 @@ public final class Pools {
     }
   }
 
+  /**
+   * Fails the running and all later transactions of the open schemas, so that no thread goes on
+   * waiting for the server. It does nothing for {@link #UNSHARED}.
+   */
+  public void disconnect() {
+    try (var held = lock.hold()) {
+      byUrl.ifPresent(pools -> pools.values().forEach(Pool::disconnect));
+    }
+  }
+
   Pool.Share join(String url, Stamp found) {
     try (var held = lock.hold()) {
       var pools = byUrl.orElseGet(HashMap::new);

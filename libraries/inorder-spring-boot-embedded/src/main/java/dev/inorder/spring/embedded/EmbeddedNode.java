@@ -185,7 +185,12 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
     wakeups.setEmbeddedNode(null);
     if (current != null) {
       current.check.close();
-      current.node.close();
+      try {
+        current.node.close();
+      } catch (RuntimeException e) {
+        // The node's own logger goes through java.util.logging, which is off once the JVM exits.
+        LOG.error("Failed to stop the embedded Inorder node cleanly: " + e.getMessage(), e);
+      }
     }
   }
 

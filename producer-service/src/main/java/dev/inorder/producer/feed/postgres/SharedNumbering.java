@@ -1,5 +1,6 @@
 package dev.inorder.producer.feed.postgres;
 
+import dev.inorder.kit.service.Loop;
 import dev.inorder.producer.feed.FeedHead.Numbering;
 import dev.inorder.producer.feed.postgres.OpenSpans.Run;
 import dev.inorder.storage.Database;
@@ -169,6 +170,7 @@ public final class SharedNumbering implements Numbering {
     try {
       Pass pass;
       do {
+        Loop.endStepIfClosed();
         var sweepFrom = sweep.due();
         pass = database.write(tx -> number(tx, sweepFrom));
         if (sweepFrom.isPresent()) {
