@@ -22,7 +22,7 @@ final class ReplicaPoller implements AutoCloseable {
   /** A live replica has applied an event by then. */
   private static final Duration LEFT = Duration.ofSeconds(1);
 
-  private static final int POSITIONS_AT_ONCE = 10_000;
+  private static final int EVENTS_AT_ONCE = 10_000;
 
   /** All sources of this process share one idle polling rate, up to this many. */
   private static final int SOURCES_SHARING = 10;
@@ -86,20 +86,30 @@ final class ReplicaPoller implements AutoCloseable {
     }
     seen = marks;
     applying.ifPresent(this::takeWhatIsLeft);
-    return polling.interval(Math.clamp(runners.sourceCount(), 1, SOURCES_SHARING));
+    boolean hasMore = checked < due && isDue();
+    return hasMore
+        ? Duration.ZERO
+        : polling.interval(Math.clamp(runners.sourceCount(), 1, SOURCES_SHARING));
   }
 
+  /** Checks one page, so that a stop need not wait for more. */
   private void takeWhatIsLeft(ApplyLoop apply) {
-    if (System.nanoTime() - dueAt < 0) {
+    if (!isDue()) {
       return;
     }
-    while (checked < due) {
-      long last = Math.min(due, checked + POSITIONS_AT_ONCE);
+    if (checked < due) {
+      long last = activity.endOfPage(checked, due);
       apply.received(activity.readyFlows(checked, last));
       checked = last;
     }
-    due = seen.inbox();
-    dueAt = System.nanoTime() + LEFT.toNanos();
+    if (checked >= due) {
+      due = seen.inbox();
+      dueAt = System.nanoTime() + LEFT.toNanos();
+    }
+  }
+
+  private boolean isDue() {
+    return System.nanoTime() - dueAt >= 0;
   }
 
   /** Notices cheaply what any process has written to the consumer's database on PostgreSQL. */
@@ -110,6 +120,10 @@ final class ReplicaPoller implements AutoCloseable {
           (SELECT max(position) FROM stall), (SELECT max(position) FROM audit),
           (SELECT sum(schema) FROM schema_support WHERE supported = 1)\
         """;
+
+    private static final String END_OF_PAGE =
+        "SELECT position FROM inbox_log WHERE position > (SELECT ?) ORDER BY position LIMIT 1 OFFSET "
+            + (EVENTS_AT_ONCE - 1);
 
     private static final String READY =
         """
@@ -141,6 +155,16 @@ final class ReplicaPoller implements AutoCloseable {
                       row.integer(3),
                       row.integer(4) + " " + row.integer(5)))
           .orElseThrow();
+    }
+
+    /**
+     * Where the first page of a range of positions ends. A page is counted in rows, because a
+     * sequence may skip any number of positions.
+     */
+    long endOfPage(long after, long last) {
+      return last - after <= EVENTS_AT_ONCE
+          ? last
+          : Math.min(last, database.peek(END_OF_PAGE, row -> row.integer(1), after).orElse(last));
     }
 
     /**

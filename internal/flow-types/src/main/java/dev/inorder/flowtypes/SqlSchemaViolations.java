@@ -4,6 +4,7 @@ import dev.inorder.event.Event;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Kind;
 import dev.inorder.event.StoredBody;
+import dev.inorder.kit.service.Loop;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
 import dev.inorder.types.FlowType;
@@ -20,11 +21,21 @@ import java.util.Optional;
  */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 record SqlSchemaViolations(Database database, String ledger) {
-  private static final long NEWEST_POSITIONS = 1_000_000;
-  private static final long POSITIONS_PER_READ = 5_000;
+  private static final long NEWEST_EVENTS = 1_000_000;
+  private static final long EVENTS_PER_READ = 5_000;
   private static final long BYTES_PER_READ = 2 << 20;
 
-  private static final String NEWEST = "SELECT coalesce(max(position), 0) FROM %s";
+  /** The positions of the last ?2 events up to ?1. A sequence may have skipped any number. */
+  private static final String PAGE =
+      """
+      SELECT min(position), max(position) FROM (
+        SELECT position FROM (SELECT position FROM %s WHERE position <= ?1 ORDER BY position DESC LIMIT ?2) AS live
+        UNION ALL
+        SELECT position FROM (SELECT position FROM typed_archive WHERE position <= ?1 ORDER BY position DESC LIMIT ?2) AS old
+        ORDER BY position DESC LIMIT ?2
+      ) AS page HAVING count(*) > 0\
+      """;
+
   private static final String IN_RANGE =
       """
       SELECT position, %1$s FROM %2$s WHERE position BETWEEN ?1 AND ?2 AND body LIKE ?3
@@ -41,12 +52,9 @@ record SqlSchemaViolations(Database database, String ledger) {
   Optional<Violation> first(FlowType stored, FlowType next) {
     for (var kind : next.changedSchemasSince(stored)) {
       var ofKind = "%\"kind\":\"" + kind.value() + "\"%";
-      long newest =
-          database.read(view -> view.one(NEWEST.formatted(ledger), row -> row.integer(1)));
-      for (long to = newest;
-          to > Math.max(0, newest - NEWEST_POSITIONS);
-          to -= POSITIONS_PER_READ) {
-        for (var range : split(new Range(to - POSITIONS_PER_READ + 1, to), ofKind)) {
+      var page = page(Long.MAX_VALUE);
+      for (long seen = 0; seen < NEWEST_EVENTS && page.isPresent(); seen += EVENTS_PER_READ) {
+        for (var range : split(page.get(), ofKind)) {
           var found =
               read("body", range, ofKind, row -> row.text(2)).stream()
                   .flatMap(body -> violation(body, stored, next).stream())
@@ -55,9 +63,19 @@ record SqlSchemaViolations(Database database, String ledger) {
             return found;
           }
         }
+        page = page(page.get().from - 1);
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<Range> page(long last) {
+    return database.read(view ->
+        view.find(
+            PAGE.formatted(ledger),
+            row -> new Range(row.integer(1), row.integer(2)),
+            last,
+            EVENTS_PER_READ));
   }
 
   /** Ranges whose bodies fit in memory. */
@@ -78,6 +96,7 @@ record SqlSchemaViolations(Database database, String ledger) {
   }
 
   private <T> List<T> read(String column, Range range, String ofKind, Row.Reader<T> reader) {
+    Loop.endStepIfClosed();
     return database.read(view ->
         view.list(IN_RANGE.formatted(column, ledger), reader, range.from, range.to, ofKind));
   }

@@ -31,6 +31,7 @@ import dev.inorder.producer.retention.SqlOutboxHolds;
 import dev.inorder.producer.retention.SqlOutboxLedger;
 import dev.inorder.producer.store.SqlOutboxArchive;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.service.Archive;
 import dev.inorder.storage.service.Archiving;
 import dev.inorder.types.FlowType;
@@ -333,5 +334,27 @@ class TypedOutboxTest {
                 .register(FlowType.parse(open.formatted("n: {type: number}").getBytes(UTF_8)))
                 .isWritten())
         .isTrue();
+  }
+
+  @Test
+  void addedPropertyIsCheckedAgainstEventsBeforeAJumpOfThePositions() {
+    var types = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, ignored -> {});
+    var open =
+        TYPE.json().replaceFirst("\\{", "{\"events\":{\"line\":{\"1\":{\"properties\":{%s}}}},");
+    types.register(FlowType.parse(open.formatted("").getBytes(UTF_8)));
+    deliver(events(FLOW, 1, EXACT), 0);
+    deliver(events(new FlowId("A"), 1, "{}"), 0);
+    database.write(tx ->
+        tx.dialect() == Dialect.SQLITE
+            ? tx.change("UPDATE outbox SET position = 1000000000000 WHERE flow_id = 'A'")
+            : tx.one("SELECT setval('outbox_position_seq', 1000000000000)", row -> 1));
+    var later = events(new FlowId("B"), 5_000, "{}");
+    flows.advance(later.stream().map(TypedOutboxTest::append).toList(), later.size());
+
+    var refused =
+        types.register(FlowType.parse(open.formatted("n: {type: string}").getBytes(UTF_8)));
+
+    assertThat(refused.isRefused()).isTrue();
+    assertThat(refused.detail()).contains(FLOW.value(), "/payload/n");
   }
 }

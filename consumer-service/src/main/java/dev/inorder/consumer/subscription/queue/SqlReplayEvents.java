@@ -57,9 +57,12 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
   private static final int LATEST_COUNTED = 100_000;
 
   private static final String LATEST =
-      "SELECT kind, count(*) FROM effect WHERE position > ? AND position <= ? AND "
-          + SubscriptionFeedTable.IS_HANDED_ON
-          + " GROUP BY kind";
+      """
+      SELECT kind, count(*) FROM (
+        SELECT kind, flow_id, seq, voided_to FROM effect WHERE position <= ? ORDER BY position DESC LIMIT (SELECT ?)
+      ) AS effect WHERE %s GROUP BY kind\
+      """
+          .formatted(SubscriptionFeedTable.IS_HANDED_ON);
 
   private static final String FIRST_POSITION = "SELECT min(position) FROM effect";
   private static final String LAST_FLOW = "SELECT coalesce(max(flow_id), '') FROM projection";
@@ -80,10 +83,7 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
   long countLatest(Predicate<String> kinds) {
     return sum(
         view.list(
-            LATEST,
-            row -> kinds.test(row.text(1)) ? row.integer(2) : 0L,
-            read - LATEST_COUNTED,
-            read),
+            LATEST, row -> kinds.test(row.text(1)) ? row.integer(2) : 0L, read, LATEST_COUNTED),
         Long::longValue);
   }
 
