@@ -161,7 +161,7 @@ class LoopTest {
           while (true) {
             Loop.endStepIfClosed();
             steps.release();
-            Thread.yield();
+            Thread.sleep(1);
           }
         };
     try (var ignored = Loop.start("test", endless, failures::add)) {
