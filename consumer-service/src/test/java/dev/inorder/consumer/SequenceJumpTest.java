@@ -13,11 +13,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Work and counts depend on the rows, however many positions a sequence has skipped. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class SequenceJumpTest extends SubscriptionFixture {
   private static final long FAR = 1_000_000_000_000L;
 

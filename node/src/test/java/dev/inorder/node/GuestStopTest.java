@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@Tag("proof")
 class GuestStopTest {
   @Test
   void closeGivesUpAtTheDeadlineAndTheStopEndsWhileTheLockIsHeld() throws Exception {
