@@ -60,7 +60,7 @@ storm: ## deliver EVENTS=100000 events through three relays while services are k
 	  --consumer-db testing/system-tests/target/storm/consumer.db
 
 mutation: ## run mutation tests on the domain rules (over an hour)
-	mvn test -Pmutation -Dtest=None \
+	mvn test -Pmutation -Dtest=None -DexcludedGroups= \
 	  -pl event-contract,producer-service,consumer-service,relay-worker -am
 
 bench: ## measure throughput and latency on an idle machine (about 70 minutes)

@@ -70,7 +70,7 @@ jobs:
         run: echo "names=$(build/shard --list | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
 
   shard:
-    name: shard ${{ matrix.shard }}
+    name: shard ${{ matrix.shard }} on PostgreSQL ${{ matrix.postgres }}
     needs: list-shards
     runs-on: ubuntu-24.04
     timeout-minutes: 40
@@ -82,9 +82,22 @@ jobs:
       fail-fast: false
       matrix:
         shard: ${{ fromJSON(needs.list-shards.outputs.names) }}
+        postgres: [15]
+        include:
+          - { shard: producer, postgres: 13 }
+          - { shard: producer, postgres: 18 }
+          - { shard: consumer, postgres: 13 }
+          - { shard: consumer, postgres: 18 }
+          - { shard: node, postgres: 13 }
+          - { shard: node, postgres: 18 }
+          - { shard: api, postgres: 13 }
+          - { shard: api, postgres: 18 }
+          - { shard: upgrades, postgres: 13 }
+          - { shard: upgrades, postgres: 18 }
     env:
       CI: "true"
       LANG: C.UTF-8
+      POSTGRES: ${{ matrix.postgres }}
       SHARD: ${{ matrix.shard }}
     steps:
       - name: Install the programs that the tests need
@@ -99,7 +112,7 @@ jobs:
             nginx-light chromium chromium-driver python3 python3-psycopg python3-venv prometheus strace procps \
             e2fsprogs openjdk-17-jre-headless maven make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-          echo INORDER_POSTGRES_BIN=/usr/lib/postgresql/15/bin >>"$GITHUB_ENV"
+          echo "INORDER_POSTGRES_BIN=/usr/lib/postgresql/$POSTGRES/bin" >>"$GITHUB_ENV"
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # Some tests build an earlier release.
@@ -124,7 +137,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-${{ matrix.shard }}
+          name: reports-${{ matrix.shard }}-${{ matrix.postgres }}
           path: "**/target/*-reports/"
           retention-days: 7
 

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.registry;
 
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.service.Loop;
 import dev.inorder.storage.SqlFailure;
 import java.time.Duration;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class SourceFaults {
     try {
       return Optional.of(work.get());
     } catch (RuntimeException e) {
+      Loop.endStepIfClosed();
       long took = System.nanoTime() - start;
       fail(source, cause(e), Math.clamp(BACKOFF_FACTOR * took, SHORTEST_BACKOFF, LONGEST_BACKOFF));
       return Optional.empty();

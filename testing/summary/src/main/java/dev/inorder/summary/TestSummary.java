@@ -57,18 +57,21 @@ public final class TestSummary {
       return lines;
     }
     long skipped = (long) sum(suites, "skipped");
+    List<String> missing =
+        files.stream()
+            .filter(file -> file.toString().contains("missing-software"))
+            .map(TestSummary::read)
+            .distinct()
+            .sorted()
+            .collect(toList());
+    // JUnit counts a disabled method once, and not at all the cases that a test itself omits.
     lines.add(
         String.format(
-            "%d tests ran, %d failed, and %d were left out.",
+            "%d tests ran, %d failed, and %s were left out.",
             (long) sum(suites, "tests") - skipped,
             (long) (sum(suites, "failures") + sum(suites, "errors")),
-            skipped));
-    files.stream()
-        .filter(file -> file.toString().contains("missing-software"))
-        .map(TestSummary::read)
-        .distinct()
-        .sorted()
-        .forEach(what -> lines.add("To run what was left out, install " + what + "."));
+            (missing.isEmpty() ? "" : "at least ") + skipped));
+    missing.forEach(what -> lines.add("To run what was left out, install " + what + "."));
     return lines;
   }
 

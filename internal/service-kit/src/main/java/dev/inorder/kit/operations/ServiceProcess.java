@@ -80,6 +80,8 @@ public final class ServiceProcess {
   /** Ends the program because going on would be a guess; what it has taken is answered first. */
   private void breakDown() {
     if (exitCode.compareAndSet(0, BROKEN)) {
+      // The stop must begin even if no further thread can be started.
+      ended.release();
       Thread.ofPlatform().daemon().name("stop").start(this::stop);
     }
   }

@@ -3,6 +3,7 @@ package dev.inorder.libraries.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.client.ReceivedEvent;
+import dev.inorder.fixtures.Prerequisite;
 import dev.inorder.spring.InorderHandler;
 import dev.inorder.spring.InorderOutbox;
 import dev.inorder.test.AutoConfigureInorderNode;
@@ -47,7 +48,11 @@ class ServiceConnectionIT {
   }
 
   static boolean hasDocker() {
-    return DockerClientFactory.instance().isDockerAvailable();
+    boolean hasDocker = DockerClientFactory.instance().isDockerAvailable();
+    if (!hasDocker) {
+      Prerequisite.reportMissing("a running Docker engine");
+    }
+    return hasDocker;
   }
 
   @RepeatedTest(2)

@@ -23,7 +23,7 @@ class TestSummaryTest {
     write("missing-software/2.txt", "PostgreSQL");
     assertThat(TestSummary.describeFastRun(files))
         .containsExactly(
-            "3 tests ran, 0 failed, and 3 were left out.",
+            "3 tests ran, 0 failed, and at least 3 were left out.",
             "To run what was left out, install PostgreSQL.");
   }
 

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files for Prometheus and Grafana, without either of the two. */
+@Tag("proof")
 class AlertsTest {
   static final Path FOLDER = StackTest.HOME.resolve("observability");
   static final Path ALERTS = FOLDER.resolve("prometheus/alerts.yml");
