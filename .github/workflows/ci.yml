@@ -131,7 +131,7 @@ jobs:
           python3 -m venv "$RUNNER_TEMP/python"
           "$RUNNER_TEMP/python/bin/pip" install './libraries/python[postgres,webhooks]' build hatchling \
             opentelemetry-sdk pytest 'sqlalchemy[asyncio]'
-          printf '%s\n' "INORDER_PYTHON=$RUNNER_TEMP/python/bin/python" "JAVA_21_HOME=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
+          printf '%s\n' "INORDER_PYTHON=$RUNNER_TEMP/python/bin/python" "JDK_21=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
       - run: build/shard "$SHARD"
       - name: Keep the tests' output
         if: failure()

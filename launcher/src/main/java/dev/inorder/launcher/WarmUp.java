@@ -38,7 +38,15 @@ final class WarmUp {
     var server = HttpServer.create(address, 0);
     server.createContext("/", WarmUp::answer);
     server.start();
-    var producer = " --producer http://127.0.0.1:" + server.getAddress().getPort();
+    try {
+      runCommands(" --producer http://127.0.0.1:" + server.getAddress().getPort());
+    } finally {
+      // Its thread would keep the JVM, and with it the user's command, waiting forever.
+      server.stop(0);
+    }
+  }
+
+  private static void runCommands(String producer) {
     var nowhere = new PrintWriter(Writer.nullWriter());
     for (var command : COMMANDS) {
       var whole = command.startsWith("-") ? command : command + producer;
@@ -47,7 +55,6 @@ final class WarmUp {
         throw new IllegalStateException(whole + " exited with code " + exitCode);
       }
     }
-    server.stop(0);
   }
 
   private static void answer(HttpExchange exchange) throws IOException {

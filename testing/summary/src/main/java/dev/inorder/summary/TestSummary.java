@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Says how many tests ran, how many were left out and why, and which classes are too slow for
+ * Says how many tests passed, how many were left out and why, and which classes are too slow for
  * {@code mvn verify}. It prints when Maven exits, below Maven's own summary. Maven has closed this
  * class's loader by then, so there must be no other class.
  */
@@ -67,9 +67,9 @@ public final class TestSummary {
     // JUnit counts a disabled method once, and not at all the cases that a test itself omits.
     lines.add(
         String.format(
-            "%d tests ran, %d failed, and %s were left out.",
-            (long) sum(suites, "tests") - skipped,
-            (long) (sum(suites, "failures") + sum(suites, "errors")),
+            "%d tests passed, and %s were left out.",
+            (long) (sum(suites, "tests") - sum(suites, "failures") - sum(suites, "errors"))
+                - skipped,
             (missing.isEmpty() ? "" : "at least ") + skipped));
     missing.forEach(what -> lines.add("To run what was left out, install " + what + "."));
     return lines;

@@ -23,7 +23,7 @@ class TestSummaryTest {
     write("missing-software/2.txt", "PostgreSQL");
     assertThat(TestSummary.describeFastRun(files))
         .containsExactly(
-            "3 tests ran, 0 failed, and at least 3 were left out.",
+            "3 tests passed, and at least 3 were left out.",
             "To run what was left out, install PostgreSQL.");
   }
 
@@ -36,7 +36,7 @@ class TestSummaryTest {
     report("NewTest", 20, 0);
     assertThat(TestSummary.describeFastRun(files))
         .containsExactly(
-            "306 tests ran, 0 failed, and 0 were left out.",
+            "306 tests passed, and 0 were left out.",
             "Too slow for mvn verify: NewTest took 10 % of the tests' time. Tag it proof.");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.client.Outbox;
 import dev.inorder.client.Worker;
 import dev.inorder.fixtures.FreePort;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** The node payments reads the node orders, and both are killed while events are in flight. */
 class TwoNodesIT {
@@ -52,11 +52,12 @@ class TwoNodesIT {
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void everyAppendedEventIsTakenOnceAndInOrder() throws Exception {
     var orders = PostgresServer.newDatabase("template1");
-    var payments = new PGSimpleDataSource();
+    var payments = new HikariDataSource();
     var paymentsUrl = PostgresServer.newDatabase("template1");
-    payments.setUrl(paymentsUrl);
+    payments.setJdbcUrl(paymentsUrl);
     start("database: \"%s\"".formatted(orders), "database: \"%s\"".formatted(paymentsUrl), "");
-    try (var shop = DriverManager.getConnection(orders);
+    try (payments;
+        var shop = DriverManager.getConnection(orders);
         var bank = payments.getConnection()) {
       Jdbc.run(bank, "CREATE TABLE handled (position serial, event text)");
       shop.setAutoCommit(false);
