@@ -56,6 +56,7 @@ public record Surroundings(
   private static boolean isSetting(String variable) {
     return VariableNames.meant(variable).isPresent()
         || Proxies.isVariable(variable)
+        || variable.startsWith("INORDER_")
         || variable.startsWith("LOG_")
         || variable.startsWith("OTEL_")
         || Arrays.stream(Service.values()).anyMatch(of -> variable.startsWith(of.prefix()));
