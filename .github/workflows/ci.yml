@@ -26,7 +26,7 @@ jobs:
       CI: "true" # a missing program fails its tests instead of skipping them
       LANG: C.UTF-8
       POSTGRES: ${{ matrix.postgres }}
-      INORDER_POSTGRES_BIN: /usr/lib/postgresql/${{ matrix.postgres }}/bin
+      POSTGRES_BIN: /usr/lib/postgresql/${{ matrix.postgres }}/bin
     steps:
       - name: Install the programs that the tests need
         env:
@@ -90,6 +90,8 @@ jobs:
           - { shard: consumer, postgres: 18 }
           - { shard: node, postgres: 13 }
           - { shard: node, postgres: 18 }
+          - { shard: spring-boot-4, postgres: 13 }
+          - { shard: spring-boot-4, postgres: 18 }
           - { shard: api, postgres: 13 }
           - { shard: api, postgres: 18 }
           - { shard: upgrades, postgres: 13 }
@@ -112,7 +114,7 @@ jobs:
             nginx-light chromium chromium-driver python3 python3-psycopg python3-venv prometheus strace procps \
             e2fsprogs openjdk-17-jre-headless maven make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-          echo "INORDER_POSTGRES_BIN=/usr/lib/postgresql/$POSTGRES/bin" >>"$GITHUB_ENV"
+          echo "POSTGRES_BIN=/usr/lib/postgresql/$POSTGRES/bin" >>"$GITHUB_ENV"
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # Some tests build an earlier release.

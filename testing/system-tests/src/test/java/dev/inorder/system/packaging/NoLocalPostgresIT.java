@@ -25,7 +25,7 @@ class NoLocalPostgresIT {
             "-cp",
             System.getProperty("java.class.path"),
             NoLocalPostgresIT.class.getName());
-    builder.environment().put("INORDER_POSTGRES_BIN", "docker");
+    builder.environment().put("POSTGRES_BIN", "docker");
     var jvm = builder.redirectErrorStream(true).start();
     var output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(jvm.waitFor()).as(output).isZero();
