@@ -13,8 +13,8 @@ x-database: &database
 x-spring: &spring
   restart: unless-stopped
   mem_limit: 1g
-  # Handlers have 20 seconds to finish, and then the embedded node has 15 to stop.
-  stop_grace_period: 40s
+  # Handlers have 20 seconds to finish, requests have 30, and then the embedded node has 15 to stop.
+  stop_grace_period: 80s
   environment:
     # The embedded node serves its feed on this port, and its console two above.
     INORDER_PORTS: 8081
