@@ -42,6 +42,12 @@
       <groupId>dev.inorder</groupId>
       <artifactId>node-file</artifactId>
     </dependency>
+    <!-- The test fixtures also need the driver. Without this entry, its place in the jar's class path would depend on -Dquick. -->
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
