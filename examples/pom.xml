@@ -20,7 +20,7 @@
   </modules>
 
   <properties>
-    <inorder.version>0.1.0-SNAPSHOT</inorder.version>
+    <inorder.version>0.5.0-SNAPSHOT</inorder.version>
     <!-- Only running the embedded node needs Java 21. -->
     <java.version>17</java.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.inorder</groupId>
     <artifactId>inorder</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.5.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>service-kit</artifactId>
@@ -73,6 +73,10 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
       </resource>
       <resource>
         <directory>${project.build.directory}/swagger-ui</directory>
