@@ -894,7 +894,7 @@
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${maven.multiModuleProjectDirectory}/testing/system-tests/src/test/released/5c62a616/jars/${project.artifactId}.jar</path>
+                    <path>${maven.multiModuleProjectDirectory}/testing/system-tests/src/test/released/0.3/jars/${project.artifactId}.jar</path>
                   </file>
                 </oldVersion>
                 <parameter>

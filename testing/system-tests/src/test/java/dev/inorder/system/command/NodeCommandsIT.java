@@ -153,7 +153,7 @@ class NodeCommandsIT {
   @Test
   void scriptUpgradesTheSchemasOfARelease() throws Exception {
     var owner = newDatabase();
-    var released = StackTest.HOME.resolve("testing/system-tests/src/test/released/44a1cedc/schema");
+    var released = StackTest.HOME.resolve("testing/system-tests/src/test/released/0.2/schema");
     for (var name : List.of("producer.sql", "consumer.sql", "source.sql")) {
       sql(owner, Files.readString(released.resolve(name)));
     }

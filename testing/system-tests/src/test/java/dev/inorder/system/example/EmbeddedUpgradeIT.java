@@ -3,6 +3,7 @@ package dev.inorder.system.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.system.example.Shop.Part;
+import dev.inorder.system.release.Release;
 import dev.inorder.system.release.ReleaseBuild;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class EmbeddedUpgradeIT {
     try (var jar = FileSystems.newFileSystem(copy, Map.of("compressionMethod", "STORED"));
         var built =
             Files.find(
-                ReleaseBuild.latest(),
+                ReleaseBuild.of(Release.V0_3),
                 4,
                 (file, attributes) -> file.toString().matches(".*/target/[^/]*[.]jar"))) {
       for (var library : built.toList()) {

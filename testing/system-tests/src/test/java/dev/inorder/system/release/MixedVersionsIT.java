@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The real services of 5c62a616 together with the current ones. */
 @Tag("proof")
 class MixedVersionsIT {
-  private static final String FLOWS = Release.THIRD.file("nodes/flows").toString();
+  private static final String FLOWS = Release.V0_3.file("nodes/flows").toString();
   private static final String SOURCE = "?source=library";
 
   private static Path releasedHome = Path.of("");
@@ -50,7 +50,7 @@ class MixedVersionsIT {
 
   @BeforeAll
   static void buildRelease() throws IOException, InterruptedException {
-    releasedHome = ReleaseBuild.latest();
+    releasedHome = ReleaseBuild.of(Release.V0_3);
   }
 
   @AfterEach

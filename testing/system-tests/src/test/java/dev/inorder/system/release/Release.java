@@ -10,10 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** A release whose fixtures have a folder of their own; see src/test/released/README.md. */
-enum Release {
-  SECOND("44a1cedc", 9, 9),
-  THIRD("5c62a616", 17, 16);
+/**
+ * The releases from 0.2 on, oldest first; see src/test/released/README.md. The fixtures of 0.1 have
+ * another scenario, and {@link ReleasedData} loads them.
+ */
+public enum Release {
+  V0_2("0.2", "44a1cedc", 9, 9),
+  V0_3("0.3", "5c62a616", 17, 16),
+  V0_4("0.4", "adf0ffbd", 22, 19);
 
   static final String SECOND_SOURCE = "ca020556-75c7-4975-a8c3-11dfa8059fd8";
 
@@ -32,22 +36,32 @@ enum Release {
       UPDATE outbox.epoch SET stamp = outbox.epoch_stamp(pg_current_xact_id()::xid, tableoid);
       """;
 
+  private final String number;
   private final String commit;
   private final int producerVersion;
   private final int consumerVersion;
 
-  Release(String commit, int producerVersion, int consumerVersion) {
+  Release(String number, String commit, int producerVersion, int consumerVersion) {
+    this.number = number;
     this.commit = commit;
     this.producerVersion = producerVersion;
     this.consumerVersion = consumerVersion;
   }
 
-  String commit() {
+  public static Release latest() {
+    return values()[values().length - 1];
+  }
+
+  public String number() {
+    return number;
+  }
+
+  public String commit() {
     return commit;
   }
 
   Path file(String name) {
-    return ReleasedData.FIXTURES.resolve(commit).resolve(name).toAbsolutePath();
+    return ReleasedData.FIXTURES.resolve(number).resolve(name).toAbsolutePath();
   }
 
   /** The option of {@code inorder schema} that upgrades this release's tables of a service. */
@@ -81,7 +95,7 @@ enum Release {
   }
 
   void copy(String fixture, Path folder) throws IOException {
-    ReleasedData.copy(commit + "/" + fixture, folder);
+    ReleasedData.copy(file(fixture), folder);
   }
 
   void run(String url, String... scripts) throws IOException, SQLException {

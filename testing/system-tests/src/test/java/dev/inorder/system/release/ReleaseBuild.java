@@ -13,25 +13,27 @@ import java.util.List;
  * folder.
  */
 public final class ReleaseBuild {
-  private static final String EXISTING_BUILD = "INORDER_RELEASE_HOME";
-
   private ReleaseBuild() {}
 
-  /** Returns the folder of a built checkout of the latest release. */
-  public static Path latest() throws IOException, InterruptedException {
-    var release = Release.THIRD;
-    var existing = System.getenv(EXISTING_BUILD);
+  /** Returns the folder of a built checkout of the release. */
+  public static Path of(Release release) throws IOException, InterruptedException {
+    var existing = System.getenv(existingBuild(release));
     if (existing != null && !existing.isBlank()) {
       return Path.of(existing).toAbsolutePath();
     }
-    var home = StackTest.HOME.resolve("target/releases/" + release.commit()).toAbsolutePath();
+    var home = StackTest.HOME.resolve("target/releases/" + release.number()).toAbsolutePath();
     var finished = home.resolve("finished");
     if (!Files.exists(finished)) {
       var sources = Files.createDirectories(home).resolve("sources.tar").toString();
       var log = home.resolve("build.log");
-      run(StackTest.HOME, log, List.of("git", "archive", "--output=" + sources, release.commit()));
-      run(home, log, List.of("tar", "-xf", sources));
       run(
+          release,
+          StackTest.HOME,
+          log,
+          List.of("git", "archive", "--output=" + sources, release.commit()));
+      run(release, home, log, List.of("tar", "-xf", sources));
+      run(
+          release,
           home,
           log,
           List.of(
@@ -48,7 +50,12 @@ public final class ReleaseBuild {
     return home;
   }
 
-  private static void run(Path folder, Path log, List<String> command)
+  /** The variable that may name a built checkout, such as {@code INORDER_RELEASE_HOME_0_4}. */
+  private static String existingBuild(Release release) {
+    return "INORDER_RELEASE_HOME_" + release.number().replace('.', '_');
+  }
+
+  private static void run(Release release, Path folder, Path log, List<String> command)
       throws IOException, InterruptedException {
     var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
     // An outer Maven exports this, and the inner one would take it for its own root.
@@ -58,7 +65,7 @@ public final class ReleaseBuild {
       assertThat(process.waitFor())
           .as(
               "%s failed. Fetch the whole history, or name a built release in %s.%n%s",
-              command, EXISTING_BUILD, Files.readString(log))
+              command, existingBuild(release), Files.readString(log))
           .isZero();
     } finally {
       process.destroyForcibly();

@@ -17,6 +17,7 @@ import java.util.Map;
 /** A working copy of the databases that a release wrote: two files or two JDBC URLs. */
 public record ReleasedData(String producer, String consumer) {
   static final Path FIXTURES = StackTest.HOME.resolve("testing/system-tests/src/test/released");
+  static final Path FIRST_RELEASE = FIXTURES.resolve("0.1");
   public static final String SECOND_SOURCE = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
 
   /** Without this, the services treat a loaded dump as a restored backup. */
@@ -44,7 +45,7 @@ public record ReleasedData(String producer, String consumer) {
       execute(data.consumer, PASS_TRANSACTION_IDS);
       return data;
     }
-    copy("sqlite", folder);
+    copy(FIRST_RELEASE.resolve("sqlite"), folder);
     return in(folder);
   }
 
@@ -56,8 +57,8 @@ public record ReleasedData(String producer, String consumer) {
   /** Loads both dumps into a new PostgreSQL database. */
   static ReleasedData loadDumps() throws IOException, SQLException {
     var url = newDatabase();
-    execute(url, Files.readString(FIXTURES.resolve("postgres/producer.sql")));
-    execute(url, Files.readString(FIXTURES.resolve("postgres/consumer.sql")));
+    execute(url, Files.readString(FIRST_RELEASE.resolve("postgres/producer.sql")));
+    execute(url, Files.readString(FIRST_RELEASE.resolve("postgres/consumer.sql")));
     execute(url, MAKE_DUE);
     return new ReleasedData(url + "&currentSchema=producer", url + "&currentSchema=consumer");
   }
@@ -67,9 +68,9 @@ public record ReleasedData(String producer, String consumer) {
     return PostgresServer.newDatabase("template1");
   }
 
-  static void copy(String fixture, Path folder) throws IOException {
+  static void copy(Path fixture, Path folder) throws IOException {
     Files.createDirectories(folder);
-    try (var files = Files.newDirectoryStream(FIXTURES.resolve(fixture))) {
+    try (var files = Files.newDirectoryStream(fixture)) {
       for (var file : files) {
         Files.copy(file, folder.resolve(file.getFileName()));
       }

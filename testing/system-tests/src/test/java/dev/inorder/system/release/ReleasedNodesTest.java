@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The current node on the files and data of 5c62a616; see src/test/released/README.md. */
 @Tag("proof")
 class ReleasedNodesTest {
-  private static final Release RELEASE = Release.THIRD;
+  private static final Release RELEASE = Release.V0_3;
   private static final String SOURCE = "?source=library";
 
   /** What the subscriptions of {@code billing} have yet to handle. */

@@ -56,7 +56,7 @@ class ReleasedServicesIT extends StackTest {
 
   /** The upgrade from the oldest release runs the later ones' migrations too. */
   static List<Release> slowCases() {
-    return TestSize.of(List.of(Release.values()), List.of(Release.SECOND));
+    return TestSize.of(List.of(Release.values()), List.of(Release.V0_2));
   }
 
   @ParameterizedTest
@@ -91,8 +91,7 @@ class ReleasedServicesIT extends StackTest {
     runCommand("restore", "consumer", backup.toString(), "--consumer-db=" + data.consumer());
     startRestored(release, redirect(data));
     finishFlows(data);
-    awaitWebhooks(
-        release == Release.SECOND ? FOR_PAUSED.replace(",2nd-failing 1", "") : FOR_PAUSED);
+    awaitWebhooks(release == Release.V0_2 ? FOR_PAUSED.replace(",2nd-failing 1", "") : FOR_PAUSED);
   }
 
   @ParameterizedTest

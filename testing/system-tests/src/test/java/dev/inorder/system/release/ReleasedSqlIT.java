@@ -86,7 +86,7 @@ class ReleasedSqlIT extends StackTest {
         .as("the same objects and rights as in a new database")
         .containsExactlyInAnyOrderElementsOf(describe(prepare(release, Origin.NEW)));
     callFunctions(as("app", database));
-    if (release != Release.SECOND) {
+    if (release != Release.V0_2) {
       callLaterFunctions(as("app", database));
     }
     addTimeout(release);
@@ -95,7 +95,7 @@ class ReleasedSqlIT extends StackTest {
 
   @Test
   void upgradeKeepsViewsOnTheFunctionsAndGrantOptions() throws Exception {
-    var release = Release.SECOND;
+    var release = Release.V0_2;
     var url = emptyDatabase();
     release.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
     ReleasedData.execute(
@@ -123,7 +123,7 @@ class ReleasedSqlIT extends StackTest {
   @Test
   void appendWorksAfterAnUpgradeIfOnlyTheOutboxHasAnotherOwner() throws Exception {
     var url = emptyDatabase();
-    Release.THIRD.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
+    Release.V0_3.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
     var superuser = as("inorder", url);
     ReleasedData.execute(
         superuser,
@@ -132,10 +132,10 @@ class ReleasedSqlIT extends StackTest {
         GRANT ALL ON outbox.outbox_log TO migrator
         """);
 
-    ReleasedData.execute(superuser, script("producer", Release.THIRD.from("producer")));
-    ReleasedData.execute(superuser, script("consumer", Release.THIRD.from("consumer")));
+    ReleasedData.execute(superuser, script("producer", Release.V0_3.from("producer")));
+    ReleasedData.execute(superuser, script("consumer", Release.V0_3.from("consumer")));
 
-    start(Release.THIRD, superuser);
+    start(Release.V0_3, superuser);
     assertThat(Release.rows(as("app", url), APPENDS)).containsExactly("1", "2", "3", "4");
   }
 
@@ -147,7 +147,7 @@ class ReleasedSqlIT extends StackTest {
             "{name: billing, database: 'postgres://localhost/billing', upstreams: {library: {url: 8081, from: now}}}");
     var script = script("--node=" + file, "--app=app", "--eraser=app");
     var upgraded = emptyDatabase();
-    Release.THIRD.run(upgraded, "schema/node.sql");
+    Release.V0_3.run(upgraded, "schema/node.sql");
     var created = emptyDatabase();
 
     ReleasedData.execute(upgraded, script);
@@ -227,7 +227,7 @@ class ReleasedSqlIT extends StackTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 releasedClassPath(release),
-                Release.SECOND.file("ReleasedClient.java").toString(),
+                Release.V0_2.file("ReleasedClient.java").toString(),
                 app,
                 producer().url().toString(),
                 consumer().url().toString())

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The current build on the data and requests of 92487ad; see src/test/released/README.md. */
+/** The current build on the data and requests of release 0.1; see src/test/released/README.md. */
 @Processes({})
 @Tag("proof")
 class UpgradeIT extends StackTest {
@@ -139,7 +139,7 @@ class UpgradeIT extends StackTest {
   @Test
   void releasedBackupIsRestoredAndEveryFlowFinishes() throws IOException {
     var backup = folder.resolve("backup");
-    ReleasedData.copy("backup", backup);
+    ReleasedData.copy(ReleasedData.FIRST_RELEASE.resolve("backup"), backup);
     var data = ReleasedData.in(folder);
     runCommand("restore", "producer", backup.toString(), "--producer-db=" + data.producer());
     runCommand("restore", "consumer", backup.toString(), "--consumer-db=" + data.consumer());
@@ -222,7 +222,7 @@ class UpgradeIT extends StackTest {
   private void replay(String session) throws IOException {
     for (var service : SERVICES) {
       var file =
-          ReleasedData.FIXTURES.resolve("http/%s-%s.jsonl".formatted(service.word(), session));
+          ReleasedData.FIRST_RELEASE.resolve("http/%s-%s.jsonl".formatted(service.word(), session));
       RecordedSession.replay(file, stack.client(service).url());
     }
   }
