@@ -30,7 +30,8 @@ public final class ConsumerSchema {
               "sqlite/014-context.sql",
               "sqlite/015-upstream.sql",
               "sqlite/016-retention.sql",
-              "sqlite/017-accounting.sql"));
+              "sqlite/017-accounting.sql",
+              "sqlite/018-oldest-release.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -55,7 +56,8 @@ public final class ConsumerSchema {
               "postgres/016-cheaper-take.sql",
               "postgres/017-positions.sql",
               "postgres/018-accounting.sql",
-              "postgres/019-set-based-take.sql"),
+              "postgres/019-set-based-take.sql",
+              "postgres/020-oldest-release.sql"),
           List.of(
               "position_raise",
               "position_refresh",

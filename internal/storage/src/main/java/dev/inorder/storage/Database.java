@@ -52,6 +52,15 @@ public interface Database extends AutoCloseable {
   }
 
   /**
+   * Keeps older releases from starting on this database, once the transaction has committed. Call
+   * it in every write that stores something which they would get wrong, because a restore can undo
+   * an earlier call.
+   *
+   * @throws ReplicaTooOld if one of them is serving the database
+   */
+  void requireRelease(Transaction tx, OldestRelease needed);
+
+  /**
    * Runs a hook after each restart, failover or restore of the server, before any other
    * transaction. The hook must be quick and repeatable, and use only the given READ COMMITTED
    * transaction.
@@ -116,6 +125,15 @@ public interface Database extends AutoCloseable {
   /** Commits what is waiting and lets the database go. */
   @Override
   void close();
+
+  /** A write must wait until a rollout has finished; nothing of it is stored. */
+  final class ReplicaTooOld extends StorageUnavailable {
+    private static final long serialVersionUID = 1;
+
+    public ReplicaTooOld(String message) {
+      super(message);
+    }
+  }
 
   /**
    * What a database takes of its disk, in bytes.

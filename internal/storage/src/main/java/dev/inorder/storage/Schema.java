@@ -7,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * What a database must contain.
@@ -15,7 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param applicationId the number that tells a database of this service from every other one
  * @param owner the class beside whose compiled form the scripts lie
  * @param scripts the names of the migration scripts, in the order of their numbers; script n brings
- *     a database from {@code user_version} n - 1 to n
+ *     a database from schema version n - 1 to n. From 0.5 on, each begins with its {@link
+ *     Declaration}.
  * @param functions on PostgreSQL, the files in {@code postgres/functions}, without {@code .sql}.
  *     They are applied in this order after the last script, so a change to one needs a new script.
  *     Those that both services have lie beside this class.
@@ -39,6 +42,17 @@ public record Schema(
    */
   private static final Map<Map.Entry<Class<?>, String>, String> TEXTS = new ConcurrentHashMap<>();
 
+  private static final Pattern DECLARATION =
+      Pattern.compile(
+          "-- Added in (\\d+\\.\\d+)\\. Oldest release that can run on it: (\\d+\\.\\d+)\\.");
+
+  /**
+   * The first line of a migration. One without it is a migration that every release must know.
+   *
+   * @param release the first that has the migration
+   */
+  public record Declaration(ReleaseNumber release, OldestRelease oldest) {}
+
   public Schema(int applicationId, Class<?> owner, List<String> scripts) {
     this(applicationId, owner, scripts, List.of(), Map.of(), List.of());
   }
@@ -50,6 +64,25 @@ public record Schema(
   /** The text of the script that leads to {@code version}. */
   public String script(int version) {
     return read(scripts.get(version - 1));
+  }
+
+  public Optional<Declaration> declaration(int version) {
+    var line = DECLARATION.matcher(script(version));
+    if (!line.lookingAt()) {
+      return Optional.empty();
+    }
+    var oldest = new OldestRelease(ReleaseNumber.of(line.group(2)), "its tables");
+    return Optional.of(new Declaration(ReleaseNumber.of(line.group(1)), oldest));
+  }
+
+  /** The last migration that a release knows, for 0.4 and later ones. */
+  public int versionOf(ReleaseNumber release) {
+    int version = version();
+    while (version > 0
+        && declaration(version).filter(found -> release.isBefore(found.release)).isPresent()) {
+      version--;
+    }
+    return version;
   }
 
   /** The statements that create or replace the functions. */

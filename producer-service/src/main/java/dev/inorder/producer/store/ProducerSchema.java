@@ -32,7 +32,8 @@ public final class ProducerSchema {
               "sqlite/016-feed.sql",
               "sqlite/017-retention.sql",
               "sqlite/018-timeouts.sql",
-              "sqlite/019-reader-copies.sql"));
+              "sqlite/019-reader-copies.sql",
+              "sqlite/020-oldest-release.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -60,7 +61,8 @@ public final class ProducerSchema {
               "postgres/019-positions.sql",
               "postgres/020-reader-copies.sql",
               "postgres/021-lean-append.sql",
-              "postgres/022-read-flow.sql"),
+              "postgres/022-read-flow.sql",
+              "postgres/023-oldest-release.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",

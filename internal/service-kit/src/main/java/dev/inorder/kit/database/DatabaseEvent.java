@@ -13,6 +13,19 @@ public sealed interface DatabaseEvent {
   /** A schema migration is waiting for its locks, or has found something to check. */
   record MigrationWarning(String name, String cause) implements DatabaseEvent {}
 
+  /**
+   * An existing one has the schema that this release needs, or a later one that it can run on.
+   *
+   * @param needs the oldest release that can run on it, and why
+   */
+  record SchemaChecked(String name, int version, String needs) implements DatabaseEvent {}
+
+  /** A feature that older releases would get wrong is being used for the first time. */
+  record OldestReleaseRaised(String name, String needs) implements DatabaseEvent {}
+
+  /** A replica that could no longer start on the database is still running. */
+  record OldReplica(String name, String replica, String needs) implements DatabaseEvent {}
+
   /** An existing one was found sound. */
   record Opened(String name, String identity) implements DatabaseEvent {}
 

@@ -105,6 +105,13 @@ public final class KitTelemetry {
           // Logged at every level: the launcher lifts its start timeout on this line.
           serving.info("migrating the database {} from schema version {} to {}", name, from, to);
       case DatabaseEvent.MigrationWarning(var name, var cause) -> log.warn("{}: {}", name, cause);
+      case DatabaseEvent.SchemaChecked(var name, int version, var needs) ->
+          log.info("the database {} has schema version {}, and needs {}", name, version, needs);
+      case DatabaseEvent.OldestReleaseRaised(var name, var needs) ->
+          log.warn("from now on, the database {} needs {}; older ones will not start", name, needs);
+      case DatabaseEvent.OldReplica(var name, var replica, var needs) ->
+          log.warn(
+              "the database {} needs {}, but {} is using it; replace it", name, needs, replica);
       case DatabaseEvent.Opened(var name, var identity) ->
           log.info("opened the database {} ({})", name, identity);
       case DatabaseEvent.Restored(var name, var identity) ->

@@ -2,6 +2,7 @@ package dev.inorder.storage.postgres;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.Compatibility;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.postgres.Identity.Stamp;
@@ -74,7 +75,7 @@ final class Continuity {
     boolean hasMoved = !found.cluster().equals(before.identity.cluster());
     boolean isRestored = hasMoved || stamp.table() != before.stamp.table();
     // A restore creates the indexes after it has loaded the rows.
-    if (found.version() < before.identity.version()
+    if (Compatibility.read(tx).applied() < schema.version()
         || (isRestored && !indexes.containsAll(before.indexes))) {
       throw new DatabaseUnusable(
           "the database is still being restored, or has an older schema; if the restore has ended, restart the service");

@@ -12,22 +12,14 @@ import dev.inorder.storage.postgres.schema.Ddl;
  * @param cluster the server and database in which they are now
  * @param isWhole false while {@code inorder migrate} fills them
  */
-public record Identity(
-    String id, String origin, String cluster, long service, int version, boolean isWhole) {
-  private static final String FIND = "SELECT id, cluster, service, version, is_whole FROM identity";
+public record Identity(String id, String origin, String cluster, long service, boolean isWhole) {
+  private static final String FIND = "SELECT id, cluster, service, is_whole FROM identity";
 
   static Identity read(Snapshot view) {
     var cluster = view.one(Ddl.CLUSTER, row -> row.text(1));
     return view.find(
             FIND,
-            row ->
-                new Identity(
-                    row.text(1),
-                    row.text(2),
-                    cluster,
-                    row.integer(3),
-                    Math.toIntExact(row.integer(4)),
-                    row.flag(5)))
+            row -> new Identity(row.text(1), row.text(2), cluster, row.integer(3), row.flag(4)))
         .orElseThrow(() ->
             new DatabaseUnusable(
                 "the identity table is empty; restore the data as well as the schema"));
@@ -35,7 +27,7 @@ public record Identity(
 
   /** Records a restore into the same cluster, which the cluster's name does not reveal. */
   Identity restoredInPlace(Transaction tx, Stamp stamp) {
-    // A consumer's schema refuses the statement of release 5c62a616, which has no WHERE clause.
+    // A consumer's schema refuses the statement of release 0.3, which has no WHERE clause.
     tx.changeOne("UPDATE identity SET cluster = ? WHERE one = 1", cluster + "-" + stamp.table());
     return read(tx);
   }

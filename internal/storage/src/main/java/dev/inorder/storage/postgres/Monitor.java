@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every second one of the pool's monitors checks that the server is the same and writable. On
  * request a monitor also commits, which proves that the synchronous standby has everything that was
- * visible before. Concurrent requests share one commit. Less often, it checks the {@link Tuning}.
+ * visible before. Concurrent requests share one commit. Less often, it checks the {@link Tuning}
+ * and the {@link ReleaseGuard}.
  */
 final class Monitor implements AutoCloseable {
   /** The weakest row lock: it is logged, waits for nobody and leaves no dead row. */
@@ -41,6 +42,7 @@ final class Monitor implements AutoCloseable {
   private static final Duration TUNING_INTERVAL = Duration.ofSeconds(5);
 
   private final Tuning tuning;
+  private final ReleaseGuard releases;
   private final Connector connector;
   private final SchemaChoice home;
   private final Continuity continuity;
@@ -55,8 +57,12 @@ final class Monitor implements AutoCloseable {
   private long tuningCheckedAt = System.nanoTime();
   private volatile Optional<String> tuningFault = Optional.empty();
 
-  Monitor(SchemaChoice home, Continuity continuity, Pool.Share pool, Tuning tuning) {
-    this.tuning = tuning;
+  /** What is checked every few seconds. */
+  record Checks(Tuning tuning, ReleaseGuard releases) {}
+
+  Monitor(SchemaChoice home, Continuity continuity, Pool.Share pool, Checks checks) {
+    this.tuning = checks.tuning;
+    this.releases = checks.releases;
     this.connector = pool.connector();
     this.home = home;
     this.continuity = continuity;
@@ -96,6 +102,10 @@ final class Monitor implements AutoCloseable {
     tuningFault.ifPresent(fault -> {
       throw new StorageUnavailable(fault);
     });
+  }
+
+  ReleaseGuard releases() {
+    return releases;
   }
 
   /** Has the next check use a new connection: an old one may work while new ones do not. */
@@ -191,6 +201,7 @@ final class Monitor implements AutoCloseable {
         if (tx.stamp().equals(continuity.verified().stamp())) {
           if (isTuningDue()) {
             tuningFault = tuning.fault(tx.expecting(tx.stamp()));
+            releases.check(tx.statements());
             tuningCheckedAt = System.nanoTime();
           }
           work.accept(tx.statements());

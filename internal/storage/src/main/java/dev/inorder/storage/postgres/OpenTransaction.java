@@ -238,9 +238,7 @@ final class OpenTransaction implements AutoCloseable {
     Pipeline(Statements statements, String searchPath, Function<Boolean, List<Call>> opening) {
       this.statements = statements;
       this.opening = opening;
-      // PostgreSQL plans a prepared statement again whenever the search path differs, so schemas
-      // that share a connection each get their own text.
-      this.comment = " -- " + searchPath.hashCode();
+      this.comment = Replicas.comment(searchPath);
     }
 
     void add(Call call) {

@@ -6,6 +6,7 @@ import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Database.DiskUse;
+import dev.inorder.storage.OldestRelease;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
@@ -63,7 +64,7 @@ public final class PostgresDatabase implements Database {
       String url,
       SchemaChoice home,
       Continuity continuity,
-      Tuning tuning,
+      Monitor.Checks checks,
       Pools pools,
       Consumer<DatabaseEvent> events) {
     this.url = url;
@@ -71,7 +72,7 @@ public final class PostgresDatabase implements Database {
     this.continuity = continuity;
     this.events = events;
     this.pool = pools.join(url, continuity.verified().stamp());
-    this.monitor = new Monitor(home, continuity, pool, tuning);
+    this.monitor = new Monitor(home, continuity, pool, checks);
     this.transactions = new Transactions(pool, home, continuity, monitor);
     this.notifications = new Notifications(pool);
     monitor.start();
@@ -137,7 +138,9 @@ public final class PostgresDatabase implements Database {
       continuity = new Continuity(name, setup.schema(), tx, events);
     }
     events.accept(ready.how());
-    return new PostgresDatabase(url, ready.home(), continuity, tuning, pools, events);
+    var releases = new ReleaseGuard(name, setup.schema(), ready.home(), events);
+    var checks = new Monitor.Checks(tuning, releases);
+    return new PostgresDatabase(url, ready.home(), continuity, checks, pools, events);
   }
 
   /** Whether all is in it that is to be there at the start. */
@@ -182,7 +185,7 @@ public final class PostgresDatabase implements Database {
     } catch (SqlFailure e) {
       events.accept(new DatabaseEvent.WriteUndone(e));
       throw e;
-    } catch (RowsLocked e) {
+    } catch (RowsLocked | ReplicaTooOld e) {
       throw e;
     } catch (StorageUnavailable e) {
       monitor.reconnect();
@@ -217,6 +220,11 @@ public final class PostgresDatabase implements Database {
   @Override
   public <T> Optional<T> peek(String sql, Row.Reader<T> reader, Object... arguments) {
     return transactions.run(Mode.SINGLE_QUERY, tx -> tx.find(sql, reader, arguments)).result();
+  }
+
+  @Override
+  public void requireRelease(Transaction tx, OldestRelease needed) {
+    monitor.releases().raise(tx, needed);
   }
 
   @Override
@@ -255,6 +263,7 @@ public final class PostgresDatabase implements Database {
     try {
       monitor.confirm(READINESS_TIMEOUT);
       monitor.requireSafeTuning();
+      monitor.releases().requireNewEnough();
       succeed();
       return Optional.empty();
     } catch (StorageUnavailable e) {

@@ -2,6 +2,7 @@ package dev.inorder.storage.postgres;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.Compatibility;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
@@ -106,12 +107,14 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
         create(tx, home, filledFrom, now);
       }
       var found = Identity.read(tx);
-      if (needsUpgrade(tx, found, home)) {
+      int applied = requireUsable(tx, found).applied();
+      if (applied == 0) {
+        migrate(applied, tx::runScript);
+      } else if (applied < schema.version()) {
+        requireMayMigrate(tx, applied, home);
         events.accept(
-            new DatabaseEvent.Migrating(PostgresUrl.name(url), found.version(), schema.version()));
-        upgrade(tx, connection, found.version());
-      } else {
-        migrate(found.version(), tx::runScript);
+            new DatabaseEvent.Migrating(PostgresUrl.name(url), applied, schema.version()));
+        upgrade(tx, connection, applied);
       }
       requireFilling(found, filledFrom);
       Requirements.requireTables(tx, schema);
@@ -121,7 +124,11 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
         tx.changeOne("UPDATE identity SET cluster = cluster WHERE one = 1");
       }
       tx.find(Monitor.WRITE_TO_WAL, ignored -> true);
+      var compatibility = Compatibility.read(tx);
       open.commit();
+      if (!isNew) {
+        compatibility.report(PostgresUrl.name(url), events);
+      }
       return new Ready(home, how(found.id(), isNew, found.isCopy()));
     }
   }
@@ -191,23 +198,20 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
     return isCopy ? new DatabaseEvent.Restored(name, id) : new DatabaseEvent.Opened(name, id);
   }
 
-  private boolean needsUpgrade(Statements tx, Identity found, SchemaChoice home) {
+  private Compatibility requireUsable(Statements tx, Identity found) {
     if (found.service() != schema.applicationId()) {
       throw new DatabaseUnusable(
           "it belongs to another service; give each service its own database or currentSchema");
     }
-    if (found.version() > schema.version()) {
-      throw new DatabaseUnusable(
-          "it was written by a newer version: its schema version is %d, but this version supports up to %d; run the newer version"
-              .formatted(found.version(), schema.version()));
-    }
-    boolean isOlder = found.version() > 0 && found.version() < schema.version();
-    if (isOlder && !tx.exists(MAY_MIGRATE)) {
+    return Compatibility.read(tx).requireRunnable("it", schema);
+  }
+
+  private void requireMayMigrate(Statements tx, int applied, SchemaChoice home) {
+    if (!tx.exists(MAY_MIGRATE)) {
       throw new DatabaseUnusable(
           "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run the script of inorder schema --from %2$d"
-              .formatted(home.name(), found.version(), schema.version()));
+              .formatted(home.name(), applied, schema.version()));
     }
-    return isOlder;
   }
 
   /**

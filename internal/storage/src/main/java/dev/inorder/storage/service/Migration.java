@@ -6,6 +6,8 @@ import dev.inorder.kit.operations.StandardOutput;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Printable;
+import dev.inorder.storage.Compatibility;
+import dev.inorder.storage.OldestRelease;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.postgres.schema.Transfer;
@@ -81,23 +83,42 @@ public record Migration(Schema ofFile, Schema ofServer) {
       return;
     }
     var clock = InstantSource.system();
-    try (var file = SqliteDatabase.open(from.path(), ofFile, clock, ignored -> {});
-        var server = PostgresDatabase.openToFill(to.url(), ofServer, file.identity(), clock)) {
-      var place = new Storage.Server(server.place());
-      for (var other :
-          Stream.concat(file.others().stream(), namedSources(file).stream()).toList()) {
-        run((Storage.LocalFile) from.beside(other), (Storage.Server) place.beside(other), told);
+    try (var file = SqliteDatabase.open(from.path(), ofFile, clock, ignored -> {})) {
+      requireKnownTables(file, from);
+      try (var server = PostgresDatabase.openToFill(to.url(), ofServer, file.identity(), clock)) {
+        var place = new Storage.Server(server.place());
+        for (var other :
+            Stream.concat(file.others().stream(), namedSources(file).stream()).toList()) {
+          run((Storage.LocalFile) from.beside(other), (Storage.Server) place.beside(other), told);
+        }
+        told.accept("migrating %s to %s".formatted(from, to));
+        fill(server, file, told);
       }
-      told.accept("migrating %s to %s".formatted(from, to));
-      fill(server, file, told);
     }
     DatabaseUnusable.ifFails(from + " cannot be renamed", () -> Files.move(target, moved));
     told.accept("migration complete; the SQLite file was renamed to %s".formatted(moved));
   }
 
+  /** After a rollback, the file has tables and columns that this release would leave behind. */
+  private void requireKnownTables(SqliteDatabase file, Storage.LocalFile from) {
+    int applied = file.read(Compatibility::read).applied();
+    if (applied > ofFile.version()) {
+      throw new DatabaseUnusable(
+          "%s has schema version %d, but this version can copy only up to %d; migrate with the newer version"
+              .formatted(from, applied, ofFile.version()));
+    }
+  }
+
   private static List<String> namedSources(SqliteDatabase file) {
     return file.read(
         view -> view.exists(LISTS_NAMES) ? view.list(NAMES, row -> row.text(1)) : List.of());
+  }
+
+  private void carryOver(OldestRelease oldest, PostgresDatabase server) {
+    server.write(tx -> {
+      oldest.record(tx, ofServer);
+      return true;
+    });
   }
 
   /**
@@ -109,6 +130,7 @@ public record Migration(Schema ofFile, Schema ofServer) {
       server.fillFrom(file.openings());
       var beginning = wasServed ? Transfer.Beginning.ANEW : Transfer.Beginning.GO_ON;
       new Transfer(file, server, beginning, told).copy(ofServer);
+      file.read(Compatibility::read).oldest().ifPresent(oldest -> carryOver(oldest, server));
       server.markWhole();
     } else if (wasServed) {
       throw new DatabaseUnusable(

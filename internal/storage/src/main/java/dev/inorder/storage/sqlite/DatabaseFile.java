@@ -2,6 +2,7 @@ package dev.inorder.storage.sqlite;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.storage.Compatibility;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.SqlFailure;
@@ -111,13 +112,14 @@ record DatabaseFile(Path file, Schema schema, DatabaseLock lock, Consumer<Databa
     keepPrivate();
     connections().prepareNew(connection);
     connections().prepareWriter(connection);
+    var statements = new Statements(connection, Dialect.SQLITE);
     var identity =
         inTransaction(
-            new Statements(connection, Dialect.SQLITE),
+            statements,
             () -> {
               Connections.run(connection, "PRAGMA application_id = " + schema.applicationId());
               var made = Identity.make(connection, clock);
-              runScripts(connection, 0);
+              runScripts(statements, 0);
               return made;
             });
     // From now on the file itself says whose it is, without its log.
@@ -130,29 +132,31 @@ record DatabaseFile(Path file, Schema schema, DatabaseLock lock, Consumer<Databa
   }
 
   private void migrate(Connection connection, Statements statements) {
-    int found = Integer.parseInt(Connections.ask(connection, "PRAGMA user_version"));
-    if (found > schema.version()) {
-      throw new DatabaseUnusable(
-          "%s was written by a newer version: its user_version is %d, but this version supports up to %d"
-              .formatted(file, found, schema.version()));
-    }
+    int found = Compatibility.read(statements).requireRunnable(file.toString(), schema).applied();
     if (found < schema.version()) {
       events.accept(new DatabaseEvent.Migrating(file.toString(), found, schema.version()));
       inTransaction(
           statements,
           () -> {
             Identity.migrate(connection);
-            runScripts(connection, found);
+            runScripts(statements, found);
             return Identity.find(statements);
           });
     }
+    Compatibility.read(statements).report(file.toString(), events);
   }
 
-  private void runScripts(Connection connection, int found) {
+  private void runScripts(Statements tx, int found) {
     for (int version = found + 1; version <= schema.version(); version++) {
-      Connections.run(connection, schema.script(version));
+      tx.runScript(schema.script(version));
+      var declared = schema.declaration(version);
+      if (declared.isPresent()) {
+        tx.changeOne("UPDATE identity SET schema_version = ?", version);
+        declared.get().oldest().record(tx, schema);
+      } else {
+        tx.runScript("PRAGMA user_version = " + version);
+      }
     }
-    Connections.run(connection, "PRAGMA user_version = " + schema.version());
   }
 
   private static Identity inTransaction(Statements statements, Supplier<Identity> work) {

@@ -4,6 +4,7 @@ import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Database.DiskUse;
+import dev.inorder.storage.OldestRelease;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.SqlFailure;
@@ -49,21 +50,20 @@ public final class SqliteDatabase implements Database {
   private final Path path;
   private final Path file;
   private final DatabaseLock lock;
+  private final Schema schema;
+  private final Consumer<DatabaseEvent> events;
   private final GroupWriter writer;
   private final Readers readers;
   private final Scrubber scrubber;
 
   private SqliteDatabase(
-      Path path,
-      Path file,
-      DatabaseLock lock,
-      GroupWriter writer,
-      Readers readers,
-      Scrubber scrubber) {
+      Path path, DatabaseFile opened, GroupWriter writer, Readers readers, Scrubber scrubber) {
     this.path = path;
-    this.file = file;
+    this.file = opened.file();
     this.scrubber = scrubber;
-    this.lock = lock;
+    this.lock = opened.lock();
+    this.schema = opened.schema();
+    this.events = opened.events();
     this.writer = writer;
     this.readers = readers;
   }
@@ -81,7 +81,8 @@ public final class SqliteDatabase implements Database {
     var file = locate(path);
     var lock = DatabaseLock.of(file);
     try {
-      var ready = new DatabaseFile(file, schema, lock, events).open(clock);
+      var opened = new DatabaseFile(file, schema, lock, events);
+      var ready = opened.open(clock);
       events.accept(ready.how());
       var connections = new Connections(file);
       var reading = Stream.generate(connections::reading).limit(READERS).toList();
@@ -92,7 +93,7 @@ public final class SqliteDatabase implements Database {
       var writer = new GroupWriter(ready.connection(), files, checkpoints, name, events);
       var scrubber = new Scrubber(file, ready.connection(), writer, checkpoints);
       FileUse.startServing(file);
-      return new SqliteDatabase(path, file, lock, writer, new Readers(reading, name), scrubber);
+      return new SqliteDatabase(path, opened, writer, new Readers(reading, name), scrubber);
     } catch (SqlFailure e) {
       // No connection is closed: SQLite would bring the log into the damaged file, and delete it.
       lock.close();
@@ -111,6 +112,14 @@ public final class SqliteDatabase implements Database {
   @Override
   public <T> T read(Function<Snapshot, T> work) {
     return readers.read(work);
+  }
+
+  @Override
+  public void requireRelease(Transaction tx, OldestRelease needed) {
+    if (!needed.isRecorded(tx, schema)) {
+      needed.record(tx, schema);
+      events.accept(new DatabaseEvent.OldestReleaseRaised(file.toString(), needed.toString()));
+    }
   }
 
   @Override

@@ -170,7 +170,14 @@ public record Ddl(Schema schema) {
     if (version == schema.version()) {
       statements.addAll(schema.functionSources());
     }
-    statements.add("UPDATE identity SET version = " + version);
+    schema
+        .declaration(version)
+        .ifPresentOrElse(
+            declared -> {
+              statements.add("UPDATE identity SET schema_version = " + version);
+              statements.add(declared.oldest().postgresStatement(schema));
+            },
+            () -> statements.add("UPDATE identity SET version = " + version));
     return statements;
   }
 

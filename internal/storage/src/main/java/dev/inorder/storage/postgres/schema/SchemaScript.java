@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.storage.Schema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -72,22 +71,27 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
       IF current_schema() IS DISTINCT FROM place THEN
         RAISE 'the schema % is missing, or % may not use it', place, current_user;
       END IF;
-      SELECT NULL::integer AS service, NULL::integer AS version INTO installed;
+      SELECT NULL::integer AS service, NULL::integer AS version, NULL::integer AS required INTO installed;
       IF EXISTS (
         SELECT FROM pg_constraint
         WHERE conname = 'identity_is_one_row' AND conrelid = to_regclass(format('%I.identity', place))
       ) THEN
-        SELECT service, version INTO STRICT installed FROM identity;
+        SELECT service, greatest(version, (to_jsonb(identity) ->> 'schema_version')::integer) AS version, version AS required
+        INTO STRICT installed FROM identity;
       END IF;\
       """;
 
+  /**
+   * After a rollback, some schemas are ahead of the script's first version, while a source that the
+   * older release has added is not.
+   */
   private static final String REQUIRE_VERSION =
       """
       IF installed.service <> %1$d THEN
         RAISE 'the schema %% belongs to another service than the %%; choose another with --schema', place, service_name;
       ELSIF installed.version IS NULL AND %2$d > 0 THEN
         RAISE 'the schema %% has no Inorder tables to upgrade; generate the script without --from', place;
-      ELSIF installed.version <> %2$d THEN
+      ELSIF %2$d NOT BETWEEN installed.required AND installed.version THEN
         RAISE 'the schema %% has version %%, but this script %3$s; generate it with inorder schema %% --from %%',
           place, installed.version, service_name, installed.version;
       END IF;\
@@ -97,7 +101,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
       """
       IF installed.service <> %1$d THEN
         RAISE 'the schema %% belongs to another service than the %%; choose another with the key schemas', place, service_name;
-      ELSIF installed.version > %2$d THEN
+      ELSIF installed.required > %2$d THEN
         RAISE 'the schema %% has version %%, but this script knows only up to %2$d; generate it with the newer Inorder',
           place, installed.version;
       END IF;\
@@ -189,7 +193,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     body.addAll(List.of(check(Ddl.foreignSource("place")), CREATE_SCHEMA, ENTER_SCHEMA));
     body.add(REQUIRE_VERSION.formatted(schema.applicationId(), 0, "creates new tables"));
     body.add(createIdentity());
-    body.addAll(migrateAndGrant(0, this::migration));
+    body.addAll(migrateAndGrant(0));
     var purpose = "creates schema version " + schema.version();
     return frame(nextUpgrade(), List.of(new Part(this, purpose, List.of(), body)));
   }
@@ -198,7 +202,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
   public String upgrade(int from) {
     var enter = new ArrayList<>(List.of(check(ISOLATION), eachSource(List.of()), ENTER_SCHEMA));
     enter.add(REQUIRE_VERSION.formatted(schema.applicationId(), from, "upgrades version " + from));
-    var body = migrateAndGrant(from, this::migration);
+    var body = migrateAndGrant(from);
     body.add("END LOOP;");
     var purpose = "upgrades schema version %d to %d".formatted(from, schema.version());
     return frame(nextUpgrade(), List.of(new Part(this, purpose, enter, body)));
@@ -217,9 +221,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     enter.add(when("installed.version < " + schema.version(), check(ISOLATION)));
     var body = new ArrayList<String>();
     body.add(when("installed.version IS NULL", createIdentity()));
-    body.addAll(
-        migrateAndGrant(
-            0, version -> when("coalesce(installed.version, 0) < " + version, migration(version))));
+    body.addAll(migrateAndGrant(0));
     body.add("END LOOP;");
     Stream.of(callers)
         .filter(each -> !each.roles.isEmpty())
@@ -247,13 +249,15 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
   }
 
   private String migration(int version) {
-    return executeAll(new Ddl(schema).migration(version));
+    return when(
+        "coalesce(installed.version, 0) < " + version,
+        executeAll(new Ddl(schema).migration(version)));
   }
 
-  private List<String> migrateAndGrant(int from, IntFunction<String> migration) {
+  private List<String> migrateAndGrant(int from) {
     var ddl = new Ddl(schema);
     var parts = new ArrayList<String>();
-    IntStream.rangeClosed(from + 1, schema.version()).mapToObj(migration).forEach(parts::add);
+    IntStream.rangeClosed(from + 1, schema.version()).mapToObj(this::migration).forEach(parts::add);
     parts.add(execute(ddl.pinSearchPaths()));
     if (!grantees.isEmpty()) {
       parts.add(GRANT.formatted(literals(grantees), ddl.relations(), ddl.functions()));

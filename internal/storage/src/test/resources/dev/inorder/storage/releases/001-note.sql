@@ -1,0 +1,3 @@
+CREATE TABLE note (
+  text text NOT NULL PRIMARY KEY
+);
