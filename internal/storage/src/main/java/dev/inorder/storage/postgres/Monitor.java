@@ -5,6 +5,7 @@ import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.postgres.Identity.Stamp;
 import dev.inorder.storage.postgres.Pool.MonitorConnection;
+import dev.inorder.storage.postgres.release.ReleaseGuard;
 import dev.inorder.storage.postgres.schema.Requirements;
 import dev.inorder.storage.postgres.schema.Tuning;
 import java.sql.Connection;

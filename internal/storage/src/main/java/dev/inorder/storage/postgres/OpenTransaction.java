@@ -9,6 +9,7 @@ import dev.inorder.storage.Statements;
 import dev.inorder.storage.Statements.Call;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.postgres.Identity.Stamp;
+import dev.inorder.storage.postgres.release.Replicas;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;

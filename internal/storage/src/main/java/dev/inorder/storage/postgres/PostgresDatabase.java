@@ -14,6 +14,7 @@ import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.Transaction.RowsLocked;
 import dev.inorder.storage.postgres.OpenTransaction.Mode;
+import dev.inorder.storage.postgres.release.ReleaseGuard;
 import dev.inorder.storage.postgres.schema.Ddl;
 import dev.inorder.storage.postgres.schema.Tuning;
 import java.sql.Connection;
@@ -138,7 +139,9 @@ public final class PostgresDatabase implements Database {
       continuity = new Continuity(name, setup.schema(), tx, events);
     }
     events.accept(ready.how());
-    var releases = new ReleaseGuard(name, setup.schema(), ready.home(), events);
+    var releases =
+        new ReleaseGuard(
+            ready.home().describe(url), setup.schema(), ready.home().searchPath(), events);
     var checks = new Monitor.Checks(tuning, releases);
     return new PostgresDatabase(url, ready.home(), continuity, checks, pools, events);
   }

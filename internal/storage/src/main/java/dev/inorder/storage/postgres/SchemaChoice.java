@@ -58,6 +58,11 @@ record SchemaChoice(String name, String searchPath) {
     return choice;
   }
 
+  /** For messages about one of several schemas in a database. */
+  String describe(String url) {
+    return "%s (schema %s)".formatted(PostgresUrl.name(url), name);
+  }
+
   /** The first schema on the current search path that has the tables of a service. */
   static Optional<String> installed(Snapshot tx, int service) {
     var isOfService = "SELECT 1 FROM identity WHERE service = ?";

@@ -127,7 +127,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       var compatibility = Compatibility.read(tx);
       open.commit();
       if (!isNew) {
-        compatibility.report(PostgresUrl.name(url), events);
+        compatibility.report(home.describe(url), events);
       }
       return new Ready(home, how(found.id(), isNew, found.isCopy()));
     }

@@ -1,4 +1,4 @@
-package dev.inorder.storage.postgres;
+package dev.inorder.storage.postgres.release;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.StorageUnavailable;
@@ -16,28 +16,29 @@ import java.util.function.Consumer;
 
 /**
  * Keeps releases that are too old for a database away from it while replicas run. Those that start
- * are refused by {@link Setup}.
+ * are refused when they open it.
  */
-final class ReleaseGuard {
+public final class ReleaseGuard {
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
 
   private final String name;
   private final Schema schema;
-  private final SchemaChoice home;
+  private final String searchPath;
   private final Consumer<DatabaseEvent> events;
   private final Set<String> reported = new HashSet<>();
   private long reportedSince = System.nanoTime();
   private volatile Optional<String> refusal = Optional.empty();
 
-  ReleaseGuard(String name, Schema schema, SchemaChoice home, Consumer<DatabaseEvent> events) {
+  public ReleaseGuard(
+      String name, Schema schema, String searchPath, Consumer<DatabaseEvent> events) {
     this.name = name;
     this.schema = schema;
-    this.home = home;
+    this.searchPath = searchPath;
     this.events = events;
   }
 
   /** Only the monitor's thread calls this. */
-  void check(Snapshot view) {
+  public void check(Snapshot view) {
     var found = Compatibility.read(view);
     refusal = found.refusal(schema);
     found.oldest().filter(ignored -> refusal.isEmpty()).ifPresent(oldest -> warn(view, oldest));
@@ -48,7 +49,7 @@ final class ReleaseGuard {
       reported.clear();
       reportedSince = System.nanoTime();
     }
-    for (var replica : Replicas.before(oldest.number(), view, home)) {
+    for (var replica : Replicas.before(oldest.number(), view, searchPath)) {
       if (reported.add(replica.version() + " " + replica.address())) {
         events.accept(new DatabaseEvent.OldReplica(name, replica.toString(), oldest.toString()));
       }
@@ -56,17 +57,18 @@ final class ReleaseGuard {
   }
 
   /** Throws {@link StorageUnavailable} while the database needs a newer release than this one. */
-  void requireNewEnough() {
+  public void requireNewEnough() {
     refusal.ifPresent(cause -> {
       throw new StorageUnavailable("the database " + cause);
     });
   }
 
-  void raise(Transaction tx, OldestRelease needed) {
+  /** See {@link dev.inorder.storage.Database#requireRelease}. */
+  public void raise(Transaction tx, OldestRelease needed) {
     if (needed.isRecorded(tx, schema)) {
       return;
     }
-    var older = Replicas.before(needed.number(), tx, home);
+    var older = Replicas.before(needed.number(), tx, searchPath);
     if (!older.isEmpty()) {
       throw new ReplicaTooOld(
           "the database would need %s, but %s is using it; replace that replica first"

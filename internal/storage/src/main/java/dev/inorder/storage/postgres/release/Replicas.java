@@ -1,4 +1,4 @@
-package dev.inorder.storage.postgres;
+package dev.inorder.storage.postgres.release;
 
 import dev.inorder.kit.service.Version;
 import dev.inorder.storage.ReleaseNumber;
@@ -10,7 +10,7 @@ import java.util.List;
  * no help from them, so it also finds 0.3 and 0.4. It sees only the sessions of roles whose
  * activity this one may read.
  */
-final class Replicas {
+public final class Replicas {
   private static final String MAY_LOOK =
       """
       SELECT 1 WHERE has_table_privilege('pg_catalog.pg_stat_activity', 'SELECT')
@@ -50,7 +50,7 @@ final class Replicas {
    * What ends this release's statements. PostgreSQL plans a prepared statement again whenever the
    * search path differs, so schemas that share a connection each get their own text.
    */
-  static String comment(String searchPath) {
+  public static String comment(String searchPath) {
     return schemaComment(searchPath) + " inorder " + Version.CURRENT;
   }
 
@@ -58,11 +58,11 @@ final class Replicas {
     return " -- " + searchPath.hashCode();
   }
 
-  static List<Replica> before(ReleaseNumber release, Snapshot view, SchemaChoice home) {
+  static List<Replica> before(ReleaseNumber release, Snapshot view, String searchPath) {
     if (!view.exists(MAY_LOOK)) {
       return List.of();
     }
-    var schema = schemaComment(home.searchPath());
+    var schema = schemaComment(searchPath);
     var version = schema + " inorder (\\d{1,9}\\.\\d{1,9}\\.[\\w.-]+)$";
     return view
         .list(FIND, row -> new Replica(row.text(1), row.text(2), row.integer(3)), schema, version)
