@@ -58,6 +58,14 @@ public final class NodeProcess implements AutoCloseable {
     running = Optional.of(RunningService.startNode(surroundings.with(settings), log));
   }
 
+  /** Starts the node of another checkout in its place, and does not wait for it. */
+  public void startFrom(Path home) {
+    var other =
+        new Surroundings(
+            home, surroundings.folder(), surroundings.environment(), surroundings.options());
+    running = Optional.of(RunningService.startNode(other, log));
+  }
+
   /**
    * Returns once it has announced that it is ready.
    *

@@ -163,7 +163,7 @@ class NodeCommandsIT {
 
     var versions = new ArrayList<String>();
     for (var schema : sql(owner, "SELECT nspname FROM pg_namespace WHERE nspname ~ '^inbox'")) {
-      versions.addAll(sql(owner, "SELECT version FROM %s.identity".formatted(schema)));
+      versions.addAll(sql(owner, "SELECT schema_version FROM %s.identity".formatted(schema)));
     }
     assertThat(versions).hasSize(3).containsOnly(versions.getFirst());
     start(as("service", owner)).close();

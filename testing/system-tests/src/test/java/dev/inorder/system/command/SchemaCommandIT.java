@@ -221,7 +221,7 @@ class SchemaCommandIT extends StackTest {
 
     psql(owner, script("consumer", "--grant=service"));
 
-    assertThat(psql(owner, "SELECT version FROM inbox.identity"))
+    assertThat(psql(owner, "SELECT schema_version FROM inbox.identity"))
         .isEqualTo("" + schemaOf("consumer").version());
   }
 

@@ -2,6 +2,7 @@ package dev.inorder.system.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.kit.service.Version;
 import dev.inorder.system.example.Shop.Part;
 import dev.inorder.system.release.Release;
 import dev.inorder.system.release.ReleaseBuild;
@@ -9,6 +10,8 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -18,24 +21,25 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Upgrades the example's stock service from the libraries of the latest release, while orders
- * arrive.
- */
+/** Moves the example's Spring applications between releases, while orders arrive. */
 @Tag("proof")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @ExtendWith(NeedsExamples.class)
 class EmbeddedUpgradeIT {
+  private static final String CURRENT_JAR = "-" + Version.CURRENT + ".jar";
+  private static final Map<Part, String> APPLICATIONS =
+      Map.of(Part.ORDER_SERVICE, "order-service", Part.STOCK_SERVICE, "stock-service");
+
   @TempDir Path folder;
+  private final Random random = new Random(1);
+  private final List<PlannedOrder> plan =
+      LongStream.rangeClosed(1, 300).mapToObj(id -> PlannedOrder.random(id, random)).toList();
 
   @Test
   void releasedReplicaWorksBesideACurrentOneUntilItIsReplaced() throws Exception {
-    var random = new Random(1);
-    var plan =
-        LongStream.rangeClosed(1, 300).mapToObj(id -> PlannedOrder.random(id, random)).toList();
     try (var shop = new Shop(folder);
         var customers = new Customers(shop)) {
-      shop.useOnce(Part.STOCK_SERVICE, withReleasedLibraries(Shop.jar("stock-service")));
+      shop.useOnce(Part.STOCK_SERVICE, withLibrariesOf(Release.V0_3, "stock-service"));
       shop.startAll();
       var version = "SELECT version FROM inbox.identity";
       assertThat(shop.tables(Part.STOCK_DB).rows(version)).containsExactly("16");
@@ -50,30 +54,71 @@ class EmbeddedUpgradeIT {
       customers.awaitFirst(220);
       shop.replaceEarlierReplica(Part.STOCK_SERVICE);
 
-      customers.awaitAll();
-      var judge = new ShopJudge(shop, plan);
-      Shop.await()
-          .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(() -> assertThat(judge.faults()).isEmpty());
-      assertThat(shop.consumer(Part.STOCK_SERVICE).get("/missed").body().path("items")).isEmpty();
+      assertEveryOrderIsHandledOnce(shop, customers);
     }
   }
 
-  private Path withReleasedLibraries(Path application) throws Exception {
-    var copy = Files.copy(application, folder.resolve("released.jar"));
+  @Test
+  void applicationsAreUpgradedRolledBackAndUpgradedAgain() throws Exception {
+    Map<Part, Path> released = new HashMap<>();
+    for (var application : APPLICATIONS.entrySet()) {
+      released.put(application.getKey(), withLibrariesOf(Release.latest(), application.getValue()));
+    }
+    try (var shop = new Shop(folder);
+        var customers = new Customers(shop)) {
+      released.forEach(shop::useOnce);
+      shop.startAll();
+
+      int submitted = 0;
+      for (var jars : List.of(Map.<Part, Path>of(), released, Map.<Part, Path>of())) {
+        customers.submit(plan.subList(submitted, submitted + 75));
+        customers.awaitFirst(submitted + 25);
+        submitted += 75;
+        APPLICATIONS.keySet().forEach(shop::kill);
+        jars.forEach(shop::useOnce);
+        shop.start(APPLICATIONS.keySet());
+        var health = shop.consumer(Part.STOCK_SERVICE).get("/health/live").body();
+        assertThat(health.path("version").asText().equals(Version.CURRENT))
+            .isEqualTo(jars.isEmpty());
+      }
+      customers.submit(plan.subList(submitted, plan.size()));
+
+      assertEveryOrderIsHandledOnce(shop, customers);
+    }
+  }
+
+  private void assertEveryOrderIsHandledOnce(Shop shop, Customers customers) throws Exception {
+    customers.awaitAll();
+    var judge = new ShopJudge(shop, plan);
+    Shop.await()
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() -> assertThat(judge.faults()).isEmpty());
+    assertThat(shop.consumer(Part.STOCK_SERVICE).get("/missed").body().path("items")).isEmpty();
+  }
+
+  /** The libraries keep their current file names, which the jar's index lists. */
+  private Path withLibrariesOf(Release release, String application) throws Exception {
+    var copy = Files.copy(Shop.jar(application), folder.resolve(application + "-released.jar"));
     try (var jar = FileSystems.newFileSystem(copy, Map.of("compressionMethod", "STORED"));
-        var built =
-            Files.find(
-                ReleaseBuild.of(Release.V0_3),
-                4,
-                (file, attributes) -> file.toString().matches(".*/target/[^/]*[.]jar"))) {
-      for (var library : built.toList()) {
-        var inside = jar.getPath("BOOT-INF/lib/" + library.getFileName());
-        if (Files.deleteIfExists(inside)) {
-          Files.copy(library, inside);
-        }
+        var libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
+      var own = libraries.filter(file -> file.toString().endsWith(CURRENT_JAR)).toList();
+      assertThat(own).isNotEmpty();
+      for (var inside : own) {
+        var built = builtJar(release, inside.getFileName().toString().replace(CURRENT_JAR, ""));
+        Files.delete(inside);
+        Files.copy(built, inside);
       }
     }
     return copy;
+  }
+
+  private static Path builtJar(Release release, String artifact) throws Exception {
+    var name = ".*/target/" + artifact + "-[0-9.]+(-SNAPSHOT)?[.]jar";
+    try (var found =
+        Files.find(ReleaseBuild.of(release), 4, (file, ignored) -> file.toString().matches(name))) {
+      return found
+          .findFirst()
+          .orElseThrow(() -> new AssertionError(release + " lacks " + artifact));
+    }
   }
 }

@@ -6,6 +6,7 @@ import dev.inorder.fixtures.TestSize;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.system.handlers.EntryTable;
 import dev.inorder.system.random.Play.Step;
+import dev.inorder.system.release.Build;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,6 +37,7 @@ enum NetworkAction {
   STEP_CLOCK_BACK(NetworkAction::stepClockBack),
   CHANGE_TYPE(NetworkAction::changeType),
   ROLL_OUT(network -> network.calmly(network.deployments::rollOut)),
+  ROLL_BACK(NetworkAction::rollBack),
   DRILL_RESTORE(network -> network.calmly(network.deployments::drillRestore)),
   SUBSCRIBE_LATE(network ->
       network.calmly(() ->
@@ -83,6 +85,20 @@ enum NetworkAction {
     node.process().kill();
     node.start(Map.of());
     node.awaitStart();
+  }
+
+  /** Every replica of a service runs the previous release for a while. */
+  private static void rollBack(Network network) throws SQLException {
+    var peer = network.anyOf(network.peers);
+    for (var build : List.of(Build.PREVIOUS, Build.CURRENT)) {
+      for (var node : peer.replicas) {
+        node.process().kill();
+        node.startFrom(build.home());
+        node.awaitStart();
+      }
+      network.awaitTraffic();
+      awaitCatchUp(network, peer);
+    }
   }
 
   private static void crash(Network network, CursorCrash crash) {

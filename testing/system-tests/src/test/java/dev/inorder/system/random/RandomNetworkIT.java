@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.TestSize;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.handlers.Judge;
+import dev.inorder.system.release.Build;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +39,8 @@ class RandomNetworkIT {
 
   @Test
   void everyStepOfTheSagaIsHandledOnceAndInOrder() {
+    // Building it during a round would starve the nodes.
+    assertThat(Build.PREVIOUS.home()).isDirectory();
     play.run(
         TestSize.of(3 * CYCLE, CYCLE),
         rounds -> {

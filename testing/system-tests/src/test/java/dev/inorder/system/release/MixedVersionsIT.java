@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The real services of 5c62a616 together with the current ones. */
+/** The real services of 0.3 together with the current ones. */
 @Tag("proof")
 class MixedVersionsIT {
   private static final String FLOWS = Release.V0_3.file("nodes/flows").toString();

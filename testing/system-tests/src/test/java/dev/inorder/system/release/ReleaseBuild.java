@@ -44,7 +44,7 @@ public final class ReleaseBuild {
               "-Dquick",
               "-am",
               "-pl",
-              "node,relay-worker,libraries/inorder-spring-boot-embedded"));
+              "node,relay-worker,launcher,libraries/inorder-spring-boot-embedded"));
       Files.createFile(finished);
     }
     return home;
