@@ -97,6 +97,7 @@ up: ## run all three services on loopback until Ctrl-C
 
 dist: ## write the package, target/inorder-<version>.tar.gz
 	@echo "Building the package ..."
+	@rm -f target/inorder-*.tar.gz
 	mvn -q package -Dquick -Pdist -am -pl build/dist
 	@ls target/inorder-*.tar.gz
 

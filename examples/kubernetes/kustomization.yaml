@@ -6,7 +6,7 @@ resources: [node.yaml]
 images:
   - name: inorder-node
     newName: registry.example/inorder-node
-    newTag: 0.1.0
+    newTag: 0.5.0-SNAPSHOT
 
 # A node reads its configuration only at start. The generated names end in a hash of the
 # contents, so a change replaces the pods.
