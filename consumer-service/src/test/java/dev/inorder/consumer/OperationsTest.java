@@ -19,6 +19,7 @@ import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Setting;
+import dev.inorder.kit.service.Version;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.nio.file.Path;
@@ -40,9 +41,14 @@ class OperationsTest {
   @Test
   void itIsAliveAndReady() {
     try (var consumer = RunningConsumer.auto(folder)) {
-      assertThat(consumer.get("/health/live")).isEqualTo(Reply.json(200, "{\"status\":\"live\"}"));
+      assertThat(consumer.get("/health/live"))
+          .isEqualTo(
+              Reply.json(
+                  200, "{\"status\":\"live\",\"version\":\"%s\"}".formatted(Version.CURRENT)));
       assertThat(consumer.get("/health/ready"))
-          .isEqualTo(Reply.json(200, "{\"status\":\"ready\"}"));
+          .isEqualTo(
+              Reply.json(
+                  200, "{\"status\":\"ready\",\"version\":\"%s\"}".formatted(Version.CURRENT)));
     }
   }
 

@@ -1,12 +1,11 @@
 package dev.inorder.launcher;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.operations.StandardOutput;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.service.VariableNames;
+import dev.inorder.kit.service.Version;
 import dev.inorder.kit.text.Redaction;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
@@ -32,7 +31,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = "inorder",
     description = "An ordered transactional outbox and inbox.",
     mixinStandardHelpOptions = true,
-    versionProvider = InorderCommand.Version.class,
+    versionProvider = InorderCommand.VersionProvider.class,
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
     footer = {
@@ -44,15 +43,11 @@ public final class InorderCommand {
   private InorderCommand() {}
 
   /** The script passes the commit, which is not in the jar. */
-  static final class Version implements CommandLine.IVersionProvider {
+  static final class VersionProvider implements CommandLine.IVersionProvider {
     @Override
     public String[] getVersion() {
-      var build =
-          requireNonNullElse(Version.class.getPackage().getImplementationVersion(), "unknown");
       var commit = System.getProperty("inorder.commit", "unknown");
-      return new String[] {
-        "inorder %s (commit %s)".formatted(build.replace("-SNAPSHOT", ""), commit)
-      };
+      return new String[] {"inorder %s (commit %s)".formatted(Version.CURRENT, commit)};
     }
   }
 

@@ -14,6 +14,7 @@ import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.service.Loop;
 import dev.inorder.kit.service.Memo;
 import dev.inorder.kit.service.StopDeadline;
+import dev.inorder.kit.service.Version;
 import dev.inorder.nodeapi.NodeCall;
 import dev.inorder.nodeapi.NodeHost;
 import dev.inorder.nodeapi.NodeMetric;
@@ -123,6 +124,11 @@ final class GuestNode implements StartedNode {
   }
 
   /** Its own feed counts too, because an application may have no alerts on the node's metrics. */
+  @Override
+  public String version() {
+    return Version.CURRENT;
+  }
+
   @Override
   public Optional<String> fault() {
     return node.fault()

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.operations.KitTelemetry;
+import dev.inorder.kit.service.Version;
 import dev.inorder.producer.RunningProducer.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,8 +44,12 @@ class LifeTest {
 
   @Test
   void itSaysThatItLivesAndIsReady() {
-    producer.get("/health/live").is(200, "{\"status\":\"live\"}");
-    producer.get("/health/ready").is(200, "{\"status\":\"ready\"}");
+    producer
+        .get("/health/live")
+        .is(200, "{\"status\":\"live\",\"version\":\"%s\"}".formatted(Version.CURRENT));
+    producer
+        .get("/health/ready")
+        .is(200, "{\"status\":\"ready\",\"version\":\"%s\"}".formatted(Version.CURRENT));
   }
 
   @Test

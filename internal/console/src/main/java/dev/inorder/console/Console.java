@@ -6,6 +6,7 @@ import dev.inorder.kit.http.PageFiles;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.service.Version;
 import dev.inorder.peer.ServiceClient.Contact;
 import java.util.List;
 import java.util.function.Supplier;
@@ -51,7 +52,9 @@ public final class Console implements AutoCloseable {
   }
 
   private Response host() {
-    return Response.json(200, JsonNodeFactory.instance.objectNode().put("host", host));
+    return Response.json(
+        200,
+        JsonNodeFactory.instance.objectNode().put("host", host).put("version", Version.CURRENT));
   }
 
   /** Ends what pages wait for; they are not answered any more. */

@@ -12,20 +12,31 @@ const programs = () =>
     ? { producer, relay: '../health/ready', consumer }
     : { [host()]: 'api/host', producer, consumer };
 const lastSeen = new Map();
+let hostVersion = '';
+
+/** Health responses have had a version since 0.5. */
+const versionOf = health => health.version ?? '0.4 or older';
 
 /** Asks all three how they are, and shows it. */
 export async function showPrograms() {
   const states = await Promise.all(Object.entries(programs()).map(state));
-  list(byId('lamps'), states, ({ name }) => name, lamp);
+  hostVersion = states.find(({ name }) => name === host()).version ?? hostVersion;
+  byId('version').textContent = hostVersion;
+  const lamps = states.map(({ name, state, version }) => ({
+    name,
+    state,
+    otherVersion: version === hostVersion ? undefined : version,
+  }));
+  list(byId('lamps'), lamps, ({ name }) => name, lamp);
   const troubled = states.filter(({ trouble }) => trouble);
   list(byId('notices'), troubled, ({ name }) => name, notice);
 }
 
 async function state([name, path]) {
   try {
-    await get(path);
+    const health = await get(path);
     lastSeen.set(name, now());
-    return { name, state: 'ready' };
+    return { name, state: 'ready', version: versionOf(health) };
   } catch ({ status, body, message }) {
     // All is asked by way of the host: without it nothing is known of the others.
     if (status === 0 && name !== host()) return { name, state: 'unknown' };
@@ -37,12 +48,24 @@ async function state([name, path]) {
           trouble: `The ${name} is not responding.`,
           seen: lastSeen.get(name),
         }
-      : { name, state: 'not ready', trouble: `The ${name} is not ready: ${message}` };
+      : {
+          name,
+          state: 'not ready',
+          trouble: `The ${name} is not ready: ${message}`,
+          version: body.status === 'not_ready' ? versionOf(body) : undefined,
+        };
   }
 }
 
-const lamp = ({ name, state }) =>
-  el('li', { class: state.replace(' ', '-') }, name, el('small', state));
+/** A lamp names its service's version only if that differs from the host's. */
+const lamp = ({ name, state, otherVersion }) =>
+  el(
+    'li',
+    { class: state.replace(' ', '-') },
+    name,
+    otherVersion ? el('span', { class: 'version' }, otherVersion) : [],
+    el('small', state),
+  );
 
 const notice = ({ name, trouble, seen }) =>
   el(

@@ -27,6 +27,9 @@ public interface StartedNode extends AutoCloseable {
   /** Tells the node that events were committed, and returns at once. */
   void appended();
 
+  /** The version of Inorder that the node runs. */
+  String version();
+
   /** Why the node is not ready, if it is not. */
   Optional<String> fault();
 

@@ -22,6 +22,7 @@ record HealthReport(boolean isUp, Map<String, String> details) {
         .map(NodeHealth::pausedSubscriptions)
         .ifPresent(
             all -> all.forEach(name -> details.replace(name, HandlerWorkers.RUNNING, "paused")));
+    node.flatMap(NodeHealth::version).ifPresent(version -> details.put("node version", version));
     node.map(NodeHealth::failingUpstreams)
         .ifPresent(all -> all.forEach((name, cause) -> details.put("upstream " + name, cause)));
     // Each of these may have a separate node.

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.kit.service.Version;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -67,7 +68,9 @@ class FaultsTest extends Network {
       eventually(() -> assertThat(payments.handled("orders", "A")).hasSize(1));
       eventually(() ->
           assertThat(payments.consumer("/health/ready").toString())
-              .isEqualTo("{\"status\":\"ready\",\"failing_upstreams\":6}"));
+              .isEqualTo(
+                  "{\"status\":\"ready\",\"version\":\"%s\",\"failing_upstreams\":6}"
+                      .formatted(Version.CURRENT)));
       assertThat(String.join("\n", payments.consumer("/upstreams").findValuesAsText("error")))
           .contains(
               "no response from",

@@ -3,6 +3,7 @@ package dev.inorder.producer.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inorder.kit.service.Version;
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.RunningProducer.Answer;
 import java.nio.file.Path;
@@ -36,13 +37,16 @@ class RedeliveryTest {
   void whatIsQuarantinedIsListedAndSaidWhereReadinessIs() {
     producer.commit("A", 2);
     producer.commit("B", 1);
-    assertThat(producer.get("/health/ready").body()).isEqualTo("{\"status\":\"ready\"}");
+    assertThat(producer.get("/health/ready").body())
+        .isEqualTo("{\"status\":\"ready\",\"version\":\"%s\"}".formatted(Version.CURRENT));
     producer.report(producer.claim(), "A-1 id_conflict", "A-2 accepted", "B-1 deferred");
     assertThat(quarantined("")).containsExactly("A-1");
     assertThat(quarantined("&flow_id=A")).containsExactly("A-1");
     assertThat(quarantined("&flow_id=B")).isEmpty();
     assertThat(producer.get("/health/ready").body())
-        .isEqualTo("{\"status\":\"ready\",\"quarantined_flows\":1}");
+        .isEqualTo(
+            "{\"status\":\"ready\",\"version\":\"%s\",\"quarantined_flows\":1}"
+                .formatted(Version.CURRENT));
     await()
         .untilAsserted(() ->
             assertThat(producer.get("/metrics").body())

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.kit.service.Version;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
@@ -134,7 +135,10 @@ class ProgramsIT extends StackTest {
             "OFF");
     try (var consumer = start(Service.CONSUMER, quiet)) {
       assertThat(consumer.url()).hasScheme("http");
-      assertThat(log).singleElement().asString().contains("serving " + consumer.url());
+      assertThat(log)
+          .singleElement()
+          .asString()
+          .contains("Inorder " + Version.CURRENT + " serving " + consumer.url());
     }
   }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.http.server.Exchange.HttpEvent;
+import dev.inorder.kit.service.Version;
 import dev.inorder.kit.tracing.Tracing;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -73,9 +74,9 @@ public final class KitTelemetry {
     return new KitTelemetry(whenBroken, tracing);
   }
 
-  /** Logs a line at every log level. */
+  /** Logs a start-up line, after the version, at every log level. */
   public void announce(String line) {
-    serving.info("{}", line);
+    serving.info("Inorder {} {}", Version.CURRENT, line);
   }
 
   /** Whom spans are told; nobody where traces are off. */
@@ -146,7 +147,7 @@ public final class KitTelemetry {
   public void on(HttpEvent event) {
     switch (event) {
       case HttpEvent.Serving(var scheme, var host, int port) ->
-          serving.info("serving {}://{}:{}", scheme, host, port);
+          announce("serving " + scheme + "://" + host + ":" + port);
       case HttpEvent.TooMany() -> tooMany.increment();
       case HttpEvent.Answered(var method, var route, int status, long nanos) -> {
         var tags = Tags.of("method", method, "route", route, "status", Integer.toString(status));

@@ -1,9 +1,11 @@
 package dev.inorder.kit.operations;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.service.Version;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -59,7 +61,7 @@ public final class OperationsRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(Role.ANYBODY, "/health/live", ignored -> status("live")),
+        Route.get(Role.ANYBODY, "/health/live", ignored -> Response.json(200, status("live"))),
         Route.get(Role.ANYBODY, "/health/ready", ignored -> ready()),
         Route.get(Role.METRICS, "/metrics", ignored -> metrics()));
   }
@@ -72,8 +74,7 @@ public final class OperationsRoutes {
     if (why.isPresent()) {
       numbers = numbers.orTimeout(DETAILS_TIMEOUT_IF_NOT_READY_MS, TimeUnit.MILLISECONDS);
     }
-    var status = JsonNodeFactory.instance.objectNode();
-    status.put("status", why.isPresent() ? "not_ready" : "ready");
+    var status = status(why.isPresent() ? "not_ready" : "ready");
     why.ifPresent(reason -> status.put("reason", reason));
     numbers.exceptionally(ignored -> Map.of()).join().forEach(status::put);
     return why.isPresent()
@@ -89,8 +90,11 @@ public final class OperationsRoutes {
     return Response.text(200, "text/plain; version=0.0.4; charset=utf-8", registry.scrape());
   }
 
-  private static Response status(String word) {
-    return Response.json(200, JsonNodeFactory.instance.objectNode().put("status", word));
+  private static ObjectNode status(String word) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("status", word)
+        .put("version", Version.CURRENT);
   }
 
   /** What the process and its JVM take. */

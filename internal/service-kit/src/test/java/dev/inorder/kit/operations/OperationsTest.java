@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import dev.inorder.kit.http.server.HttpServer;
+import dev.inorder.kit.service.Version;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,8 +39,10 @@ class OperationsTest {
 
   @Test
   void whoIsReadySaysSo() throws Exception {
-    assertThat(get("/health/live").body()).isEqualTo("{\"status\":\"live\"}");
-    assertThat(get("/health/ready").body()).isEqualTo("{\"status\":\"ready\"}");
+    assertThat(get("/health/live").body())
+        .isEqualTo("{\"status\":\"live\",\"version\":\"%s\"}".formatted(Version.CURRENT));
+    assertThat(get("/health/ready").body())
+        .isEqualTo("{\"status\":\"ready\",\"version\":\"%s\"}".formatted(Version.CURRENT));
   }
 
   @Test
@@ -49,7 +52,9 @@ class OperationsTest {
     assertThat(answer.statusCode()).isEqualTo(503);
     assertThat(answer.headers().firstValue("Retry-After")).contains("1");
     assertThat(answer.body())
-        .isEqualTo("{\"status\":\"not_ready\",\"reason\":\"the database is not writable\"}");
+        .isEqualTo(
+            "{\"status\":\"not_ready\",\"version\":\"%s\",\"reason\":\"the database is not writable\"}"
+                .formatted(Version.CURRENT));
     assertThat(get("/health/live").statusCode()).isEqualTo(200);
   }
 

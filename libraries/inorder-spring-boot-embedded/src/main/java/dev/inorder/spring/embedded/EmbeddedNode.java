@@ -96,6 +96,11 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   }
 
   @Override
+  public Optional<String> version() {
+    return run().map(current -> current.node.version());
+  }
+
+  @Override
   public Map<String, String> failingUpstreams() {
     return run().map(current -> current.node.failingUpstreams()).orElse(Map.of());
   }

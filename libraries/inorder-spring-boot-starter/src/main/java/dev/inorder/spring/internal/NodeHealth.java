@@ -10,6 +10,9 @@ public interface NodeHealth {
   /** Returns false if the node stays off, and nothing is configured that needs it. */
   boolean isInUse();
 
+  /** The version of Inorder, while the node runs. */
+  Optional<String> version();
+
   /** Why the node is not ready, if it is not. */
   Optional<String> fault();
 

@@ -60,7 +60,10 @@ class MonitoringIT extends Applications {
     }
 
     assertThat(send(scale + "pause", "{'reason':'repair'}")).startsWith("200");
-    assertThat(health(context)).startsWith("UP").contains("scale=paused", "tracking=running");
+    assertThat(health(context))
+        .startsWith("UP")
+        .contains("scale=paused", "tracking=running")
+        .containsPattern("node version=\\d+\\.\\d+");
     var skip = "{'source':'depot','flow_id':'a/b %;c','reason':'test'";
     assertThat(send(scale + "skip", skip + "}")).startsWith("400");
     assertThat(send(scale + "skip", skip + ",'seq':2}")).startsWith("409");

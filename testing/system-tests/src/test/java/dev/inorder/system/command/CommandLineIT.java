@@ -3,6 +3,7 @@ package dev.inorder.system.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.store.ConsumerSchema;
+import dev.inorder.kit.service.Version;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.producer.store.ProducerSchema;
@@ -70,7 +71,7 @@ class CommandLineIT {
     var script = new ProcessBuilder(COMMAND.resolveSibling("build/commit").toString()).start();
     try (var commit = script.inputReader()) {
       assertThat(run(Map.of(), "--version").output())
-          .containsPattern("(?m)^inorder 0\\.1\\.0 \\(commit ")
+          .contains("inorder " + Version.CURRENT + " (commit ")
           .contains("commit " + commit.readLine());
     }
   }

@@ -2,7 +2,12 @@ package dev.inorder.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Route;
+import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.server.HttpServer;
+import dev.inorder.kit.service.Version;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.api.Served;
@@ -36,6 +41,8 @@ class RelayMapIT extends NetworkPageTest {
     awaitText(onMap("readers", "billing"), "lag 1");
     awaitText(row("A"), "accepted", "applied", "event 1 at billing");
     awaitText("#lamps", "relay");
+    awaitText("#version", Version.CURRENT);
+    assertThat(browser.text("#lamps")).doesNotContain(Version.CURRENT, "older");
     assertThatAllCanUseItOnAnyScreen();
     click(row("A") + " a");
     awaitText("#flow", "Identical in outbox and inbox", "accepted 0, applied 0 of 1");
@@ -54,6 +61,26 @@ class RelayMapIT extends NetworkPageTest {
     assertThat(browser.complaints())
         .isNotEmpty()
         .allMatch(line -> line.matches(".*/(readers|upstreams) .* 404 .*"));
+  }
+
+  @Test
+  void serviceWithoutAVersionIsShownAsOlder() {
+    var ready = Response.json(200, JsonNodeFactory.instance.objectNode().put("status", "ready"));
+    var routes =
+        consumer().routes().stream()
+            .map(route ->
+                route.path().equals("/health/ready")
+                    ? Route.get(Role.ANYBODY, route.path(), ignored -> ready)
+                    : route);
+    var consumer = closedLater(HttpServer.start("127.0.0.1", 0, routes.toList(), ignored -> {}));
+
+    openRelay(producer().port(), consumer.port());
+
+    awaitText("#version", Version.CURRENT);
+    awaitText("#lamps [data-key=consumer]", "0.4 or older", "ready");
+    assertThat(browser.text("#lamps [data-key=producer]")).doesNotContain("older");
+    assertThatAllCanUseItOnAnyScreen();
+    assertThat(browser.complaints()).isEmpty();
   }
 
   private Served producer() {

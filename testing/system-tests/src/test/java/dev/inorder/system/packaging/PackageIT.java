@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.kit.service.Version;
 import dev.inorder.launcher.client.Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,7 +127,8 @@ class PackageIT {
 
   @Test
   void versionNamesTheCommitThatWasPackaged() throws Exception {
-    assertThat(run("--version").strip()).matches("inorder 0\\.1\\.0 \\(commit [0-9a-f]{12,}\\)");
+    assertThat(run("--version").strip())
+        .matches("inorder \\Q" + Version.CURRENT + "\\E \\(commit [0-9a-f]{12,}\\)");
   }
 
   @Test
