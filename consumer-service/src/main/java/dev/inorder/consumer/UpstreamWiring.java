@@ -16,6 +16,7 @@ import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
 import dev.inorder.kit.service.Memo;
+import dev.inorder.kit.service.OldPeer;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowTypes;
@@ -210,6 +211,8 @@ final class UpstreamWiring implements AutoCloseable {
               name);
       case UpstreamEvent.TypeUnknown(var type) ->
           log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);
+      case UpstreamEvent.TooOld(var feature) ->
+          shared.kit().on(new OldPeer("upstream " + name, feature));
       case UpstreamEvent.FlowParked(var flow) ->
           LogMembers.of(log.atWarn(), flow.flow().value())
               .log(

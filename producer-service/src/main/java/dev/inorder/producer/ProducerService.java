@@ -44,6 +44,7 @@ import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.recovery.InterventionRoutes;
 import dev.inorder.producer.recovery.OutboxInterventionStore;
 import dev.inorder.producer.relay.Dispatch;
+import dev.inorder.producer.relay.OldPeerCheck;
 import dev.inorder.producer.relay.Outbox;
 import dev.inorder.producer.relay.OutboxRoutes;
 import dev.inorder.producer.relay.PairingRoutes;
@@ -168,7 +169,8 @@ public final class ProducerService implements AutoCloseable {
             recovery,
             watches,
             engine.sharedClock(),
-            telemetry::rewound);
+            telemetry::rewound,
+            kit::on);
     feed = new FeedRoutes(fetchHandler);
     deletion = DeletionWiring.of(engine, settings, recovery, clock, kit);
     try {
@@ -179,7 +181,7 @@ public final class ProducerService implements AutoCloseable {
           () ->
               Route.join(
                   flowRoutes(flows, engine.sharedClock(), kit),
-                  deliveryRoutes(engine.sharedClock()),
+                  deliveryRoutes(engine.sharedClock(), kit),
                   feedRoutes,
                   deletion.routes(flows, notifier),
                   monitoring);
@@ -236,10 +238,11 @@ public final class ProducerService implements AutoCloseable {
   }
 
   /** For relays, and for operators who intervene in delivery. */
-  private List<Route> deliveryRoutes(InstantSource sharedClock) {
+  private List<Route> deliveryRoutes(InstantSource sharedClock, KitTelemetry kit) {
     var source = new SourceId(database.identity());
     var pairing = new PairingRoutes(new PairingStore(database, sharedClock), source);
     var ledger = new ProgressStore(database);
+    var oldPeers = new OldPeerCheck(ledger, recovery, kit::on);
 
     var interventions = new OutboxInterventionStore(database, clock, notifier::released);
     var ofRelay =
@@ -252,7 +255,8 @@ public final class ProducerService implements AutoCloseable {
                     source,
                     notifier::reported)
                 .routes(pairing),
-            new ProgressRoutes(ledger, recovery, source, clock, notifier::heard).routes(pairing),
+            new ProgressRoutes(ledger, recovery, source, clock, notifier::heard, oldPeers)
+                .routes(pairing),
             pairing.routes());
     return Route.join(
         hasRelay ? ofRelay : ofRelay.stream().map(RelayRoutes::switchedOff).toList(),

@@ -67,7 +67,9 @@ final class OneRound {
     }
     feed.keep(since, changes);
     return feed.holdsTypedEvents()
-        ? new Result(RoundResult.IDLE, List.of("typed events are held: upgrade the consumer"))
+        ? new Result(
+            RoundResult.IDLE,
+            List.of("typed events are held: upgrade the consumer to release 0.2 or newer"))
         : claimAndDeliver();
   }
 

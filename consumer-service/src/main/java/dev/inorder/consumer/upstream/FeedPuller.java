@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Loop;
+import dev.inorder.kit.service.OldPeer;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
@@ -188,6 +189,9 @@ public final class FeedPuller implements AutoCloseable {
     var page = fetched.get();
     reporter.served(request, page);
     into.replica().check(page, stored);
+    into.replica()
+        .lackedFeatures(page)
+        .forEach(each -> events.accept(new UpstreamEvent.TooOld(each)));
     var state = request.state();
     if (state.source().isEmpty()) {
       into.requireOnly(page.source());
@@ -333,6 +337,9 @@ public final class FeedPuller implements AutoCloseable {
 
     /** The filter names a type that the producer does not have. */
     record TypeUnknown(String type) implements UpstreamEvent {}
+
+    /** The producer's release lacks a feature that this reader uses. */
+    record TooOld(OldPeer.Feature feature) implements UpstreamEvent {}
 
     record FlowParked(ParkedFlow flow) implements UpstreamEvent {}
 

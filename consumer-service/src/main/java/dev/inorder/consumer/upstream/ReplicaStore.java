@@ -4,15 +4,18 @@ import static dev.inorder.consumer.progress.BookmarkStore.hash;
 
 import dev.inorder.consumer.progress.BookmarkStore;
 import dev.inorder.consumer.subscription.definition.ReplicaKindsTable;
+import dev.inorder.kit.service.OldPeer.Feature;
 import dev.inorder.storage.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds out what a fetch says about its process: which copy of the database it uses, how far that
@@ -42,6 +45,7 @@ public final class ReplicaStore {
   private boolean hasJoined;
   private long renewAt = System.nanoTime();
   private long readAt = System.nanoTime();
+  private long findDroppedAt = System.nanoTime();
 
   /**
    * Prepares to describe a replica, for one thread.
@@ -118,6 +122,25 @@ public final class ReplicaStore {
       bookmarks.check(page.bookmark().orElseThrow(), state.version(), state.kindChange());
       checkedInstance = instance;
     }
+  }
+
+  /** The features in use that the producer of a page lacks. Release 0.3 sends no bookmark. */
+  List<Feature> lackedFeatures(Feed.Page page) {
+    if (page.bookmark().isPresent() || types.isEmpty()) {
+      return List.of();
+    }
+    List<Feature> lacked = new ArrayList<>();
+    if (!otherTypes.isEmpty()) {
+      lacked.add(Feature.REPLICA_TYPES);
+    }
+    if (System.nanoTime() - findDroppedAt >= 0) {
+      var read = Stream.concat(types.stream(), otherTypes.stream()).toList();
+      if (!read.contains("*") && storedTypes.hasOtherThan(read)) {
+        lacked.add(Feature.DROPPED_TYPES);
+      }
+      findDroppedAt = System.nanoTime() + RENEWAL.toNanos();
+    }
+    return lacked;
   }
 
   void leave() {

@@ -7,6 +7,7 @@ import dev.inorder.event.Limits;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -50,6 +51,11 @@ final class SqlStoredTypes {
       storedTypes = database.poll(SqlStoredTypes::find, ignored -> false);
     }
     return storedTypes;
+  }
+
+  /** Whether the inbox has flows of a type other than these. */
+  boolean hasOtherThan(Collection<String> types) {
+    return !types.containsAll(database.poll(SqlStoredTypes::find, ignored -> false));
   }
 
   /** A flow that is stalled at its first event has no projection, so that event gives its type. */

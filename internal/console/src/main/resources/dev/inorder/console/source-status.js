@@ -57,7 +57,7 @@ const explained = stall => ({
   why: stall.explanation?.why ?? `Event ${count(stall.seq)}: ${stall.reason}. ${stall.detail ?? ''}`,
   advice:
     stall.explanation?.remedies.map(({ advice }) => advice).join(' ') ??
-    'Upgrade the consumer to get the remedies here, or see docs/operate/stalled-flows.md.',
+    'Upgrade the consumer to release 0.4 or newer to get the remedies here, or see docs/operate/stalled-flows.md.',
 });
 
 export const atRest = ({ erasure, subscriptions }) =>

@@ -121,7 +121,7 @@ public final class ReadersCommand extends ClientCommand {
             .find(Feed.READERS)
             .orElseThrow(() ->
                 refused(
-                    "the producer at %s does not support readers; upgrade it"
+                    "the producer at %s does not support readers; upgrade it to release 0.3 or newer"
                         .formatted(producer.url()))));
   }
 

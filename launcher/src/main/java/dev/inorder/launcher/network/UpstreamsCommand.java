@@ -43,7 +43,7 @@ public final class UpstreamsCommand extends ClientCommand {
                 .find(Servers.UPSTREAMS)
                 .orElseThrow(() ->
                     refused(
-                        "the consumer at %s does not support upstreams; upgrade it"
+                        "the consumer at %s does not support upstreams; upgrade it to release 0.3 or newer"
                             .formatted(consumer.url())));
     var upstreams = select(response.path("items"));
     response.putArray("items").addAll(upstreams);

@@ -113,7 +113,7 @@ public @Command(
     if (!holders.isEmpty() && !Permission.isStatedBy(servers.feed())) {
       output.warn(
           "this producer is too old to say what its feed tokens permit, so each reader is limited to the types that the producer last recorded for it;"
-              + " if a token has been narrowed or removed since the backup, pass --without for that reader or upgrade the producer first");
+              + " if a token has been narrowed or removed since the backup, pass --without for that reader or first upgrade the producer to release 0.4 or newer");
     }
     relaysConsumer(source).ifPresent(holders::addFirst);
     return holders;

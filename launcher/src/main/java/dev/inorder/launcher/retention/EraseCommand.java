@@ -107,7 +107,8 @@ public final class EraseCommand extends ClientCommand {
     var producer = servers.producer();
     if (producer.findIfSupported(new Query("/retention")).isEmpty()) {
       return failure.behind(
-          "the producer at %s does not support erasure; upgrade it".formatted(producer.url()));
+          "the producer at %s does not support erasure; upgrade it to release 0.3 or newer"
+              .formatted(producer.url()));
     }
     return ReceivedFlow.inUpstreams(servers, flow).stream()
         .findFirst()

@@ -142,7 +142,7 @@ public final class RetentionCommand extends ClientCommand {
                 return server.get(query); // It is the source that is unknown.
               }
               throw refused(
-                  "the %s at %s does not support retention; upgrade it"
+                  "the %s at %s does not support retention; upgrade it to release 0.3 or newer"
                       .formatted(service, server.url()));
             });
     return new Progress(1)

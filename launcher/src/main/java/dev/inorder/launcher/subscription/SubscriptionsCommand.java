@@ -154,7 +154,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     return failure.isNotFound() && consumer.find(SUBSCRIPTIONS).isEmpty()
         ? new CommandFailed(
             ExitCode.REFUSED,
-            "the consumer at %s does not support subscriptions; upgrade it"
+            "the consumer at %s does not support subscriptions; upgrade it to release 0.2 or newer"
                 .formatted(consumer.url()),
             failure.problem())
         : failure;

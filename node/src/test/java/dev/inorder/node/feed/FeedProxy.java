@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +28,9 @@ final class FeedProxy implements AutoCloseable {
 
   /** Whether the producer behaves like a release that does not know the parts of a report. */
   volatile boolean ignoresParts;
+
+  /** Whether fetches lose the members that release 0.4 added, so no page has a bookmark. */
+  volatile boolean ignoresCopies;
 
   final AtomicInteger largestBody = new AtomicInteger();
   final AtomicInteger served = new AtomicInteger();
@@ -46,9 +50,13 @@ final class FeedProxy implements AutoCloseable {
 
   /** The keys of a node that reads through this proxy. */
   String upstreams() {
+    return upstreams(Network.BEGINNING);
+  }
+
+  String upstreams(String options) {
     return Network.upstreams(
         upstream
-            .asUpstream(Network.BEGINNING)
+            .asUpstream(options)
             .replace(":" + upstream.port, ":" + server.getAddress().getPort()));
   }
 
@@ -62,6 +70,10 @@ final class FeedProxy implements AutoCloseable {
       }
       if (ignoresParts) {
         body = MAPPER.writeValueAsBytes(((ObjectNode) MAPPER.readTree(body)).without("part"));
+      }
+      if (ignoresCopies) {
+        var added = List.of("instance", "bookmark", "replica_types", "stored_types");
+        body = MAPPER.writeValueAsBytes(((ObjectNode) MAPPER.readTree(body)).without(added));
       }
       var request =
           HttpRequest.newBuilder(

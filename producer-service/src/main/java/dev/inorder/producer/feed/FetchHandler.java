@@ -1,6 +1,7 @@
 package dev.inorder.producer.feed;
 
 import dev.inorder.event.SourceId;
+import dev.inorder.kit.service.OldPeer;
 import dev.inorder.producer.epoch.RestoreDetector;
 import dev.inorder.producer.feed.Fetch.FetchOutcome;
 import dev.inorder.producer.model.Reader;
@@ -28,7 +29,8 @@ public record FetchHandler(
     RestoreDetector recovery,
     FlowWatches watches,
     InstantSource clock,
-    Consumer<String> rewinds) {
+    Consumer<String> rewinds,
+    Consumer<OldPeer> oldPeers) {
   /**
    * Progress is written no more often unless somebody waits for it, so it costs no row per event.
    */
@@ -142,6 +144,7 @@ public record FetchHandler(
       Fetch request, FeedStore.ReaderPosition place, Reader reader, long seen)
       throws InterruptedException {
     var pastTypes = place.pastTypes(reader, request);
+    checkRelease(request, pastTypes);
     var stored = request.storedTypes();
     boolean lacksErasures = !stored.stream().allMatch(pastTypes::matches);
     boolean coversStored = !stored.isEmpty() && !lacksErasures;
@@ -190,6 +193,20 @@ public record FetchHandler(
     }
     return new FetchOutcome.Served(
         read.page(), place.isAhead() || isWidened, bookmark, receipt, coversStored);
+  }
+
+  /** A reader of release 0.3 sends no instance. */
+  private void checkRelease(Fetch request, Reader.TypeFilter pastTypes) {
+    if (request.caller().instance().isPresent()) {
+      return;
+    }
+    var reader = "reader " + request.caller().name();
+    if (!request.filter().covers(pastTypes)) {
+      oldPeers.accept(new OldPeer(reader, OldPeer.Feature.DROPPED_TYPES));
+    }
+    if (recovery.epoch().followsResume()) {
+      oldPeers.accept(new OldPeer(reader, OldPeer.Feature.REUSED_SEQS));
+    }
   }
 
   /**

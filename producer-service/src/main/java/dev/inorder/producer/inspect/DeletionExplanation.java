@@ -117,7 +117,7 @@ final class DeletionExplanation {
         usual.since(),
         "The erasure at seq %d is committed but held: the relay or its consumer has not announced the deletion capability."
             .formatted(usual.seq()),
-        "Run a relay that can reach the consumer. If one is running, upgrade it and the consumer to a version that supports erasure.",
+        "Run a relay that can reach the consumer. If one is running, upgrade it and the consumer to release 0.3 or newer.",
         "The erasure is delivered automatically.");
   }
 

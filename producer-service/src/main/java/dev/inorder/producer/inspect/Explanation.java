@@ -238,8 +238,7 @@ public record Explanation(
         next.committedAt(),
         "Seq %d (%s) is committed but held: no relay has reported a consumer with the typed_events capability."
             .formatted(seq, next.eventId()),
-        "Run a relay that can reach the consumer. If one is running, upgrade the consumer to a version"
-            + " that supports flow types.",
+        "Run a relay that can reach the consumer. If one is running, upgrade the consumer to release 0.2 or newer.",
         "The held events are delivered automatically.");
   }
 

@@ -43,7 +43,11 @@ public record Epoch(long number, Instant since, Optional<Restored> restored) {
     if (restored.filter(Restored::wasUnnoticed).isPresent()) {
       return Optional.of(Collections.max(List.of(start, committedAt.minus(DISORDER))));
     }
-    return number > 1 ? Optional.of(start) : Optional.empty();
+    return followsResume() ? Optional.of(start) : Optional.empty();
+  }
+
+  public boolean followsResume() {
+    return number > 1;
   }
 
   /** When that was found, and how it showed. */

@@ -23,7 +23,8 @@ public record ProgressRoutes(
     RestoreDetector recovery,
     SourceId source,
     InstantSource clock,
-    Consumer<ProgressStore.StoredProgress> changes) {
+    Consumer<ProgressStore.StoredProgress> changes,
+    OldPeerCheck oldPeers) {
   private static final int CHANGES_BYTES = 2 * 1024 * 1024;
 
   public List<Route> routes(PairingRoutes pairing) {
@@ -54,14 +55,16 @@ public record ProgressRoutes(
 
   private Response keep(Request request) {
     var after = request.query().getOrDefault("after", "");
-    var told =
-        ChangesJson.read(
-            request.json(CHANGES_BYTES),
-            source,
-            List.of(request.header("Inorder-Capabilities").orElse("").split("\\s*,\\s*", -1)));
+    var capabilities =
+        List.of(request.header("Inorder-Capabilities").orElse("").split("\\s*,\\s*", -1));
+    var told = ChangesJson.read(request.json(CHANGES_BYTES), source, capabilities);
     recovery.compare(told.latest());
     var kept = ledger.keep(after, told, clock.instant());
     changes.accept(kept);
+    if (kept.changes().equals(told)) {
+      oldPeers.check(
+          new OldPeerCheck.Relay(request.address(), capabilities.contains("deletion")), told);
+    }
     var body = ProducerJson.object().put("position", kept.position().text());
     return Response.json(200, kept.position().isRefilling() ? body.put("awaited", true) : body);
   }

@@ -55,6 +55,10 @@ public record ProgressStore(Database database) {
     return database.read(ConsumerPositionTable::bookmark);
   }
 
+  boolean hasBookmark() {
+    return database.read(ConsumerPositionTable::hasBookmark);
+  }
+
   /** Whether there are typed flows, and the consumer has not announced that it accepts them. */
   public boolean awaitsCapability() {
     return database.read(SqlTypedEventHold::affectsAnyFlow);
