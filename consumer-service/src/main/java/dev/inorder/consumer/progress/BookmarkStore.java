@@ -104,9 +104,7 @@ public final class BookmarkStore {
     return !own.equals(earlier) && !own.equals(identity);
   }
 
-  /**
-   * Release 5c62a616 leaves no mark on what it does to a restored backup from before the upgrade.
-   */
+  /** Release 0.3 leaves no mark on what it does to a restored backup from before the upgrade. */
   private boolean isRestoreRecordedBefore(long change) {
     var own = database.incarnation();
     return database.read(view -> RestoredTypeTable.coversEffectsSince(view, own, change));

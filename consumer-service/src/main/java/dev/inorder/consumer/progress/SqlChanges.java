@@ -154,7 +154,7 @@ public final class SqlChanges {
   }
 
   /**
-   * Translates a progress position that the first release gave on PostgreSQL, where it went by
+   * Translates a progress position that release 0.1 gave on PostgreSQL, where it went by
    * transaction IDs. Otherwise the first request after an upgrade would restart the feed.
    */
   static final class SqlReleasedCursor {

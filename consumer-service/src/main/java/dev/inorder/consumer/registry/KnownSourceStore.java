@@ -52,9 +52,7 @@ record KnownSourceStore(Database first, SubscriptionStore subscriptions) {
     first.writeReadCommitted(tx -> tx.change(DELETE, source));
   }
 
-  /**
-   * A replica of release 5c62a616 may have passed events by the kinds of the older first database.
-   */
+  /** A replica of release 0.3 may have passed events by the kinds of the older first database. */
   private void recordRollback() {
     if (RestoredTypeTable.addRollback(first, "before the upgrade")) {
       LOG.warn(

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public record LostSubscriptionStore(Database first, Database source, Instant now, LateReturn late) {
   private static final Logger LOG = LoggerFactory.getLogger(LostSubscriptionStore.class);
 
-  /** On PostgreSQL, a replica of release 5c62a616 may have purged the queue. */
+  /** On PostgreSQL, a replica of release 0.3 may have purged the queue. */
   private static final String FEEDS_AND_PURGED =
       """
       (SELECT subscription, position, subscription_name, named_at FROM subscription_feed
@@ -34,7 +34,7 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   private static final String IS_DELETED = "SELECT 1 FROM deleted_subscription WHERE id = ?";
 
   /**
-   * A row without a time may have returned through release 5c62a616, on a backup from before the
+   * A row without a time may have returned through release 0.3, on a backup from before the
    * upgrade.
    */
   private static final String HAS_NAME =

@@ -125,7 +125,7 @@ public final class RestoredTypeTable {
   }
 
   /**
-   * Only release 5c62a616 runs a subscription before the restore is recorded. What it has passed is
+   * Only release 0.3 runs a subscription before the restore is recorded. What it has passed is
    * unknown, so that raises the alert.
    */
   private static boolean addRestore(Transaction tx, String incarnation) {
@@ -133,7 +133,7 @@ public final class RestoredTypeTable {
     if (isNew && tx.exists(HAS_RUN_SINCE_UPGRADE, incarnation)) {
       add(tx, ROLLBACK + incarnation);
       LOG.warn(
-          "a replica of release 5c62a616 has run subscriptions in an inbox that counts as restored; replay any kind that the backup lacked");
+          "a replica of release 0.3 has run subscriptions in an inbox that counts as restored; replay any kind that the backup lacked");
     }
     return isNew;
   }

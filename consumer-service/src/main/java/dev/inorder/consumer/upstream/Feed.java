@@ -117,7 +117,7 @@ public interface Feed extends AutoCloseable {
    * @param isRewound whether it begins before the cursor that was given
    * @param hasForgotten whether the producer may lack operator actions that it was told of
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
-   * @param bookmark the one that the producer has stored; empty if it is of release 5c62a616
+   * @param bookmark the one that the producer has stored; empty if it is of release 0.3
    * @param coversStoredTypes whether the feed has all erasures of the request's stored types from
    *     here on
    */

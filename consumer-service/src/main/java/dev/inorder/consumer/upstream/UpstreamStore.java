@@ -229,7 +229,7 @@ public final class UpstreamStore {
         page.hasForgotten()
             ? 0
             : state.actions().isEmpty() ? -1 : state.actions().getLast().position();
-    // A page without a bookmark is from release 5c62a616, which knows no past types.
+    // A page without a bookmark is from release 0.3, which knows no past types.
     boolean keepsPastTypes = page.bookmark().isPresent() && !page.hasForgotten();
     return tx.change(
             MOVE.in(tx),

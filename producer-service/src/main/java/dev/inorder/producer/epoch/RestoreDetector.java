@@ -62,8 +62,8 @@ public final class RestoreDetector {
 
   /**
    * See {@link Epoch#conflictsAtRelayBefore}. The result is empty if it follows from the epoch's
-   * number that the relay is told, because a consumer of release 5c62a616 refuses the member. The
-   * epochs are read again only once the current one has changed.
+   * number that the relay is told, because a consumer of release 0.3 refuses the member. The epochs
+   * are read again only once the current one has changed.
    */
   public Optional<Instant> conflictsBefore(OutboxEntry event, long toldEpoch) {
     var known = history.contains(epoch) ? history : epochs.all();

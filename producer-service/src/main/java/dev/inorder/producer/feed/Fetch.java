@@ -120,8 +120,7 @@ record Fetch(
      * A page.
      *
      * @param isRewound whether it begins before the cursor that was given
-     * @param bookmark the one that was stored before this fetch; empty for a reader of release
-     *     5c62a616
+     * @param bookmark the one that was stored before this fetch; empty for a reader of release 0.3
      * @param receipt present if the report was a part
      * @param coversStoredTypes whether the request had stored types, and now gets all their
      *     erasures

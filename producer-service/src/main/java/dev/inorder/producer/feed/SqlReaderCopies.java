@@ -31,8 +31,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
       new Signature("producer", "this copy of the reader has not returned");
 
   /**
-   * The row of a database that was admitted. A fetch of release 5c62a616 does not say which it is
-   * from.
+   * The row of a database that was admitted. A fetch of release 0.3 does not say which it is from.
    */
   Optional<Reader> find(Optional<ReaderInstance> caller) {
     return current(caller).stream()

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param pastTypes every type that it has ever read, and so gets the erasures of
  * @param isNarrowed whether its token has taken away a type that it still requests, or whose
  *     erasures it lacks
- * @param copy empty for a reader of release 5c62a616
+ * @param copy empty for a reader of release 0.3
  */
 public record Reader(
     String name,

@@ -23,7 +23,7 @@ public interface ProgressFeed {
    * @param isAwaited whether the producer is to be told at once what there is, also where nothing
    *     changed
    * @param bookmark the one that the producer stores for the consumer; empty if it is of release
-   *     5c62a616
+   *     0.3
    */
   record Position(
       String text, Optional<SourceId> source, boolean isAwaited, Optional<String> bookmark) {}

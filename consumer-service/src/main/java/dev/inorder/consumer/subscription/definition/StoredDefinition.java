@@ -12,7 +12,7 @@ import okhttp3.HttpUrl;
 /**
  * A definition as the JSON in the table {@code subscription}, with its secrets.
  *
- * <p>A replica of release 5c62a616 stops serving all subscriptions if one has an unknown member. So
+ * <p>A replica of release 0.3 stops serving all subscriptions if one has an unknown member. So
  * {@code kafka} is stored as a webhook to a reserved host, which such a replica refuses and leaves
  * to the others (decision 0053).
  */

@@ -196,7 +196,7 @@ class LostSubscriptionTest extends KindFixture {
     subscribe("other", (wasInBackup ? "\"from\":\"beginning\"," : "") + receiver.webhook(""));
     awaitHandled("other");
     consumer.close();
-    // The other subscription becomes one that release 5c62a616 has created under the lost name.
+    // The other subscription becomes one that release 0.3 has created under the lost name.
     var first = consumer.tables();
     first.change("DELETE FROM subscription WHERE name = 's'");
     first.change("DELETE FROM deleted_subscription");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Another replica, which may be of release 5c62a616, acts before a loss is recorded. */
+/** Another replica, which may be of release 0.3, acts before a loss is recorded. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @Tag("proof")
 class PostgresLostSubscriptionTest extends KindFixture {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class UnqueuedTable {
   private static final Logger LOG = LoggerFactory.getLogger("inorder.producer");
 
-  /** A relay of the previous release cannot add the rows, so a recent one may still need them. */
+  /** A relay of release 0.3 cannot add the rows, so a recent one may still need them. */
   private static final Duration WITHOUT_RELAY = Duration.ofDays(1);
 
   private static final int PAGE = 10_000;
@@ -43,7 +43,7 @@ public final class UnqueuedTable {
 
   /**
    * Claims read by transaction, so an event that already has a row moves behind its predecessors. A
-   * replica of the previous release may have delivered some events, which are then sent again.
+   * replica of release 0.3 may have delivered some events, which are then sent again.
    */
   private static final String QUEUE =
       """
