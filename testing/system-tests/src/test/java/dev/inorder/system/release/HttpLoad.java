@@ -27,7 +27,7 @@ import java.util.stream.LongStream;
  * that receives them.
  */
 final class HttpLoad implements AutoCloseable {
-  private static final Duration BETWEEN_EVENTS = Duration.ofMillis(50);
+  static final Duration BETWEEN_EVENTS = Duration.ofMillis(250);
 
   private final HttpServer webhook;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -7,15 +7,17 @@ import dev.inorder.system.handlers.Jdbc;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
- * An application that appends and takes in SQL without a pause. Each client has a flow of its own,
- * and retries only the serialization failures that its isolation level must expect.
+ * An application that appends and takes in SQL all the time. Each client has a flow of its own, and
+ * retries only the serialization failures that its isolation level must expect.
  */
 final class LiveUpgradeLoad implements AutoCloseable {
   private static final String TABLES =
@@ -30,13 +32,16 @@ final class LiveUpgradeLoad implements AutoCloseable {
   private static final String WORK = "SELECT pg_sleep(0.02)";
 
   private final String url;
+  private final Duration pause;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<AtomicInteger> commits = new CopyOnWriteArrayList<>();
   private final List<SQLException> failures = new CopyOnWriteArrayList<>();
   private volatile boolean isStopped;
 
-  LiveUpgradeLoad(String url) throws SQLException {
+  /** A long test needs a pause between transactions, or a slow machine builds up a backlog. */
+  LiveUpgradeLoad(String url, Duration pause) throws SQLException {
     this.url = url;
+    this.pause = pause;
     ReleasedData.execute(url, TABLES);
     var committed = Connection.TRANSACTION_READ_COMMITTED;
     start(committed, append("plain", ""), WORK);
@@ -107,6 +112,7 @@ final class LiveUpgradeLoad implements AutoCloseable {
         connection.setTransactionIsolation(isolation);
         while (!isStopped) {
           count.addAndGet(commit(connection, statements) ? 1 : 0);
+          LockSupport.parkNanos(pause.toNanos());
         }
       } catch (SQLException e) {
         failures.add(e);

@@ -17,6 +17,7 @@ import dev.inorder.system.handlers.Jdbc;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ class LiveUpgradeTest {
   void noCallFailsAndEachEventIsHandledOnce(Release release, Upgrader upgrader) throws Exception {
     var data = release.installed(Engine.POSTGRES, folder);
     var url = data.producer();
-    try (var load = new LiveUpgradeLoad(url);
+    try (var load = new LiveUpgradeLoad(url, Duration.ZERO);
         var slowQuery = DriverManager.getConnection(url)) {
       slowQuery.setAutoCommit(false);
       Jdbc.run(slowQuery, "SELECT count(*) FROM outbox.flow, inbox.inbox");

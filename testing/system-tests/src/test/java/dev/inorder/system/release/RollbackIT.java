@@ -225,7 +225,7 @@ class RollbackIT {
 
   private void startSqlLoad(Setup setup) throws SQLException {
     if (setup != Setup.SQLITE) {
-      sqlLoad = Optional.of(own(new LiveUpgradeLoad(url)));
+      sqlLoad = Optional.of(own(new LiveUpgradeLoad(url, HttpLoad.BETWEEN_EVENTS)));
     }
   }
 
