@@ -127,10 +127,13 @@ licences: ## regenerate THIRD-PARTY.md after changing a library
 	mvn -q package -Pimage -Dquick -am -pl producer-service,consumer-service,relay-worker,launcher
 	build/third-party . >THIRD-PARTY.md
 
+schema: ## regenerate docs/internals/schema after a migration; needs PostgreSQL or Docker
+	CI=true mvn -q test -pl testing/system-tests -am -Dtest=SchemaFilesTest -Dinorder.schema.write=true
+
 lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type-check Python
 	build/lint/run
 
 format: ## format every Java file
 	mvn -q -N validate -Dformat.phase=validate -Dformat.mode=write
 
-.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments packages typescript images again licences format
+.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments packages typescript images again licences schema format
