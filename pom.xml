@@ -894,7 +894,7 @@
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${maven.multiModuleProjectDirectory}/testing/system-tests/src/test/released/0.3/jars/${project.artifactId}.jar</path>
+                    <path>${maven.multiModuleProjectDirectory}/testing/system-tests/src/test/released/0.4/jars/${project.artifactId}.jar</path>
                   </file>
                 </oldVersion>
                 <parameter>
