@@ -94,6 +94,8 @@ jobs:
           - { shard: spring-boot-4, postgres: 18 }
           - { shard: api, postgres: 13 }
           - { shard: api, postgres: 18 }
+          - { shard: released-data, postgres: 13 }
+          - { shard: released-data, postgres: 18 }
           - { shard: upgrades, postgres: 13 }
           - { shard: upgrades, postgres: 18 }
     env:

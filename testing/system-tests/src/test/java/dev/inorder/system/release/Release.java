@@ -7,8 +7,12 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.Arguments;
 
 /**
  * The releases from 0.2 on, oldest first; see src/test/released/README.md. The fixtures of 0.1 have
@@ -19,6 +23,7 @@ public enum Release {
   V0_3("0.3", "5c62a616", 17, 16),
   V0_4("0.4", "adf0ffbd", 22, 19);
 
+  public static final String WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
   static final String SECOND_SOURCE = "ca020556-75c7-4975-a8c3-11dfa8059fd8";
 
   /** Without this, the services treat a loaded dump as a restored backup. */
@@ -52,6 +57,16 @@ public enum Release {
     return values()[values().length - 1];
   }
 
+  /** A release and the later ones. */
+  public static List<Release> since(Release first) {
+    return List.copyOf(EnumSet.range(first, latest()));
+  }
+
+  static Stream<Arguments> onEachEngine(List<Release> releases) {
+    return releases.stream()
+        .flatMap(release -> Engine.all().stream().map(engine -> Arguments.of(release, engine)));
+  }
+
   public String number() {
     return number;
   }
@@ -60,8 +75,17 @@ public enum Release {
     return commit;
   }
 
-  Path file(String name) {
+  public Path file(String name) {
     return ReleasedData.FIXTURES.resolve(number).resolve(name).toAbsolutePath();
+  }
+
+  /** The webhook requests that failed last at the node {@code branch}. */
+  public Path webhookRequests(Engine engine) {
+    return recording("webhooks/requests", engine);
+  }
+
+  Path recording(String name, Engine engine) {
+    return file("%s-%s.jsonl".formatted(name, engine).toLowerCase(Locale.ROOT));
   }
 
   /** The option of {@code inorder schema} that upgrades this release's tables of a service. */
@@ -98,7 +122,7 @@ public enum Release {
     ReleasedData.copy(file(fixture), folder);
   }
 
-  void run(String url, String... scripts) throws IOException, SQLException {
+  public void run(String url, String... scripts) throws IOException, SQLException {
     for (var script : scripts) {
       ReleasedData.execute(url, Files.readString(file(script)));
     }

@@ -7,34 +7,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inorder.fixtures.Engine;
-import dev.inorder.kit.operations.KitTelemetry;
-import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.node.Node;
-import dev.inorder.node.NodeSettings;
-import dev.inorder.nodefile.NodeFile;
 import dev.inorder.system.api.ServedNode;
-import dev.inorder.system.command.RecordedSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The current node on the files and data of 5c62a616; see src/test/released/README.md. */
+/** The current node on the files and data of releases; see src/test/released/README.md. */
 @Tag("proof")
 class ReleasedNodesTest {
-  private static final Release RELEASE = Release.V0_3;
   private static final String SOURCE = "?source=library";
 
   /** What the subscriptions of {@code billing} have yet to handle. */
@@ -55,26 +48,37 @@ class ReleasedNodesTest {
 
   @TempDir Path folder;
   @AutoClose private final WebhookReceiver receiver = new WebhookReceiver();
-  private final Map<String, String> databaseUrls = new HashMap<>();
   private int libraryPort;
 
   ReleasedNodesTest() throws IOException {}
 
+  static Stream<Arguments> releasesAndEngines() {
+    return Release.onEachEngine(Release.since(Release.V0_3));
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.inorder.fixtures.Engine#all")
-  void nodesOpenWholeAndCarryOn(Engine engine) throws Exception {
-    install(engine);
-    try (var library = start("library", Map.of())) {
+  @MethodSource("releasesAndEngines")
+  void nodesOpenWholeAndCarryOn(Release release, Engine engine) throws Exception {
+    var nodes = new ReleasedNodes(release, engine, folder);
+    nodes.install("library", "billing", "archive");
+    receiver.redirect(nodes.inbox("billing"));
+    try (var library = nodes.start("library", variables())) {
       libraryPort = library.producer().url().getPort();
-      replay("library", engine, library.producer());
-      try (var cutOff = start("billing", Map.of("BILLING_TOKEN", "revoked-0123456789"))) {
-        replay("billing", engine, cutOff.consumer());
+      nodes.replayRecording("library", library.producer());
+      var revoked = variables();
+      revoked.put("BILLING_TOKEN", "revoked-0123456789");
+      try (var cutOff = nodes.start("billing", revoked)) {
+        nodes.replayRecording("billing", cutOff.consumer());
       }
-      try (var billing = start("billing", Map.of());
-          var archive = start("archive", Map.of())) {
+      try (var billing = nodes.start("billing", variables());
+          var archive = nodes.start("archive", variables())) {
         readerContinuesFromItsCursor(archive.consumer());
-        subscriptionsHandleTheRestOnce(billing.consumer(), engine);
+        webhookGetsTheRestOnce(billing.consumer());
+        if (engine == Engine.POSTGRES) {
+          Handled.takeOnly(nodes.inbox("billing"), "charge", UNHANDLED);
+        }
         awaitFinalFlows(billing.consumer());
+        deleteDisplacedCopies(asOperator(library));
         erasuresFinish(asOperator(library), List.of(billing.consumer(), archive.consumer()));
         lateReaderStartsFromTheBase();
       }
@@ -92,19 +96,27 @@ class ReleasedNodesTest {
         .hasSize(1);
   }
 
-  private void subscriptionsHandleTheRestOnce(Client reader, Engine engine) throws SQLException {
+  private void webhookGetsTheRestOnce(Client reader) {
     assertThat(items(reader, "/parked" + SOURCE).findValuesAsText("flow_id"))
         .containsOnly("loan:parked");
     assertThat(reader.post("/inbox/foreign2/evict" + SOURCE, WebhookReceiver.OPERATOR).status())
         .isEqualTo(200);
     receiver.repair(reader, "notify", "loan:failing");
     receiver.awaitOnly(reader, "notify", UNHANDLED);
-    if (engine == Engine.POSTGRES) {
-      Handled.takeOnly(databaseUrls.getOrDefault("billing", ""), "charge", UNHANDLED);
-    }
     assertThat(reader.get("/projection/loan:based" + SOURCE).body().path("data"))
         .as("merged from deleted events too")
         .hasToString("{\"page\":8,\"title\":\"Emma\"}");
+  }
+
+  /** At another path or URL, a reader is a new copy, and the release's would hold back erasures. */
+  private static void deleteDisplacedCopies(Client library) {
+    for (var copies : items(library, "/readers").findValues("copies")) {
+      for (var name : copies.findValuesAsText("name")) {
+        var response =
+            library.send("DELETE", "/readers/" + name, Optional.of(WebhookReceiver.OPERATOR));
+        assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
+      }
+    }
   }
 
   private static void erasuresFinish(Client library, List<Client> readers) {
@@ -177,30 +189,9 @@ class ReleasedNodesTest {
     return service.get(path).body().path("items");
   }
 
-  private void install(Engine engine) throws IOException, SQLException {
-    RELEASE.copy("nodes/flows", folder.resolve("flows"));
-    for (var name : List.of("library", "billing", "archive")) {
-      Files.copy(RELEASE.file("nodes/" + name + ".yaml"), folder.resolve(name + ".yaml"));
-      if (engine == Engine.SQLITE) {
-        RELEASE.copy("nodes/data/" + name, folder.resolve("data").resolve(name));
-      } else {
-        databaseUrls.put(name, RELEASE.install("postgres/" + name + ".sql"));
-      }
-    }
-    receiver.redirect(
-        engine == Engine.SQLITE
-            ? folder.resolve("data/billing/consumer.db").toString()
-            : databaseUrls.get("billing") + "&currentSchema=inbox");
-  }
-
-  private ServedNode start(String name, Map<String, String> more) {
-    var variables = new HashMap<>(more);
-    variables.put("LIBRARY_PORT", Integer.toString(libraryPort));
-    variables.put("WEBHOOK_HOST", receiver.host());
-    variables.put("DATABASE_URL", databaseUrls.getOrDefault(name, ""));
-    var file = NodeFile.read(folder.resolve(name + ".yaml"), new Settings(variables));
-    var telemetry = new KitTelemetry(() -> {}, Optional.empty());
-    return new ServedNode(Node.start(NodeSettings.from(file), InstantSource.system(), telemetry));
+  private Map<String, String> variables() {
+    return new HashMap<>(
+        Map.of("LIBRARY_PORT", Integer.toString(libraryPort), "WEBHOOK_HOST", receiver.host()));
   }
 
   private static Client asOperator(ServedNode node) {
@@ -209,10 +200,5 @@ class ReleasedNodesTest {
         Optional.empty(),
         new ObjectMapper(),
         request -> request.setRequestProperty("Authorization", "Bearer operate-0123456789"));
-  }
-
-  private static void replay(String node, Engine engine, Client service) throws IOException {
-    var session = "http/%s-%s.jsonl".formatted(node, engine).toLowerCase(Locale.ROOT);
-    RecordedSession.replay(RELEASE.file(session), service.url());
   }
 }

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -50,8 +49,7 @@ class ReleasedServicesIT extends StackTest {
   ReleasedServicesIT() throws IOException {}
 
   static Stream<Arguments> releasesAndEngines() {
-    return Stream.of(Release.values())
-        .flatMap(release -> Engine.all().stream().map(engine -> Arguments.of(release, engine)));
+    return Release.onEachEngine(List.of(Release.values()));
   }
 
   /** The upgrade from the oldest release runs the later ones' migrations too. */
@@ -80,7 +78,7 @@ class ReleasedServicesIT extends StackTest {
     upgradeAndFinish(release, data, Engine.POSTGRES);
   }
 
-  /** The second release's backups lack additional sources. */
+  /** The backups of 0.2 lack additional sources. */
   @ParameterizedTest
   @EnumSource
   void backupIsRestoredAndEveryWaitingEventIsHandledOnce(Release release) throws Exception {
@@ -122,8 +120,8 @@ class ReleasedServicesIT extends StackTest {
       throws Exception {
     start(release, data);
     for (var service : List.of(Service.PRODUCER, Service.CONSUMER)) {
-      var session = "http/%s-%s.jsonl".formatted(service, engine).toLowerCase(Locale.ROOT);
-      RecordedSession.replay(release.file(session), stack.client(service).url());
+      RecordedSession.replay(
+          release.recording("http/" + service, engine), stack.client(service).url());
     }
     data.check(RELEASED_COUNTS);
     finishFlows(data);
@@ -145,7 +143,7 @@ class ReleasedServicesIT extends StackTest {
   private void start(Release release, ReleasedData data) throws IOException {
     var declared = Files.readString(release.file("subscriptions.yaml"));
     var file = folder.resolve("subscriptions.yaml");
-    Files.writeString(file, declared.replace(WebhookReceiver.RELEASED_HOST, receiver.host()));
+    Files.writeString(file, receiver.redirected(declared));
     var flows = release.file("flows").toString();
     var settings = new HashMap<>(data.settings());
     settings.putAll(Map.of("PRODUCER_FLOWS", flows, "CONSUMER_FLOWS", flows));

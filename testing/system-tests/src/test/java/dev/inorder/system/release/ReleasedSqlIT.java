@@ -75,6 +75,10 @@ class ReleasedSqlIT extends StackTest {
         .flatMap(release -> origins.stream().map(origin -> Arguments.of(release, origin)));
   }
 
+  static List<Release> releasesWithNodes() {
+    return Release.since(Release.V0_3);
+  }
+
   @ParameterizedTest
   @MethodSource("origins")
   void releasedApplicationWorksWithOnlyTheReleasedGrants(Release release, Origin origin)
@@ -86,8 +90,11 @@ class ReleasedSqlIT extends StackTest {
         .as("the same objects and rights as in a new database")
         .containsExactlyInAnyOrderElementsOf(describe(prepare(release, Origin.NEW)));
     callFunctions(as("app", database));
-    if (release != Release.V0_2) {
-      callLaterFunctions(as("app", database));
+    if (release.compareTo(Release.V0_4) >= 0) {
+      readFlow(as("app", database));
+    }
+    if (release.compareTo(Release.V0_3) >= 0) {
+      subscribeAndErase(as("app", database));
     }
     addTimeout(release);
     runReleasedClient(release, as("app", database));
@@ -122,8 +129,9 @@ class ReleasedSqlIT extends StackTest {
 
   @Test
   void appendWorksAfterAnUpgradeIfOnlyTheOutboxHasAnotherOwner() throws Exception {
+    var release = Release.V0_3;
     var url = emptyDatabase();
-    Release.V0_3.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
+    release.run(url, "schema/producer.sql", "schema/consumer.sql", "grants.sql");
     var superuser = as("inorder", url);
     ReleasedData.execute(
         superuser,
@@ -132,22 +140,23 @@ class ReleasedSqlIT extends StackTest {
         GRANT ALL ON outbox.outbox_log TO migrator
         """);
 
-    ReleasedData.execute(superuser, script("producer", Release.V0_3.from("producer")));
-    ReleasedData.execute(superuser, script("consumer", Release.V0_3.from("consumer")));
+    ReleasedData.execute(superuser, script("producer", release.from("producer")));
+    ReleasedData.execute(superuser, script("consumer", release.from("consumer")));
 
-    start(Release.V0_3, superuser);
+    start(release, superuser);
     assertThat(Release.rows(as("app", url), APPENDS)).containsExactly("1", "2", "3", "4");
   }
 
-  @Test
-  void nodeScriptUpgradesTheReleasedOneToWhatItCreatesAnew() throws Exception {
+  @ParameterizedTest
+  @MethodSource("releasesWithNodes")
+  void nodeScriptUpgradesTheReleasedOneToWhatItCreatesAnew(Release release) throws Exception {
     var file =
         Files.writeString(
             folder.resolve("inorder.yaml"),
             "{name: billing, database: 'postgres://localhost/billing', upstreams: {library: {url: 8081, from: now}}}");
     var script = script("--node=" + file, "--app=app", "--eraser=app");
     var upgraded = emptyDatabase();
-    Release.V0_3.run(upgraded, "schema/node.sql");
+    release.run(upgraded, "schema/node.sql");
     var created = emptyDatabase();
 
     ReleasedData.execute(upgraded, script);
@@ -156,7 +165,7 @@ class ReleasedSqlIT extends StackTest {
     assertThat(describe(upgraded)).containsExactlyInAnyOrderElementsOf(describe(created));
   }
 
-  /** The second release's library would refuse the key, if it were shown it. */
+  /** The library of 0.2 would refuse the key, if it were shown it. */
   private void addTimeout(Release release) throws IOException {
     var timed =
         Files.readString(release.file("flows/order.yaml"))
@@ -203,8 +212,20 @@ class ReleasedSqlIT extends StackTest {
             source + " s 4 log.empty 1 {}");
   }
 
-  /** The functions that came with the third release. */
-  private void callLaterFunctions(String app) throws SQLException {
+  private static void readFlow(String app) throws SQLException {
+    assertThat(
+            Release.rows(
+                app,
+                "SELECT seq, state, legal FROM outbox.read_flow(flow_id => 's', type => 'log')"))
+        .containsExactly("4 open null");
+    var events =
+        "SELECT seq, event_id, kind, schema, payload FROM outbox.read_events(flow_id => 's', after_seq => 1)";
+    assertThat(Release.rows(app, events))
+        .hasSize(3)
+        .startsWith("2 s2 log.json 1 {\"a\":2}", "3 s3 log.jsonb 2 {\"a\":3}");
+  }
+
+  private void subscribeAndErase(String app) throws SQLException {
     var subscribe = "SELECT inbox.subscribe('forget', ARRAY['log.@erased'], start => 'now')";
     assertThat(Release.rows(app, subscribe)).containsExactly("created");
     var dryRun =

@@ -5,6 +5,7 @@ import static dev.inorder.system.release.Handled.assertOnceInOrder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -17,20 +18,23 @@ import java.net.InetSocketAddress;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Receives the fixtures' webhooks. A subscription posts to the path of its name. */
 final class WebhookReceiver implements AutoCloseable {
   static final String OPERATOR = "{\"actor\":\"anna\",\"reason\":\"upgraded\"}";
 
-  /** Where the fixtures send webhooks. A test replaces it with {@link #host()}. */
-  static final String RELEASED_HOST = "127.0.0.1:18099";
+  /** Where the fixtures send webhooks. A test replaces them with {@link #host()}. */
+  private static final List<String> RELEASED_HOSTS = List.of("127.0.0.1:18099", "127.0.0.1:22099");
 
   private static final SealingSecret SECRET =
-      SealingSecret.parse("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw").orElseThrow();
+      SealingSecret.parse(Release.WEBHOOK_SECRET).orElseThrow();
 
   private final HttpServer server;
   private final List<String> received = new CopyOnWriteArrayList<>();
+  private final Map<String, JsonNode> bodies = new ConcurrentHashMap<>();
   private volatile boolean isRepaired;
 
   WebhookReceiver() throws IOException {
@@ -45,10 +49,21 @@ final class WebhookReceiver implements AutoCloseable {
 
   /** Points the webhooks that a consumer has stored at this receiver, before the upgrade. */
   void redirect(String database) throws SQLException {
-    ReleasedData.execute(
-        database.startsWith("jdbc:") ? database : "jdbc:sqlite:" + database,
-        "UPDATE subscription SET definition = replace(definition, '%s', '%s')"
-            .formatted(RELEASED_HOST, host()));
+    for (var released : RELEASED_HOSTS) {
+      ReleasedData.execute(
+          database.startsWith("jdbc:") ? database : "jdbc:sqlite:" + database,
+          "UPDATE subscription SET definition = replace(definition, '%s', '%s')"
+              .formatted(released, host()));
+    }
+  }
+
+  /** Points the webhooks in a file's text at this receiver. */
+  String redirected(String text) {
+    return text.replaceAll(String.join("|", RELEASED_HOSTS), host());
+  }
+
+  void repair() {
+    isRepaired = true;
   }
 
   /** The failed webhook is retried unasked first. Its next backoff is too long to wait for. */
@@ -58,7 +73,7 @@ final class WebhookReceiver implements AutoCloseable {
         .until(
             () -> consumer.get(path).body().at("/last_error/retry_at").asText(),
             next -> Instant.parse(next).isAfter(Instant.now()));
-    isRepaired = true;
+    repair();
     assertThat(consumer.post(path + "/flows/" + flow + "/retry", OPERATOR).status()).isEqualTo(200);
   }
 
@@ -68,6 +83,11 @@ final class WebhookReceiver implements AutoCloseable {
     await().untilAsserted(() -> assertOnceInOrder(receivedAt(path), events));
     await().until(() -> consumer.get("/subscriptions" + path).body().path("lag").asInt(1) == 0);
     assertOnceInOrder(receivedAt(path), events);
+  }
+
+  /** The body of the accepted request with this path and {@code webhook-id}. */
+  JsonNode body(String path, String id) {
+    return assertThat(bodies).extractingByKey(path + " " + id).isNotNull().actual();
   }
 
   @Override
@@ -95,6 +115,7 @@ final class WebhookReceiver implements AutoCloseable {
         return;
       }
       var json = new ObjectMapper().readTree(new String(body, UTF_8));
+      bodies.put(exchange.getRequestURI().getPath() + " " + headers.getFirst("webhook-id"), json);
       received.add(
           "%s %s%s %s"
               .formatted(
