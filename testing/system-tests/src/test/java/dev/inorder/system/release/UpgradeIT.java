@@ -50,7 +50,7 @@ class UpgradeIT extends StackTest {
           METHOD runScripts
           AT ENTRY
           IF true
-          DO $1.createStatement().execute("PRAGMA cache_size = 1")
+          DO $1.runScript("PRAGMA cache_size = 1")
           ENDRULE
           RULE kill on SQLite
           CLASS dev.inorder.storage.sqlite.DatabaseFile
