@@ -32,7 +32,8 @@ class MigrationRulesTest {
   private static final ReleaseNumber PREVIOUS = ReleaseNumber.of(Release.latest().number());
 
   private static final String TABLE =
-      "CREATE TABLE note (id integer PRIMARY KEY, words text, size integer CHECK (size > (0))); CREATE INDEX note_by_size ON note (size);";
+      "CREATE TABLE note (id integer PRIMARY KEY, words text, size integer CHECK (size > (0)))";
+  private static final String INDEX = "CREATE INDEX note_by_size ON note (size)";
 
   /** By migration, whether it breaks a release that has {@link #TABLE}. */
   private static final Map<String, Boolean> EXAMPLES =
@@ -101,9 +102,8 @@ class MigrationRulesTest {
       if (engine == Engine.POSTGRES) {
         ReleasedData.execute(url, "CREATE SCHEMA " + url.replaceFirst(".*currentSchema=", ""));
       }
-      for (var statement : TABLE.split(";")) {
-        ReleasedData.execute(url, statement);
-      }
+      ReleasedData.execute(url, TABLE);
+      ReleasedData.execute(url, INDEX);
       var before = SchemaParts.of(url);
 
       ReleasedData.execute(url, example.getKey());
