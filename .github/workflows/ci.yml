@@ -96,6 +96,8 @@ jobs:
           - { shard: api, postgres: 18 }
           - { shard: released-data, postgres: 13 }
           - { shard: released-data, postgres: 18 }
+          - { shard: rollbacks, postgres: 13 }
+          - { shard: rollbacks, postgres: 18 }
           - { shard: upgrades, postgres: 13 }
           - { shard: upgrades, postgres: 18 }
     env:
