@@ -123,12 +123,12 @@ final class GuestNode implements StartedNode {
     node.producer.appended();
   }
 
-  /** Its own feed counts too, because an application may have no alerts on the node's metrics. */
   @Override
   public String version() {
     return Version.CURRENT;
   }
 
+  /** Its own feed counts too, because an application may have no alerts on the node's metrics. */
   @Override
   public Optional<String> fault() {
     return node.fault()

@@ -10,6 +10,7 @@ import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.service.Version;
+import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.service.Migration;
 import dev.inorder.storage.service.Storage;
@@ -189,25 +190,32 @@ class CompatibilityTest {
           .hasMessageContainingAll("0.5 or newer for users' labels?", "replica of Inorder 0.4.7");
       assertThat(events).noneMatch(DatabaseEvent.Unwritable.class::isInstance);
 
-      session.execute(statementOf(neighbour, "0.4.7"));
-      use(database, LABELS);
-      assertThat(database.read(Compatibility::read).oldest()).contains(LABELS);
+      use(neighbour, LABELS);
+      assertThat(neighbour.read(Compatibility::read).oldest()).contains(LABELS);
+
+      session.execute("COMMIT");
+      assertThatThrownBy(() -> use(database, LABELS))
+          .as("while the replica's last statement does not show its version")
+          .isInstanceOf(Database.ReplicaTooOld.class);
     }
   }
 
   @Test
   @Tag("proof")
   @EnabledIf(HAS_POSTGRES)
-  void runningReplicaStopsReadingAndWritingOnceItIsTooOld() {
+  void runningReplicaStopsUsingAllItsSchemasOnceItIsTooOldForOne() {
     var url = place(Engine.POSTGRES);
-    try (var older = open(url, 2)) {
+    var pools = Pools.of(Pools.MIN_CONNECTIONS);
+    var clock = InstantSource.system();
+    try (var older = PostgresDatabase.open(url, pools, schema(2), clock, events::add);
+        var source = PostgresDatabase.open(url + "_second", pools, schema(2), clock, events::add)) {
       open(url, 4).close();
 
       await().until(() -> older.fault().isPresent());
 
       assertThat(older.fault().orElseThrow()).contains("needs Inorder 99.0 or newer");
       assertThatThrownBy(() -> notes(older)).isInstanceOf(StorageUnavailable.class);
-      assertThatThrownBy(() -> older.write(tx -> tx.change("INSERT INTO note VALUES ('late')")))
+      assertThatThrownBy(() -> source.write(tx -> tx.change("INSERT INTO note VALUES ('late')")))
           .hasMessageContaining("was written by a newer version");
     }
   }

@@ -115,7 +115,10 @@ public final class KitTelemetry {
       case DatabaseEvent.SchemaChecked(var name, int version, var needs) ->
           log.info("the database {} has schema version {}, and needs {}", name, version, needs);
       case DatabaseEvent.OldestReleaseRaised(var name, var needs) ->
-          log.warn("from now on, the database {} needs {}; older ones will not start", name, needs);
+          log.warn(
+              "once this write has committed, the database {} needs {}; older releases will not start",
+              name,
+              needs);
       case DatabaseEvent.OldReplica(var name, var replica, var needs) ->
           log.warn(
               "the database {} needs {}, but {} is using it; replace it", name, needs, replica);

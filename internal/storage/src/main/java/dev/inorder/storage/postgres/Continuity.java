@@ -75,7 +75,7 @@ final class Continuity {
     boolean hasMoved = !found.cluster().equals(before.identity.cluster());
     boolean isRestored = hasMoved || stamp.table() != before.stamp.table();
     // A restore creates the indexes after it has loaded the rows.
-    if (Compatibility.read(tx).applied() < schema.version()
+    if (Compatibility.read(tx).requireRunnable("the database", schema).applied() < schema.version()
         || (isRestored && !indexes.containsAll(before.indexes))) {
       throw new DatabaseUnusable(
           "the database is still being restored, or has an older schema; if the restore has ended, restart the service");

@@ -202,7 +202,7 @@ final class Monitor implements AutoCloseable {
         if (tx.stamp().equals(continuity.verified().stamp())) {
           if (isTuningDue()) {
             tuningFault = tuning.fault(tx.expecting(tx.stamp()));
-            releases.check(tx.statements());
+            pool.setRefusal(releases.check(tx.statements()));
             tuningCheckedAt = System.nanoTime();
           }
           work.accept(tx.statements());

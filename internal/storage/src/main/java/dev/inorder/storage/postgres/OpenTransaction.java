@@ -184,7 +184,7 @@ final class OpenTransaction implements AutoCloseable {
   }
 
   private boolean commitWithStandby() {
-    try (var commit = connection.prepareStatement(COMMIT_AND_TELL_IF_EMPTY)) {
+    try (var commit = connection.prepareStatement(COMMIT_AND_TELL_IF_EMPTY + pipeline.comment)) {
       // Only a cancel request ends the backend's wait; closing the socket does not.
       int half = connection.getNetworkTimeout() / 2;
       new DriverApi(connection)

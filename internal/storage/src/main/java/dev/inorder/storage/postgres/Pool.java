@@ -92,6 +92,25 @@ final class Pool {
     private final Admission.Tenant tenant = admission.join();
     private final Set<Connection> inUse = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
+    private volatile Optional<String> refusal = Optional.empty();
+
+    /** Why this release must not use this schema, if that is so. */
+    void setRefusal(Optional<String> cause) {
+      refusal = cause;
+    }
+
+    /**
+     * Throws {@link StorageUnavailable} while any schema of the pool has a refusal. A consumer must
+     * also leave its sources alone when its first schema needs a newer release.
+     */
+    void requireNoRefusal() {
+      for (var share : shares) {
+        var cause = share.refusal;
+        if (cause.isPresent()) {
+          throw new StorageUnavailable(cause.get());
+        }
+      }
+    }
 
     /**
      * Lends a connection. A read-only session may be on a former primary, so all are replaced then.

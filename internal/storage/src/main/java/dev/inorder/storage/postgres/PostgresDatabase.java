@@ -266,7 +266,7 @@ public final class PostgresDatabase implements Database {
     try {
       monitor.confirm(READINESS_TIMEOUT);
       monitor.requireSafeTuning();
-      monitor.releases().requireNewEnough();
+      pool.requireNoRefusal();
       succeed();
       return Optional.empty();
     } catch (StorageUnavailable e) {

@@ -112,8 +112,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
         migrate(applied, tx::runScript);
       } else if (applied < schema.version()) {
         requireMayMigrate(tx, applied, home);
-        events.accept(
-            new DatabaseEvent.Migrating(PostgresUrl.name(url), applied, schema.version()));
+        events.accept(new DatabaseEvent.Migrating(home.describe(url), applied, schema.version()));
         upgrade(tx, connection, applied);
       }
       requireFilling(found, filledFrom);
@@ -129,7 +128,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
       if (!isNew) {
         compatibility.report(home.describe(url), events);
       }
-      return new Ready(home, how(found.id(), isNew, found.isCopy()));
+      return new Ready(home, how(home.describe(url), found, isNew));
     }
   }
 
@@ -190,12 +189,13 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
     }
   }
 
-  private DatabaseEvent how(String id, boolean isNew, boolean isCopy) {
-    var name = PostgresUrl.name(url);
+  private static DatabaseEvent how(String name, Identity found, boolean isNew) {
     if (isNew) {
-      return new DatabaseEvent.Created(name, id);
+      return new DatabaseEvent.Created(name, found.id());
     }
-    return isCopy ? new DatabaseEvent.Restored(name, id) : new DatabaseEvent.Opened(name, id);
+    return found.isCopy()
+        ? new DatabaseEvent.Restored(name, found.id())
+        : new DatabaseEvent.Opened(name, found.id());
   }
 
   private Compatibility requireUsable(Statements tx, Identity found) {
@@ -209,7 +209,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
   private void requireMayMigrate(Statements tx, int applied, SchemaChoice home) {
     if (!tx.exists(MAY_MIGRATE)) {
       throw new DatabaseUnusable(
-          "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run the script of inorder schema --from %2$d"
+          "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run a node's script of inorder schema again, or for a single service that of inorder schema --from %2$d"
               .formatted(home.name(), applied, schema.version()));
     }
   }

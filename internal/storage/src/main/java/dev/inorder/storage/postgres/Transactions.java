@@ -26,7 +26,7 @@ record Transactions(Pool.Share pool, SchemaChoice home, Continuity continuity, M
   record Done<T>(T result, Duration commit, Stamp stamp, boolean mayBeUnreplicated) {}
 
   <T> Done<T> run(Mode mode, Function<? super Transaction, T> work) {
-    monitor.releases().requireNewEnough();
+    pool.requireNoRefusal();
     var incarnation = continuity.verified().identity().incarnation();
     for (int attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
       var verified = continuity.verified();

@@ -288,7 +288,9 @@ class PostgresDatabaseTest {
     try (var one = open(url, slow);
         var other = starting.join()) {
       assertThat(count(other)).isEqualTo(1);
-      assertThat(events).containsOnlyOnce(new DatabaseEvent.Migrating(PostgresUrl.name(url), 1, 2));
+      var name =
+          "%s (schema %s)".formatted(PostgresUrl.name(url), PostgresUrl.schema(url).orElseThrow());
+      assertThat(events).containsOnlyOnce(new DatabaseEvent.Migrating(name, 1, 2));
       assertThatThrownBy(() -> one.read(view -> view.find("SELECT pg_sleep(60)", ignored -> true)))
           .hasRootCauseInstanceOf(SocketTimeoutException.class);
     }

@@ -107,6 +107,36 @@ class SchemaCommandIT extends StackTest {
   }
 
   @Test
+  void scriptUpgradesAnOlderSourceBesideASchemaThatNeedsThisRelease() throws IOException {
+    var owner = newDatabase();
+    psql(owner, script("consumer"));
+    psql(owner, "UPDATE inbox.identity SET version = schema_version, oldest_release = '0.5'");
+    var released = StackTest.HOME.resolve("testing/system-tests/src/test/released/0.4/schema");
+    psql(owner, Files.readString(released.resolve("source.sql")));
+
+    psql(owner, script("consumer", "--from=19"));
+
+    var source = psql(owner, "SELECT nspname FROM pg_namespace WHERE nspname ~ '^inbox_'");
+    assertThat(psql(owner, "SELECT schema_version FROM %s.identity".formatted(source)))
+        .isEqualTo("" + schemaOf("consumer").version());
+  }
+
+  /** Loading only the rows of a dump from 0.4 leaves the new columns at their defaults. */
+  @Test
+  void tablesWithTheIdentityOfAnOlderDumpAreUpgradedAgain() throws IOException {
+    for (var service : SERVICES) {
+      var owner = newDatabase();
+      psql(owner, script(service, "--schema=mine"));
+      psql(owner, "UPDATE mine.identity SET schema_version = DEFAULT");
+
+      open(owner, "mine", service).close();
+
+      assertThat(psql(owner, "SELECT schema_version FROM mine.identity"))
+          .isEqualTo("" + schemaOf(service).version());
+    }
+  }
+
+  @Test
   void serviceThatMayNotMigrateNamesTheScriptAndRunsAfterIt() throws Exception {
     var owner = release();
     var role = "user" + UUID.randomUUID().toString().substring(0, 8);

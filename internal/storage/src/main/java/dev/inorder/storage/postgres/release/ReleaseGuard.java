@@ -1,17 +1,20 @@
 package dev.inorder.storage.postgres.release;
 
 import dev.inorder.kit.database.DatabaseEvent;
-import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Compatibility;
 import dev.inorder.storage.Database.ReplicaTooOld;
 import dev.inorder.storage.OldestRelease;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.postgres.release.Replicas.Replica;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +23,7 @@ import java.util.function.Consumer;
  */
 public final class ReleaseGuard {
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
+  private static final Duration MEMORY = Duration.ofSeconds(20);
 
   private final String name;
   private final Schema schema;
@@ -27,7 +31,7 @@ public final class ReleaseGuard {
   private final Consumer<DatabaseEvent> events;
   private final Set<String> reported = new HashSet<>();
   private long reportedSince = System.nanoTime();
-  private volatile Optional<String> refusal = Optional.empty();
+  private final Map<Replica, Long> seenAt = new ConcurrentHashMap<>();
 
   public ReleaseGuard(
       String name, Schema schema, String searchPath, Consumer<DatabaseEvent> events) {
@@ -37,30 +41,16 @@ public final class ReleaseGuard {
     this.events = events;
   }
 
-  /** Only the monitor's thread calls this. */
-  public void check(Snapshot view) {
+  /**
+   * Warns about older replicas. Only the monitor's thread calls this.
+   *
+   * @return why this release must no longer use the database
+   */
+  public Optional<String> check(Snapshot view) {
     var found = Compatibility.read(view);
-    refusal = found.refusal(schema);
-    found.oldest().filter(ignored -> refusal.isEmpty()).ifPresent(oldest -> warn(view, oldest));
-  }
-
-  private void warn(Snapshot view, OldestRelease oldest) {
-    if (System.nanoTime() - reportedSince >= WARNING_INTERVAL.toNanos()) {
-      reported.clear();
-      reportedSince = System.nanoTime();
-    }
-    for (var replica : Replicas.before(oldest.number(), view, searchPath)) {
-      if (reported.add(replica.version() + " " + replica.address())) {
-        events.accept(new DatabaseEvent.OldReplica(name, replica.toString(), oldest.toString()));
-      }
-    }
-  }
-
-  /** Throws {@link StorageUnavailable} while the database needs a newer release than this one. */
-  public void requireNewEnough() {
-    refusal.ifPresent(cause -> {
-      throw new StorageUnavailable("the database " + cause);
-    });
+    var older = older(view);
+    found.oldest().ifPresent(oldest -> warn(older, oldest));
+    return found.refusal(schema).map("the database "::concat);
   }
 
   /** See {@link dev.inorder.storage.Database#requireRelease}. */
@@ -68,13 +58,35 @@ public final class ReleaseGuard {
     if (needed.isRecorded(tx, schema)) {
       return;
     }
-    var older = Replicas.before(needed.number(), tx, searchPath);
-    if (!older.isEmpty()) {
-      throw new ReplicaTooOld(
-          "the database would need %s, but %s is using it; replace that replica first"
-              .formatted(needed, older.getFirst()));
+    for (var replica : older(tx)) {
+      if (replica.isBefore(needed.number())) {
+        throw new ReplicaTooOld(
+            "the database would need %s, but %s is using it; replace that replica first"
+                .formatted(needed, replica));
+      }
     }
     needed.record(tx, schema);
     events.accept(new DatabaseEvent.OldestReleaseRaised(name, needed.toString()));
+  }
+
+  /** One look can miss a replica, so those of the latest looks count too. */
+  private List<Replica> older(Snapshot view) {
+    long now = System.nanoTime();
+    Replicas.older(view, searchPath).forEach(replica -> seenAt.put(replica, now));
+    seenAt.values().removeIf(time -> now - time > MEMORY.toNanos());
+    return List.copyOf(seenAt.keySet());
+  }
+
+  private void warn(List<Replica> older, OldestRelease oldest) {
+    if (System.nanoTime() - reportedSince >= WARNING_INTERVAL.toNanos()) {
+      reported.clear();
+      reportedSince = System.nanoTime();
+    }
+    for (var replica : older) {
+      if (replica.isBefore(oldest.number())
+          && reported.add(replica.version() + " " + replica.address())) {
+        events.accept(new DatabaseEvent.OldReplica(name, replica.toString(), oldest.toString()));
+      }
+    }
   }
 }

@@ -40,6 +40,10 @@ public final class Replicas {
 
   /** The services of one version that connect from one address, and one of their sessions. */
   record Replica(String version, String address, long pid) {
+    boolean isBefore(ReleaseNumber release) {
+      return ReleaseNumber.of(version).isBefore(release);
+    }
+
     @Override
     public String toString() {
       return "a replica of Inorder %s at %s (server process %d)".formatted(version, address, pid);
@@ -58,7 +62,8 @@ public final class Replicas {
     return " -- " + searchPath.hashCode();
   }
 
-  static List<Replica> before(ReleaseNumber release, Snapshot view, String searchPath) {
+  /** Those of earlier releases than this one. */
+  static List<Replica> older(Snapshot view, String searchPath) {
     if (!view.exists(MAY_LOOK)) {
       return List.of();
     }
@@ -67,7 +72,7 @@ public final class Replicas {
     return view
         .list(FIND, row -> new Replica(row.text(1), row.text(2), row.integer(3)), schema, version)
         .stream()
-        .filter(replica -> ReleaseNumber.of(replica.version).isBefore(release))
+        .filter(replica -> replica.isBefore(ReleaseNumber.CURRENT))
         .toList();
   }
 }

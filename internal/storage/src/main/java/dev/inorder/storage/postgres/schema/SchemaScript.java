@@ -3,6 +3,7 @@ package dev.inorder.storage.postgres.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Schema;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +83,8 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
       """;
 
   /**
-   * After a rollback, some schemas are ahead of the script's first version, while a source that the
-   * older release has added is not.
+   * A script that upgrades from 0.4 or later also accepts newer schemas. After a rollback, they lie
+   * beside the sources that the older release has added.
    */
   private static final String REQUIRE_VERSION =
       """
@@ -91,7 +92,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
         RAISE 'the schema %% belongs to another service than the %%; choose another with --schema', place, service_name;
       ELSIF installed.version IS NULL AND %2$d > 0 THEN
         RAISE 'the schema %% has no Inorder tables to upgrade; generate the script without --from', place;
-      ELSIF %2$d NOT BETWEEN installed.required AND installed.version THEN
+      ELSIF installed.version < %2$d OR installed.required > %5$d OR (%2$d < %4$d AND installed.version <> %2$d) THEN
         RAISE 'the schema %% has version %%, but this script %3$s; generate it with inorder schema %% --from %%',
           place, installed.version, service_name, installed.version;
       END IF;\
@@ -191,7 +192,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     var body =
         new ArrayList<>(List.of(check(Requirements.UNICODE), setFirstSchema(literal(first))));
     body.addAll(List.of(check(Ddl.foreignSource("place")), CREATE_SCHEMA, ENTER_SCHEMA));
-    body.add(REQUIRE_VERSION.formatted(schema.applicationId(), 0, "creates new tables"));
+    body.add(requireVersion(0, "creates new tables"));
     body.add(createIdentity());
     body.addAll(migrateAndGrant(0));
     var purpose = "creates schema version " + schema.version();
@@ -201,7 +202,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
   /** Upgrades the tables. From the current version, it only grants and pins search paths. */
   public String upgrade(int from) {
     var enter = new ArrayList<>(List.of(check(ISOLATION), eachSource(List.of()), ENTER_SCHEMA));
-    enter.add(REQUIRE_VERSION.formatted(schema.applicationId(), from, "upgrades version " + from));
+    enter.add(requireVersion(from, "upgrades version " + from));
     var body = migrateAndGrant(from);
     body.add("END LOOP;");
     var purpose = "upgrades schema version %d to %d".formatted(from, schema.version());
@@ -235,6 +236,12 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     return frame(
         "Generate and run it again after an upgrade or a new upstream.",
         List.of(producer, consumer));
+  }
+
+  private String requireVersion(int from, String purpose) {
+    int lastBeforeRollbacks = schema.versionOf(new ReleaseNumber(0, 4));
+    return REQUIRE_VERSION.formatted(
+        schema.applicationId(), from, purpose, lastBeforeRollbacks, schema.version());
   }
 
   private String eachSource(List<String> others) {
