@@ -104,21 +104,22 @@ class EmbeddedUpgradeIT {
       var own = libraries.filter(file -> file.toString().endsWith(CURRENT_JAR)).toList();
       assertThat(own).isNotEmpty();
       for (var inside : own) {
-        var built = builtJar(release, inside.getFileName().toString().replace(CURRENT_JAR, ""));
         Files.delete(inside);
-        Files.copy(built, inside);
+        var artifact = inside.getFileName().toString().replace(CURRENT_JAR, "");
+        for (var built : builtJars(release, artifact)) {
+          Files.copy(built, inside);
+        }
       }
     }
     return copy;
   }
 
-  private static Path builtJar(Release release, String artifact) throws Exception {
+  /** There is none if the artifact is newer than the release. */
+  private static List<Path> builtJars(Release release, String artifact) throws Exception {
     var name = ".*/target/" + artifact + "-[0-9.]+(-SNAPSHOT)?[.]jar";
     try (var found =
         Files.find(ReleaseBuild.of(release), 4, (file, ignored) -> file.toString().matches(name))) {
-      return found
-          .findFirst()
-          .orElseThrow(() -> new AssertionError(release + " lacks " + artifact));
+      return found.toList();
     }
   }
 }

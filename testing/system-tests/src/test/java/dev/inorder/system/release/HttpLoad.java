@@ -102,9 +102,11 @@ final class HttpLoad implements AutoCloseable {
     webhook.stop(0);
   }
 
+  /** The services have statements of their own for large bodies. */
   private static String members(String flow, long seq) {
-    return "\"event_id\":\"%s-%d\",\"kind\":\"order.%s\",\"schema\":1,\"payload\":{\"total\":1}"
-        .formatted(flow, seq, seq == 1 ? "placed" : "item_added");
+    var note = "x".repeat(seq % 2 == 0 ? 5_000 : 1);
+    return "\"event_id\":\"%s-%d\",\"kind\":\"order.%s\",\"schema\":1,\"payload\":{\"total\":1,\"note\":\"%s\"}"
+        .formatted(flow, seq, seq == 1 ? "placed" : "item_added", note);
   }
 
   private void start(String flow, LongFunction<Client.Reply> send) {

@@ -18,38 +18,54 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every migration since the latest release must leave that release able to run. This checks the
- * declarations and the structure; {@link RollbackIT} runs the release itself.
+ * declarations and the structure; {@link RollbackIT} runs the release itself, also with the new
+ * bodies of the functions.
  */
 class MigrationRulesTest {
   private static final String ENGINES = "dev.inorder.fixtures.Engine#all";
   private static final ReleaseNumber PREVIOUS = ReleaseNumber.of(Release.latest().number());
 
-  private static final String TABLE =
-      "CREATE TABLE note (id integer PRIMARY KEY, words text, size integer CHECK (size > (0)))";
-  private static final String INDEX = "CREATE INDEX note_by_size ON note (size)";
+  /**
+   * The changes since the latest release that look risky but are harmless to it, each with the
+   * reason and the test that shows it. A key is like {@code trigger outbox_log.outbox_count}.
+   */
+  private static final Map<String, String> HARMLESS = Map.of();
 
-  /** By migration, whether it breaks a release that has {@link #TABLE}. */
-  private static final Map<String, Boolean> EXAMPLES =
-      Map.of(
-          "ALTER TABLE note DROP COLUMN words", true,
-          "ALTER TABLE note RENAME TO memo", true,
-          "DROP INDEX note_by_size", true,
-          "ALTER TABLE note ADD COLUMN colour text NOT NULL", true,
-          "ALTER TABLE note ADD COLUMN colour text CHECK (size < 9)", true,
-          "CREATE UNIQUE INDEX note_by_words ON note (words)", true,
-          "CREATE TABLE label (owner integer REFERENCES note (id))", true,
-          "CREATE TABLE label (owner integer NOT NULL REFERENCES note (id) ON DELETE CASCADE)",
-              false,
-          "ALTER TABLE note ADD COLUMN colour text NOT NULL DEFAULT 'red' CHECK (colour <> '')",
-              false,
-          "CREATE INDEX note_by_words ON note (words)", false);
+  private static final List<String> RELEASED =
+      List.of(
+          "CREATE TABLE note (id integer PRIMARY KEY, words text, size integer CHECK (size > (0)))",
+          "CREATE INDEX note_by_size ON note (size)",
+          "CREATE VIEW long_note AS SELECT id FROM note WHERE size > 9");
+
+  private static final List<String> BREAKING =
+      List.of(
+          "ALTER TABLE note DROP COLUMN words",
+          "ALTER TABLE note RENAME TO memo",
+          "DROP INDEX note_by_size",
+          "ALTER TABLE note ADD COLUMN colour text NOT NULL",
+          "ALTER TABLE note ADD COLUMN colour text CHECK(colour IS NOT NULL)",
+          "ALTER TABLE note ADD COLUMN tag text DEFAULT ''; CREATE UNIQUE INDEX once ON note (tag)",
+          "CREATE UNIQUE INDEX note_by_words ON note (lower(words))",
+          "CREATE TABLE label (owner integer REFERENCES note (id))",
+          "CREATE TABLE label (owner integer NOT NULL REFERENCES note (id) ON DELETE SET NULL)",
+          "DROP VIEW long_note; CREATE VIEW long_note AS SELECT id FROM note WHERE size > 8",
+          "UPDATE note SET size = size * 1000");
+
+  private static final List<String> ADDITIVE =
+      List.of(
+          "CREATE TABLE label (owner integer NOT NULL UNIQUE REFERENCES note (id) ON DELETE CASCADE)",
+          "ALTER TABLE note ADD COLUMN colour text NOT NULL DEFAULT 'red'",
+          "CREATE INDEX note_by_words ON note (words)");
 
   @TempDir Path folder;
 
@@ -72,7 +88,12 @@ class MigrationRulesTest {
       var dialect = isFile ? Dialect.SQLITE : Dialect.POSTGRES;
       known = Compatibility.read(new Statements(connection, dialect)).applied();
     }
+    var scripts = new StringBuilder();
     for (int version = known + 1; version <= schema.version(); version++) {
+      scripts.append(schema.script(version));
+      assertThat(ReleaseNumber.CURRENT)
+          .as("a patch release has no migration")
+          .isGreaterThan(PREVIOUS);
       assertThat(schema.declaration(version).map(Schema.Declaration::release))
           .as(
               "%s must begin with \"-- Added in %s. Oldest release that can run on it: %s.\"",
@@ -86,31 +107,47 @@ class MigrationRulesTest {
       assertThat(upgraded.oldest().orElseThrow().number()).isLessThanOrEqualTo(PREVIOUS);
       assertThat(upgraded.required()).isLessThanOrEqualTo(known);
     }
-    assertThat(released.brokenBy(SchemaParts.of(url))).isEmpty();
+    assertThat(released.endangeredBy(scripts.toString(), SchemaParts.of(url)))
+        .as("changes that may break %s, and are not listed as harmless", PREVIOUS)
+        .allMatch(part -> HARMLESS.containsKey(part.label()));
   }
 
   /** The control. */
   @ParameterizedTest
   @MethodSource(ENGINES)
   void comparisonTellsBreakingMigrationsFromAdditiveOnes(Engine engine) throws SQLException {
-    int files = 0;
-    for (var example : EXAMPLES.entrySet()) {
-      var url =
-          engine == Engine.SQLITE
-              ? "jdbc:sqlite:" + folder.resolve(++files + ".db")
-              : PostgresServer.newPlace();
-      if (engine == Engine.POSTGRES) {
-        ReleasedData.execute(url, "CREATE SCHEMA " + url.replaceFirst(".*currentSchema=", ""));
-      }
-      ReleasedData.execute(url, TABLE);
-      ReleasedData.execute(url, INDEX);
-      var before = SchemaParts.of(url);
+    for (var script : Stream.concat(BREAKING.stream(), breakingOn(engine).stream()).toList()) {
+      assertThat(endangeredBy(script, engine)).as(script).isNotEmpty();
+    }
+    for (var script : ADDITIVE) {
+      assertThat(endangeredBy(script, engine)).as(script).isEmpty();
+    }
+  }
 
-      ReleasedData.execute(url, example.getKey());
+  private static List<String> breakingOn(Engine engine) {
+    return engine == Engine.SQLITE
+        ? List.of("CREATE TRIGGER drop_all BEFORE INSERT ON note BEGIN SELECT RAISE(IGNORE); END")
+        : List.of(
+            "ALTER TABLE note ENABLE ROW LEVEL SECURITY",
+            "CREATE TRIGGER drop_some BEFORE UPDATE ON note FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()");
+  }
 
-      assertThat(!before.brokenBy(SchemaParts.of(url)).isEmpty())
-          .as(example.getKey())
-          .isEqualTo(example.getValue());
+  private List<SchemaParts.Part> endangeredBy(String script, Engine engine) throws SQLException {
+    var url = "jdbc:sqlite:" + folder.resolve(UUID.randomUUID() + ".db");
+    if (engine == Engine.POSTGRES) {
+      url = PostgresServer.newPlace();
+      run(url, "CREATE SCHEMA " + url.replaceFirst(".*currentSchema=", ""));
+    }
+    run(url, String.join(";", RELEASED));
+    var before = SchemaParts.of(url);
+    run(url, script);
+    return before.endangeredBy(script, SchemaParts.of(url));
+  }
+
+  private static void run(String url, String script) throws SQLException {
+    try (var connection = DriverManager.getConnection(url);
+        var statement = connection.createStatement()) {
+      statement.executeUpdate(script);
     }
   }
 

@@ -1,18 +1,22 @@
 package dev.inorder.system.release;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The parts of one service's schema on which a release's statements rely. */
 record SchemaParts(List<Part> parts) {
-  /** Each row has a kind, the table or view, a name and a definition, with blanks between them. */
+  /**
+   * Each row has a kind, the table or view, a name and a definition, with blanks between them. A
+   * function's OID shows that it was dropped and created again, which loses its grants.
+   */
   private static final String ON_POSTGRES =
       """
-      WITH own AS (SELECT oid, relname FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind IN ('r', 'v'))
-      SELECT 'column', relname, attname, concat_ws(' ', format_type(atttypid, atttypmod), CASE WHEN attnotnull THEN 'NOT NULL' END,
+      WITH own AS (SELECT * FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind IN ('r', 'v', 'S'))
+      SELECT 'relation', relname, relname, concat_ws(' ', relkind, relpersistence, relrowsecurity, pg_get_viewdef(oid)) FROM own
+      UNION ALL
+      SELECT 'column', relname, attname, concat_ws(' ', format_type(atttypid, atttypmod), attcollation, CASE WHEN attnotnull THEN 'NOT NULL' END,
         'DEFAULT ' || coalesce(pg_get_expr(adbin, adrelid), nullif(attidentity::text, '')))
       FROM own JOIN pg_attribute ON attrelid = own.oid AND attnum > 0 AND NOT attisdropped
         LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
@@ -20,14 +24,14 @@ record SchemaParts(List<Part> parts) {
       SELECT 'constraint', relname, conname, pg_get_constraintdef(pg_constraint.oid)
       FROM own JOIN pg_constraint ON conrelid = own.oid AND contype <> 'n'
       UNION ALL
-      SELECT CASE WHEN indisunique THEN 'constraint' ELSE 'index' END, relname, indexrelid::regclass::name,
-        substring(pg_get_indexdef(indexrelid) FROM '[(].*')
-      FROM own JOIN pg_index ON indrelid = own.oid
+      SELECT 'index', relname, indexrelid::regclass::name, pg_get_indexdef(indexrelid) FROM own JOIN pg_index ON indrelid = own.oid
       UNION ALL
-      SELECT 'trigger', relname, tgname, pg_get_triggerdef(pg_trigger.oid)
+      SELECT 'trigger', relname, tgname, concat(tgenabled, ' ', pg_get_triggerdef(pg_trigger.oid))
       FROM own JOIN pg_trigger ON tgrelid = own.oid AND NOT tgisinternal
       UNION ALL
-      SELECT 'function', '-', proname, concat('(', pg_get_function_arguments(oid), ') ', pg_get_function_result(oid))
+      SELECT 'type', '-', typname, oid::text FROM pg_type WHERE typnamespace = current_schema()::regnamespace
+      UNION ALL
+      SELECT 'function', '-', proname, concat_ws(' ', oid, prosecdef, pg_get_function_arguments(oid), pg_get_function_result(oid))
       FROM pg_proc WHERE pronamespace = current_schema()::regnamespace
       """;
 
@@ -37,23 +41,31 @@ record SchemaParts(List<Part> parts) {
         concat_ws(' ', found.type, iif("notnull", 'NOT NULL', NULL), 'DEFAULT ' || dflt_value, iif(pk, 'KEY', NULL))
       FROM sqlite_schema AS own, pragma_table_xinfo(own.name) AS found WHERE own.type IN ('table', 'view')
       UNION ALL
-      SELECT iif("unique", 'constraint', 'index'), own.name, found.name, (SELECT group_concat(name) FROM pragma_index_info(found.name))
-      FROM sqlite_schema AS own, pragma_index_list(own.name) AS found WHERE own.type = 'table'
-      UNION ALL
-      SELECT 'constraint', own.name, '-', concat('(', "from", ') REFERENCES ', "table", '() ON DELETE ', on_delete)
+      SELECT 'constraint', own.name, "from", concat('REFERENCES ', "table", '() ON DELETE ', on_delete)
       FROM sqlite_schema AS own, pragma_foreign_key_list(own.name) WHERE own.type = 'table'
       UNION ALL
-      SELECT type, tbl_name, name, sql FROM sqlite_schema WHERE type IN ('trigger', 'table')
+      SELECT type, tbl_name, name,
+        coalesce(sql, 'CREATE UNIQUE ' || (SELECT group_concat(name) FROM pragma_index_info(own.name)))
+      FROM sqlite_schema AS own
       """;
 
   /** A check with up to four levels of parentheses inside. */
   private static final Pattern CHECK =
-      Pattern.compile("CHECK " + "\\((?:[^()]++|".repeat(4) + "\\([^()]*\\)" + ")*\\)".repeat(4));
+      Pattern.compile(
+          "(?i)CHECK\\s*" + "\\((?:[^()]++|".repeat(4) + "\\([^()]*\\)" + ")*\\)".repeat(4));
 
   private static final Pattern BLOCKS_DELETES =
-      Pattern.compile("REFERENCES (\\w+)\\((?!.*ON DELETE (CASCADE|SET NULL))");
+      Pattern.compile("REFERENCES (\\w+)\\((?!.*ON DELETE CASCADE)");
+  private static final Pattern CHANGES_ROWS =
+      Pattern.compile(
+          "(?i)\\b(?:UPDATE(?: OR \\w+)?|DELETE FROM|INTO|TRUNCATE(?: TABLE)?)\\s+(\\w+)");
 
-  record Part(String kind, String table, String name, String definition) {}
+  record Part(String kind, String table, String name, String definition) {
+    /** How a list of exceptions names it. */
+    String label() {
+      return kind + " " + table + "." + name;
+    }
+  }
 
   static SchemaParts of(String url) throws SQLException {
     var rows = Release.rows(url, url.startsWith("jdbc:sqlite:") ? ON_SQLITE : ON_POSTGRES);
@@ -69,41 +81,43 @@ record SchemaParts(List<Part> parts) {
     return CHECK
         .matcher(words[3])
         .results()
-        .map(check -> new Part("constraint", words[1], "-", check.group()));
+        .map(check -> new Part("constraint", words[1], "check", check.group()));
   }
 
-  /** What would break the release of these parts, if it ran on the later ones. */
-  List<String> brokenBy(SchemaParts later) {
-    List<String> faults = new ArrayList<>();
-    parts.stream()
-        .filter(part -> !later.parts.contains(part))
-        .forEach(part -> faults.add("removed or changed: " + part));
-    later.parts.stream()
-        .filter(part -> !parts.contains(part) && mayFailStatements(part))
-        .forEach(part -> faults.add("may fail the release's statements: " + part));
-    return faults;
+  /** What may break the release of these parts, after scripts have led to the later ones. */
+  List<Part> endangeredBy(String scripts, SchemaParts later) {
+    var changedRows =
+        CHANGES_ROWS
+            .matcher(scripts.replaceAll("(?m)^ *--.*", ""))
+            .results()
+            .filter(statement -> hasTable(statement.group(1)))
+            .map(statement -> new Part("rows", statement.group(1), "*", statement.group()));
+    return Stream.of(
+            parts.stream().filter(part -> !later.parts.contains(part)),
+            later.parts.stream().filter(part -> !parts.contains(part) && isRisky(part)),
+            changedRows)
+        .flatMap(each -> each)
+        .toList();
   }
 
-  private boolean mayFailStatements(Part added) {
-    var columns = names("column", added.table);
+  private boolean isRisky(Part added) {
     return switch (added.kind) {
-      case "column" -> !columns.isEmpty() && added.definition.endsWith("NOT NULL");
+      case "column" -> hasTable(added.table) && added.definition.endsWith("NOT NULL");
+      case "index" -> hasTable(added.table) && added.definition.startsWith("CREATE UNIQUE");
+      case "trigger" -> hasTable(added.table);
       case "constraint" ->
-          Stream.of(added.definition.split("\\W+")).anyMatch(columns::contains)
+          hasTable(added.table)
               || BLOCKS_DELETES
                   .matcher(added.definition)
                   .results()
-                  .anyMatch(target -> !names("column", target.group(1)).isEmpty());
+                  .anyMatch(target -> hasTable(target.group(1)));
       // An overload makes calls ambiguous, and GRANT without argument types fail.
-      case "function" -> names("function", added.table).contains(added.name);
+      case "function" -> parts.stream().anyMatch(part -> part.label().equals(added.label()));
       default -> false;
     };
   }
 
-  private List<String> names(String kind, String table) {
-    return parts.stream()
-        .filter(part -> part.kind.equals(kind) && part.table.equals(table))
-        .map(Part::name)
-        .toList();
+  private boolean hasTable(String name) {
+    return parts.stream().anyMatch(part -> part.kind.equals("column") && part.table.equals(name));
   }
 }
