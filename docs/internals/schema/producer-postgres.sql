@@ -182,7 +182,7 @@ CREATE TABLE feed_run (
   length         bigint NOT NULL,
   -- Random, so that a numbering that is repeated after a restore differs from the lost one.
   token          text NOT NULL,
-  -- In the last row, the positions that open transactions may still commit. OpenSpans defines the text.
+  -- In the last row, the positions that open transactions may still commit.
   open_spans     text NOT NULL,
   PRIMARY KEY (first_number),
   CONSTRAINT feed_run_has_an_event CHECK (length >= 1),
@@ -228,7 +228,7 @@ CREATE TABLE reader (
   past_types     text,
   -- 1 if its token has taken away a type that it still requests, or whose erasures it lacks.
   is_narrowed    smallint NOT NULL DEFAULT 0,
-  -- Hashes that tell this copy of its database from others; see ReaderInstance. NULL for a reader of release 0.3.
+  -- Hashes that tell this copy of its database from others. NULL for a reader of release 0.3.
   instance       text,
   -- When this copy first fetched.
   instance_since bigint,

@@ -139,7 +139,7 @@ CREATE TABLE reader (
   past_types     TEXT,
   -- 1 if its token has taken away a type that it still requests, or whose erasures it lacks.
   is_narrowed    INTEGER NOT NULL DEFAULT 0,
-  -- Hashes that tell this copy of its database from others; see ReaderInstance. NULL for a reader of release 0.3.
+  -- Hashes that tell this copy of its database from others. NULL for a reader of release 0.3.
   instance       TEXT,
   -- When this copy first fetched.
   instance_since INTEGER,
