@@ -209,7 +209,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
   private void requireMayMigrate(Statements tx, int applied, SchemaChoice home) {
     if (!tx.exists(MAY_MIGRATE)) {
       throw new DatabaseUnusable(
-          "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run a node's script of inorder schema again, or for a single service that of inorder schema --from %2$d"
+          "the schema %s has version %d, but this version needs %d and the database user may not migrate it; as its owner, run the script that this version's inorder schema prints for the node, or that of inorder schema SERVICE --from %2$d"
               .formatted(home.name(), applied, schema.version()));
     }
   }

@@ -149,7 +149,8 @@ class SchemaCommandIT extends StackTest {
             .formatted(role));
     var url = as(role, owner);
     assertThatThrownBy(() -> open(url, "producer", "producer"))
-        .hasMessageContainingAll("schema producer has version 1", "inorder schema --from 1");
+        .hasMessageContainingAll(
+            "schema producer has version 1", "inorder schema SERVICE --from 1");
 
     for (var service : SERVICES) {
       psql(owner, script(service, "--schema=" + service, "--from=1", "--grant=" + role));

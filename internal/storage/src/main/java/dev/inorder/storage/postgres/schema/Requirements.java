@@ -74,7 +74,7 @@ public final class Requirements {
       }
       if (!isUsable.get(table)) {
         throw new DatabaseUnusable(
-            "the database user lacks privileges on the table %s; as its owner, run a node's script of inorder schema --grant ROLE, or for a single service that of inorder schema --from %d --grant ROLE"
+            "the database user lacks privileges on the table %s; as its owner, run the script that inorder schema --grant ROLE prints for the node, or that of inorder schema SERVICE --from %d --grant ROLE"
                 .formatted(table, schema.version()));
       }
     }
