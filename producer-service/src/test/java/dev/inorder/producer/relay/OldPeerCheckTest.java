@@ -118,14 +118,16 @@ class OldPeerCheckTest {
   }
 
   private void progress(String relayCapabilities, String consumerMembers) {
-    var body = "{\"applied\":[],\"stalls\":[],\"next\":\"p\",\"from_start\":false%s}";
     var after = producer.get("/progress").json().path("position").asText();
     var request =
         producer
             .request("/progress?after=" + after)
             .header("Content-Type", "application/json")
             .header("Inorder-Capabilities", relayCapabilities)
-            .POST(BodyPublishers.ofString(body.formatted(consumerMembers)));
+            .POST(
+                BodyPublishers.ofString(
+                    "{\"applied\":[],\"stalls\":[],\"next\":\"p\",\"from_start\":false%s}"
+                        .formatted(consumerMembers)));
     assertThat(producer.send(request).status()).isEqualTo(200);
   }
 

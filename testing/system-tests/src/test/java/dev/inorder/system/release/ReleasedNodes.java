@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,6 +55,17 @@ final class ReleasedNodes {
     return engine == Engine.SQLITE
         ? folder.resolve("data").resolve(name).resolve("consumer.db").toString()
         : Objects.requireNonNull(databaseUrls.get(name)) + "&currentSchema=inbox";
+  }
+
+  /** Moves a flow's timeout, while its node is stopped. */
+  void shiftTimeout(String name, String flow, Duration by) throws SQLException {
+    ReleasedData.execute(
+        engine == Engine.SQLITE
+            ? "jdbc:sqlite:" + folder.resolve("data").resolve(name).resolve("producer.db")
+            : Objects.requireNonNull(databaseUrls.get(name)),
+        "UPDATE %s SET due_at = due_at + %d WHERE flow_id = '%s'"
+            .formatted(
+                engine == Engine.SQLITE ? "flow" : "outbox.flow_state", by.toMillis(), flow));
   }
 
   ServedNode start(String name, Map<String, String> more) {

@@ -12,6 +12,7 @@ import dev.inorder.system.api.ServedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -62,9 +63,9 @@ class ReleasedNodesTest {
     var nodes = new ReleasedNodes(release, engine, folder);
     nodes.install("library", "billing", "archive");
     receiver.redirect(nodes.inbox("billing"));
+    replayLibrary(nodes);
     try (var library = nodes.start("library", variables())) {
       libraryPort = library.producer().url().getPort();
-      nodes.replayRecording("library", library.producer());
       var revoked = variables();
       revoked.put("BILLING_TOKEN", "revoked-0123456789");
       try (var cutOff = nodes.start("billing", revoked)) {
@@ -84,6 +85,19 @@ class ReleasedNodesTest {
       }
     }
     assertNoFileHasErasedData();
+  }
+
+  /** It was recorded after the producer's part of an erasure, and before the due timeout fired. */
+  private void replayLibrary(ReleasedNodes nodes) throws Exception {
+    nodes.shiftTimeout("library", "loan:due", Duration.ofDays(100_000));
+    try (var library = nodes.start("library", variables())) {
+      await()
+          .until(
+              () -> asOperator(library).get("/flows/loan:erasing").body(),
+              flow -> !flow.path("erasure_held_by").findValuesAsText("by").contains("producer"));
+      nodes.replayRecording("library", library.producer());
+    }
+    nodes.shiftTimeout("library", "loan:due", Duration.ofDays(-100_000));
   }
 
   /** The fifth new event is the timeout that was due. The timeout of loan:later is not. */
