@@ -63,7 +63,7 @@ class ReleasedNodesTest {
     var nodes = new ReleasedNodes(release, engine, folder);
     nodes.install("library", "billing", "archive");
     receiver.redirect(nodes.inbox("billing"));
-    replayLibrary(nodes);
+    replayLibrary(release, nodes);
     try (var library = nodes.start("library", variables())) {
       libraryPort = library.producer().url().getPort();
       var revoked = variables();
@@ -87,9 +87,12 @@ class ReleasedNodesTest {
     assertNoFileHasErasedData();
   }
 
-  /** It was recorded after the producer's part of an erasure, and before the due timeout fired. */
-  private void replayLibrary(ReleasedNodes nodes) throws Exception {
-    nodes.shiftTimeout("library", "loan:due", Duration.ofDays(100_000));
+  /**
+   * It was recorded after the producer's part of an erasure, and in 0.3 before a due timeout fired.
+   */
+  private void replayLibrary(Release release, ReleasedNodes nodes) throws Exception {
+    var delay = release == Release.V0_3 ? Duration.ofDays(100_000) : Duration.ZERO;
+    nodes.shiftTimeout("library", "loan:due", delay);
     try (var library = nodes.start("library", variables())) {
       await()
           .until(
@@ -97,7 +100,7 @@ class ReleasedNodesTest {
               flow -> !flow.path("erasure_held_by").findValuesAsText("by").contains("producer"));
       nodes.replayRecording("library", library.producer());
     }
-    nodes.shiftTimeout("library", "loan:due", Duration.ofDays(-100_000));
+    nodes.shiftTimeout("library", "loan:due", delay.negated());
   }
 
   /** The fifth new event is the timeout that was due. The timeout of loan:later is not. */
