@@ -3,6 +3,7 @@ package dev.inorder.system.release;
 import static dev.inorder.system.StackTest.await;
 import static dev.inorder.system.release.Build.CURRENT;
 import static dev.inorder.system.release.Build.PREVIOUS;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.store.ConsumerSchema;
@@ -72,8 +73,8 @@ class RollbackIT {
   void threeServicesLoseAndRepeatNothing(Setup setup) throws Exception {
     var load = own(new HttpLoad());
     var settings = serviceSettings(setup, load);
-    var producer = client(settings.get("PRODUCER_PORT"));
-    var consumer = client(settings.get("CONSUMER_PORT"));
+    var producer = client(requireNonNull(settings.get("PRODUCER_PORT")));
+    var consumer = client(requireNonNull(settings.get("CONSUMER_PORT")));
     var upgrade = List.of(Service.CONSUMER, Service.PRODUCER, Service.RELAY);
 
     runScript(setup, PREVIOUS, "producer");
@@ -100,7 +101,7 @@ class RollbackIT {
     awaitProgress(load);
 
     var flows = finish(load, consumer);
-    var first = settings.get("CONSUMER_DB");
+    var first = requireNonNull(settings.get("CONSUMER_DB"));
     var second = url.isEmpty() ? first + "." + SECOND : schema("inbox_" + SECOND.replace('-', '_'));
     assertAppliedOnce(flows, first, second);
     for (var build : Build.values()) {
