@@ -7,10 +7,14 @@ lock=$home/launcher/target/lock
 
 # Whether the runtime modules and the given ones have jars that are newer than their sources.
 is_built() {
-  local module jar
+  local module jar each
   for module in event-contract libraries/flow-rules launcher \
     internal/{checker,console,flow-types,kafka-settings,node-api,node-file,service-client,service-kit,storage} "${services[@]}" "$@"; do
-    jar=$(find "$home/$module/target" -maxdepth 1 -name '*.jar' -print -quit 2>/dev/null)
+    # The newest jar counts, because Maven leaves those of earlier versions.
+    jar=
+    for each in "$home/$module"/target/*.jar; do
+      [ ! "$each" -nt "$jar" ] || jar=$each
+    done
     [ -n "$jar" ] || return 1
     [ -z "$(find "$home/$module/src/main" -type f -newer "$jar" -print -quit)" ] || return 1
   done
