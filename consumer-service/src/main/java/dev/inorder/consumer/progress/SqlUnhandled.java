@@ -51,10 +51,7 @@ public record SqlUnhandled(Database database, InstantSource clock) {
       return List.of();
     }
     var found =
-        database.poll(
-            view ->
-                subscriptions.stream().flatMap(each -> list(view, each, clock.instant())).toList(),
-            all -> !all.isEmpty());
+        database.poll(view -> list(view, subscriptions, clock.instant()), all -> !all.isEmpty());
     var flows = new HashSet<FlowId>();
     return found.stream()
         .sorted(
@@ -67,9 +64,14 @@ public record SqlUnhandled(Database database, InstantSource clock) {
         .toList();
   }
 
-  /** The failing flows of one subscription, and then those that are behind. */
-  static Stream<UnhandledEvent> list(Snapshot view, Subscription subscription, Instant now) {
+  static List<UnhandledEvent> list(Snapshot view, List<Subscription> subscriptions, Instant now) {
     view.followIndexes();
+    return subscriptions.stream().flatMap(each -> list(view, each, now)).toList();
+  }
+
+  /** The failing flows of one subscription, and then those that are behind. */
+  private static Stream<UnhandledEvent> list(
+      Snapshot view, Subscription subscription, Instant now) {
     boolean hasBound =
         view.dialect() == Dialect.POSTGRES && subscription.definition().destination().isEmpty();
     return Stream.concat(

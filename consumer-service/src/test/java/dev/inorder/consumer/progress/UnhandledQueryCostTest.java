@@ -13,6 +13,7 @@ import dev.inorder.storage.Statements;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -62,7 +63,7 @@ class UnhandledQueryCostTest {
 
       Runnable list =
           () ->
-              assertThat(SqlUnhandled.list(tx, WORKERS, Instant.now()))
+              assertThat(SqlUnhandled.list(tx, List.of(WORKERS), Instant.now()))
                   .hasSize(UnhandledFeed.LIMIT);
       assertThat(cost.of(list)).isBetween(1L, EVENTS / 2);
     }

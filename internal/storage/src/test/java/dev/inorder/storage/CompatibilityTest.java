@@ -220,6 +220,31 @@ class CompatibilityTest {
     }
   }
 
+  @Test
+  @Tag("proof")
+  @EnabledIf(HAS_POSTGRES)
+  void checksContinueAfterThePrivilegeToSeeSessionsIsRevoked() throws SQLException {
+    try (var server = PostgresServer.with("fsync=off")) {
+      server.query("CREATE ROLE app LOGIN; GRANT CREATE ON SCHEMA public TO app");
+      var url = "jdbc:postgresql://127.0.0.1:%d/postgres?user=app".formatted(server.port());
+      try (var database = open(url, 2);
+          var connection = DriverManager.getConnection(url);
+          var session = connection.createStatement()) {
+        var olderStatement = statementOf(database, "0.3.7");
+        await()
+            .until(() ->
+                session.execute(olderStatement)
+                    && events.stream().anyMatch(DatabaseEvent.OldReplica.class::isInstance));
+
+        server.query("REVOKE SELECT ON pg_stat_activity FROM PUBLIC");
+        open(url, 4).close();
+
+        await().until(() -> database.fault().isPresent());
+        assertThat(database.fault().orElseThrow()).contains("needs Inorder 99.0 or newer");
+      }
+    }
+  }
+
   /** What a replica of another version would send. */
   private static String statementOf(Database database, String version) {
     return database

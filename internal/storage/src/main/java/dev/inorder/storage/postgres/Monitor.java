@@ -2,7 +2,6 @@ package dev.inorder.storage.postgres;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.postgres.Identity.Stamp;
 import dev.inorder.storage.postgres.Pool.MonitorConnection;
 import dev.inorder.storage.postgres.release.ReleaseGuard;
@@ -160,8 +159,8 @@ final class Monitor implements AutoCloseable {
       var stamp =
           check(
               waiting.isEmpty()
-                  ? Requirements::requireWritableServer
-                  : tx -> tx.find(WRITE_TO_WAL, ignored -> true));
+                  ? Monitor::requireWritable
+                  : tx -> tx.statements().find(WRITE_TO_WAL, ignored -> true));
       waiting.forEach(request -> request.complete(stamp));
     } catch (SQLException | RuntimeException e) {
       disconnect();
@@ -192,7 +191,14 @@ final class Monitor implements AutoCloseable {
     }
   }
 
-  private Stamp check(Consumer<Snapshot> work) throws SQLException {
+  /** The stamp shows that the server's version is the same, so only its mode can have changed. */
+  private static void requireWritable(OpenTransaction tx) {
+    if (tx.isReadOnly()) {
+      Requirements.requireWritableServer(tx.statements());
+    }
+  }
+
+  private Stamp check(Consumer<OpenTransaction> work) throws SQLException {
     if (connection == null) {
       connection = connector.connect(SOCKET_TIMEOUT);
     }
@@ -205,7 +211,7 @@ final class Monitor implements AutoCloseable {
             pool.setRefusal(releases.check(tx.statements()));
             tuningCheckedAt = System.nanoTime();
           }
-          work.accept(tx.statements());
+          work.accept(tx);
           tx.commit();
           return tx.stamp();
         }

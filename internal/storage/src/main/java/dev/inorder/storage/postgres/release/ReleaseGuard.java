@@ -33,6 +33,9 @@ public final class ReleaseGuard {
   private long reportedSince = System.nanoTime();
   private final Map<Replica, Long> seenAt = new ConcurrentHashMap<>();
 
+  /** After a look that succeeded, the next check need not ask for the privilege. */
+  private boolean hasLooked;
+
   public ReleaseGuard(
       String name, Schema schema, String searchPath, Consumer<DatabaseEvent> events) {
     this.name = name;
@@ -48,7 +51,12 @@ public final class ReleaseGuard {
    */
   public Optional<String> check(Snapshot view) {
     var found = Compatibility.read(view);
-    var older = older(view);
+    if (hasLooked || Replicas.mayLook(view)) {
+      hasLooked = false;
+      look(view);
+      hasLooked = true;
+    }
+    var older = older();
     found.oldest().ifPresent(oldest -> warn(older, oldest));
     return found.refusal(schema).map("the database "::concat);
   }
@@ -58,7 +66,10 @@ public final class ReleaseGuard {
     if (needed.isRecorded(tx, schema)) {
       return;
     }
-    for (var replica : older(tx)) {
+    if (Replicas.mayLook(tx)) {
+      look(tx);
+    }
+    for (var replica : older()) {
       if (replica.isBefore(needed.number())) {
         throw new ReplicaTooOld(
             "the database would need %s, but %s is using it; replace that replica first"
@@ -69,10 +80,13 @@ public final class ReleaseGuard {
     events.accept(new DatabaseEvent.OldestReleaseRaised(name, needed.toString()));
   }
 
+  private void look(Snapshot view) {
+    Replicas.older(view, searchPath).forEach(replica -> seenAt.put(replica, System.nanoTime()));
+  }
+
   /** One look can miss a replica, so those of the latest looks count too. */
-  private List<Replica> older(Snapshot view) {
+  private List<Replica> older() {
     long now = System.nanoTime();
-    Replicas.older(view, searchPath).forEach(replica -> seenAt.put(replica, now));
     seenAt.values().removeIf(time -> now - time > MEMORY.toNanos());
     return List.copyOf(seenAt.keySet());
   }

@@ -62,11 +62,13 @@ public final class Replicas {
     return " -- " + searchPath.hashCode();
   }
 
+  /** Whether the role may read the sessions. Otherwise {@link #older} fails. */
+  static boolean mayLook(Snapshot view) {
+    return view.exists(MAY_LOOK);
+  }
+
   /** Those of earlier releases than this one. */
   static List<Replica> older(Snapshot view, String searchPath) {
-    if (!view.exists(MAY_LOOK)) {
-      return List.of();
-    }
     var schema = schemaComment(searchPath);
     var version = schema + " inorder (\\d{1,9}\\.\\d{1,9}\\.[\\w.-]+)$";
     return view
