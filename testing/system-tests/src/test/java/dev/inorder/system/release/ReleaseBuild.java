@@ -15,8 +15,11 @@ import java.util.List;
 public final class ReleaseBuild {
   private ReleaseBuild() {}
 
-  /** Returns the folder of a built checkout of the release. */
-  public static Path of(Release release) throws IOException, InterruptedException {
+  /**
+   * Returns the folder of a built checkout of the release. Test classes run concurrently, so one
+   * builds it while the others wait.
+   */
+  public static synchronized Path of(Release release) throws IOException, InterruptedException {
     var existing = System.getenv(existingBuild(release));
     if (existing != null && !existing.isBlank()) {
       return Path.of(existing).toAbsolutePath();
@@ -24,8 +27,10 @@ public final class ReleaseBuild {
     var home = StackTest.HOME.resolve("target/releases/" + release.number()).toAbsolutePath();
     var finished = home.resolve("finished");
     if (!Files.exists(finished)) {
+      var log = Files.createDirectories(home).resolveSibling(release.number() + ".log");
+      // Maven would take the half-written jars of an interrupted build to be up to date.
+      run(release, StackTest.HOME, log, List.of("rm", "-r", home.toString()));
       var sources = Files.createDirectories(home).resolve("sources.tar").toString();
-      var log = home.resolve("build.log");
       run(
           release,
           StackTest.HOME,
