@@ -201,6 +201,7 @@ final class Monitor implements AutoCloseable {
   private Stamp check(Consumer<OpenTransaction> work) throws SQLException {
     if (connection == null) {
       connection = connector.connect(SOCKET_TIMEOUT);
+      releases.forgetPrivilege();
     }
     while (true) {
       try (var tx =

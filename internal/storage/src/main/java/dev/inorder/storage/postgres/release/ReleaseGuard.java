@@ -52,13 +52,17 @@ public final class ReleaseGuard {
   public Optional<String> check(Snapshot view) {
     var found = Compatibility.read(view);
     if (hasLooked || Replicas.mayLook(view)) {
-      hasLooked = false;
       look(view);
       hasLooked = true;
     }
     var older = older();
     found.oldest().ifPresent(oldest -> warn(older, oldest));
     return found.refusal(schema).map("the database "::concat);
+  }
+
+  /** Has the next check ask whether it may see the sessions, as it must after one that failed. */
+  public void forgetPrivilege() {
+    hasLooked = false;
   }
 
   /** See {@link dev.inorder.storage.Database#requireRelease}. */
