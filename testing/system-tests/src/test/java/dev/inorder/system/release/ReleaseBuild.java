@@ -19,11 +19,17 @@ public final class ReleaseBuild {
    * Returns the folder of a built checkout of the release. Test classes run concurrently, so one
    * builds it while the others wait.
    */
-  public static synchronized Path of(Release release) throws IOException, InterruptedException {
+  public static Path of(Release release) throws IOException, InterruptedException {
     var existing = System.getenv(existingBuild(release));
     if (existing != null && !existing.isBlank()) {
       return Path.of(existing).toAbsolutePath();
     }
+    synchronized (release) {
+      return buildOnce(release);
+    }
+  }
+
+  private static Path buildOnce(Release release) throws IOException, InterruptedException {
     var home = StackTest.HOME.resolve("target/releases/" + release.number()).toAbsolutePath();
     var finished = home.resolve("finished");
     if (!Files.exists(finished)) {
