@@ -8,8 +8,9 @@ lock=$home/launcher/target/lock
 # Whether the runtime modules and the given ones have jars that are newer than their sources.
 is_built() {
   local module jar each
+  [ "${1:-}" != node ] || set -- node internal/node-api # only the node's build includes it
   for module in event-contract libraries/flow-rules launcher \
-    internal/{checker,console,flow-types,kafka-settings,node-api,node-file,service-client,service-kit,storage} "${services[@]}" "$@"; do
+    internal/{checker,console,flow-types,kafka-settings,node-file,service-client,service-kit,storage} "${services[@]}" "$@"; do
     # The newest jar counts, because Maven leaves those of earlier versions.
     jar=
     for each in "$home/$module"/target/*.jar; do
