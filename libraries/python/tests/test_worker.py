@@ -1,4 +1,4 @@
-"""WorkerContractIT has the scenarios that the workers of all languages share."""
+"""WorkerContract has the scenarios that the workers of all languages share."""
 
 import asyncio
 import sys

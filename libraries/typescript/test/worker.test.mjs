@@ -1,4 +1,4 @@
-// WorkerContractIT has the scenarios that the workers of all languages share.
+// WorkerContract has the scenarios that the workers of all languages share.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { trace } from '@opentelemetry/api';

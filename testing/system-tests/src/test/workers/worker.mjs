@@ -23,6 +23,7 @@ function create(name) {
     .on('job.poisoned', insertAnd(fail))
     .on('job.committing', insertAnd(db => db.query('COMMIT')))
     .on('job.swallowing', insertAnd(db => db.query('SELECT 1 / 0').catch(() => undefined)))
+    .on('job.refused', insertAnd(db => append(db, `reply:${name}`, 'job.noted', {}, { expectedSeq: 9 }).catch(() => undefined)))
     .on('job.asked', (event, db) =>
       append(db, `reply:${event.flowId}`, 'order.placed', {}, { eventId: event.idempotencyKey('reply') }))
     .on('job.called', (event, db) => {

@@ -68,6 +68,12 @@ def create(name):
         with contextlib.suppress(psycopg.Error):
             db.execute("SELECT 1 / 0")
 
+    @worker.on("job.refused")
+    def catch_refusal(event, db):
+        insert(event, db)
+        with contextlib.suppress(inorder.Stale):
+            inorder.append(db, f"reply:{event.flow_id}", "job.noted", expected_seq=9)
+
     @worker.on("job.asked")
     def reply(event, db):
         inorder.append(db, f"reply:{event.flow_id}", "order.placed", event_id=event.idempotency_key("reply"))

@@ -53,6 +53,7 @@ public final class ContractWorker {
       case "job.poisoned" -> throw new IllegalStateException("a test");
       case "job.committing" -> connection.commit();
       case "job.swallowing" -> swallowAnError(connection);
+      case "job.refused" -> catchARefusal(connection);
       case "job.called" -> call(event);
       default -> {}
     }
@@ -61,6 +62,14 @@ public final class ContractWorker {
   private static void swallowAnError(Connection connection) {
     try {
       Jdbc.run(connection, "SELECT 1 / 0");
+    } catch (SQLException e) {
+      System.out.println("swallowed " + e.getSQLState());
+    }
+  }
+
+  private void catchARefusal(Connection connection) {
+    try {
+      outbox.append(connection, NewEvent.of("reply", "job.noted", "{}").withExpectedSeq(9));
     } catch (SQLException e) {
       System.out.println("swallowed " + e.getSQLState());
     }

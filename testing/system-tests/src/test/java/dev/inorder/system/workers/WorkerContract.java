@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.system.handlers.ContractWorker;
 import dev.inorder.system.handlers.Handler;
 import dev.inorder.system.handlers.Jdbc;
 import java.io.IOException;
@@ -16,29 +15,20 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The scenarios that the Java, Python and TypeScript workers must all pass, against a real node.
- */
-@Tag("proof")
-@ExtendWith(Packages.class)
-@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+/** The scenarios that every worker must pass with each of its adapters, against a real node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
-class WorkerContractIT {
+abstract class WorkerContract {
   private static final String TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
 
   /** A handler waits after it has written seq 5, while the test holds the lock. */
@@ -53,18 +43,15 @@ class WorkerContractIT {
       FOR EACH ROW WHEN (NEW.body LIKE '%deferred%') EXECUTE FUNCTION app.check_row()\
       """;
 
-  enum Language {
-    JAVA(() -> Handler.java(ContractWorker.class)),
-    PYTHON(Packages::pythonWorker),
-    TYPESCRIPT(Packages::typeScriptWorker);
-
-    @SuppressWarnings("ImmutableEnumChecker")
-    private final Supplier<List<String>> command;
-
-    Language(Supplier<List<String>> command) {
-      this.command = command;
+  /** A worker program on one driver or ORM, and its exit code after SIGTERM. */
+  record Adapter(String name, List<String> command, int exitCode) {
+    @Override
+    public String toString() {
+      return name;
     }
   }
+
+  abstract List<Adapter> adapters();
 
   private final List<Handler> workers = new ArrayList<>();
   private ApplicationNode node;
@@ -105,11 +92,11 @@ class WorkerContractIT {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void workerThatIsKilledInItsTransactionLosesAndRepeatsNothing(Language language)
+  @MethodSource("adapters")
+  void workerThatIsKilledInItsTransactionLosesAndRepeatsNothing(Adapter adapter)
       throws SQLException {
-    startAndHoldAtSeq5(language).close();
-    start(language, "");
+    startAndHoldAtSeq5(adapter).close();
+    start(adapter, "");
     openGate();
 
     awaitLag(0);
@@ -117,10 +104,10 @@ class WorkerContractIT {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void workerReconnectsAfterLosingItsConnectionsInATransactionAndWhileIdle(Language language)
+  @MethodSource("adapters")
+  void workerReconnectsAfterLosingItsConnectionsInATransactionAndWhileIdle(Adapter adapter)
       throws SQLException {
-    var worker = startAndHoldAtSeq5(language);
+    var worker = startAndHoldAtSeq5(adapter);
     var terminate = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'app'";
     sql(terminate);
     openGate();
@@ -133,22 +120,23 @@ class WorkerContractIT {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void sigtermLetsTheRunningTransactionCommit(Language language) throws SQLException {
-    var worker = startAndHoldAtSeq5(language);
+  @MethodSource("adapters")
+  void sigtermLetsTheRunningTransactionCommit(Adapter adapter) throws SQLException {
+    var worker = startAndHoldAtSeq5(adapter);
     var exit = worker.terminate();
     openGate();
 
-    assertThat(exit.join().exitValue()).isEqualTo(language == Language.JAVA ? 143 : 0);
+    assertThat(exit.join().exitValue()).isEqualTo(adapter.exitCode());
     var handled = handled("app", "A");
     assertThat(handled).contains("5").isEqualTo(seqs(handled.size()));
     awaitLag(10 - handled.size());
   }
 
   @ParameterizedTest
-  @EnumSource
-  void poisonedEventStallsOnlyItsFlowUntilItIsSkipped(Language language) throws SQLException {
-    var poisons = List.of("poisoned", "committing", "swallowing", "noted");
+  @MethodSource("adapters")
+  void poisonedEventStallsOnlyItsFlowUntilItIsSkipped(Adapter adapter) throws SQLException {
+    // After its write, a handler throws, commits, catches an SQL error, or catches a refusal.
+    var poisons = List.of("poisoned", "committing", "swallowing", "refused", "noted");
     append("before", "noted", 20);
     for (var kind : poisons) {
       append(kind, "noted", 1);
@@ -159,7 +147,7 @@ class WorkerContractIT {
     }
     append("after", "noted", 20);
     awaitLag(40 + 3 * poisons.size());
-    start(language, "");
+    start(adapter, "");
 
     awaitLag(2 * poisons.size());
     assertThat(List.of(handled("app", "before"), handled("app", "after"))).containsOnly(seqs(20));
@@ -186,8 +174,8 @@ class WorkerContractIT {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void failureInOneSourceLeavesTheSameFlowOfAnotherAlone(Language language) throws SQLException {
+  @MethodSource("adapters")
+  void failureInOneSourceLeavesTheSameFlowOfAnotherAlone(Adapter adapter) throws SQLException {
     append("A", "noted", 3);
     for (var kind : List.of("noted", "poisoned", "noted")) {
       var path = "/flows/%sA/advance?event_id=new".formatted(name);
@@ -195,7 +183,7 @@ class WorkerContractIT {
           .isEqualTo(201);
     }
     awaitLag(6);
-    start(language, "");
+    start(adapter, "");
 
     awaitLag(2);
     assertThat(handled("app", "A")).isEqualTo(seqs(3));
@@ -208,12 +196,12 @@ class WorkerContractIT {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void externalCallIsRepeatedOnlyBeforeTheNextAndWithTheSameKey(Language language)
+  @MethodSource("adapters")
+  void externalCallIsRepeatedOnlyBeforeTheNextAndWithTheSameKey(Adapter adapter)
       throws SQLException {
     append("A", "called", 17);
     awaitLag(17);
-    var worker = start(language, "external");
+    var worker = start(adapter, "external");
     awaitLag(0);
 
     var ids = sql("SELECT event_id FROM outbox.read_events(?)", name + "A");
@@ -233,9 +221,9 @@ class WorkerContractIT {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void wokenWorkerRepliesInTheSameTrace(Language language) throws SQLException {
-    start(language, "woken");
+  @MethodSource("adapters")
+  void wokenWorkerRepliesInTheSameTrace(Adapter adapter) throws SQLException {
+    start(adapter, "woken");
     append("first", "noted", 1);
     await().until(() -> !handled("app", "first").isEmpty());
     await()
@@ -262,16 +250,16 @@ class WorkerContractIT {
         .idempotencyKey(purpose);
   }
 
-  private Handler start(Language language, String mode) {
-    workers.add(new Handler(language.command.get(), node.appUrl, name, 0, mode));
+  private Handler start(Adapter adapter, String mode) {
+    workers.add(new Handler(adapter.command(), node.appUrl, name, 0, mode));
     return workers.getLast();
   }
 
-  private Handler startAndHoldAtSeq5(Language language) throws SQLException {
+  private Handler startAndHoldAtSeq5(Adapter adapter) throws SQLException {
     sql("SELECT pg_advisory_lock(5)");
     append("A", "noted", 10);
     awaitLag(10);
-    var worker = start(language, "");
+    var worker = start(adapter, "");
     await().until(() -> !sql("SELECT 1 FROM pg_locks WHERE objid = 5 AND NOT granted").isEmpty());
     return worker;
   }
