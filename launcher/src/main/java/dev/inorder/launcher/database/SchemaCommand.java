@@ -85,6 +85,12 @@ public final class SchemaCommand implements Callable<Integer> {
           "For a node: let this role erase flows with outbox.erase, which --app does not allow. Repeatable.")
   private List<String> erasers = new ArrayList<>();
 
+  @Option(
+      names = "--test",
+      description =
+          "For a node: prepare a database for tests without a node, with the file's flow types. No service can start on it afterwards.")
+  private boolean isForTests;
+
   @Mixin private NodeOption node = new NodeOption();
 
   @Override
@@ -93,8 +99,19 @@ public final class SchemaCommand implements Callable<Integer> {
     applications.forEach(role -> requireRole("--app", role));
     erasers.forEach(role -> requireRole("--eraser", role));
     var out = command.commandLine().getOut();
-    out.print(word.map(this::serviceScript).orElseGet(this::nodeScript));
+    out.print(
+        isForTests ? testScript() : word.map(this::serviceScript).orElseGet(this::nodeScript));
     return ExitCode.DONE.code();
+  }
+
+  private String testScript() {
+    var file =
+        node.file()
+            .filter(ignored -> word.isEmpty())
+            .orElseThrow(() ->
+                wrongUse(
+                    "--test takes no SERVICE, and needs a node's file; run it beside inorder.yaml, or name that in INORDER_NODE"));
+    return new TestScript(file, nodeScript()).text();
   }
 
   private String nodeScript() {
@@ -114,7 +131,9 @@ public final class SchemaCommand implements Callable<Integer> {
             .filter(key -> SourceId.parse(key).isEmpty())
             .map(key -> PostgresUrl.schemaOfSource(inbox, key))
             .toList();
-    var workers = Stream.concat(applications.stream(), file.workerRoles().stream()).distinct();
+    // The server of the tests need not have the subscriptions' roles.
+    var roles = isForTests ? List.<String>of() : file.workerRoles();
+    var workers = Stream.concat(applications.stream(), roles.stream()).distinct();
     return withScript(
         Service.PRODUCER,
         file.outboxSchema(),

@@ -326,7 +326,8 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     return statements.stream().map(SchemaScript::execute).collect(joining("\n\n"));
   }
 
-  private static String literals(List<String> texts) {
+  /** The texts as SQL literals, separated by commas. */
+  public static String literals(List<String> texts) {
     return texts.stream().map(SchemaScript::literal).collect(joining(", "));
   }
 
