@@ -153,5 +153,6 @@ def test_asynchronous_connection_appends_and_reads(url, db, name, library):
             assert (await inorder.read_events_async(own, name))[0].payload == {"a": 1}
             with pytest.raises(inorder.Stale):
                 await inorder.append_async(own, name, "order.paid", expected_seq=0)
+            await own.rollback()
 
     asyncio.run(main())

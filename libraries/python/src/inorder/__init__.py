@@ -1,5 +1,6 @@
 """Appends and handles the events of Inorder, an ordered transactional outbox and inbox."""
 
+from ._async_worker import AsyncWorker
 from ._errors import (
     Conflict,
     InorderError,
@@ -18,7 +19,7 @@ from ._webhooks import Webhooks
 from ._worker import Worker
 
 __all__ = [
-    "Conflict", "Event", "Flow", "InorderError", "InvalidRequest", "InvalidTransition", "InvalidWebhook",
+    "AsyncWorker", "Conflict", "Event", "Flow", "InorderError", "InvalidRequest", "InvalidTransition", "InvalidWebhook",
     "OutcomeUnknown", "Producer", "RecordedEvent", "Refused", "Stale", "Unavailable", "Webhooks", "Worker",
     "append", "append_async", "read_events", "read_events_async", "read_flow", "read_flow_async",
 ]  # fmt: skip

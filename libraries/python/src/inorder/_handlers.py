@@ -1,50 +1,47 @@
-"""Routes events to handlers, and passes each event's trace on to what its handler appends."""
+"""Routes events to handlers, and calls them."""
 
 import asyncio
 import inspect
 import re
-from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
+from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Sequence
 from concurrent.futures import Future
-from contextvars import ContextVar
 from dataclasses import dataclass, replace
+from itertools import product
 from types import SimpleNamespace
 from typing import Any, TypeVar, get_args, get_origin, get_type_hints
 
 from opentelemetry import trace
-from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 from pydantic import TypeAdapter
 
+from ._calls import W3C, Call, log, running
+from ._driver import Driver
 from ._events import Event, parsed_payload
+from ._frameworks import observe_frameworks
+from ._tasks import on_own_loop, on_shared_loop
 
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
-Route = tuple[Callable[..., object], TypeAdapter[Any], int]  # A handler, its payload's type and its parameter count
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
 _UNFINISHED = (Awaitable, Future, Generator, AsyncGenerator)
-_W3C = TraceContextTextMapPropagator()
+_WARNINGS_LIMIT = 1000
+_OTHER_WRITE = (
+    "a handler writes through {} on another connection than the event's, so a retry or a crash repeats the write. {}."
+    " If it is to another database, make it idempotent and pass external=True"
+)
+_NEW_VERSION = (
+    "the handler of {} names no version, and gets version {} of the payload. Pass schema= to on() to say which"
+    " versions it understands"
+)
 
 
-@dataclass
-class _Call:
-    traceparent: str | None
-    has_appended: bool = False
+@dataclass(frozen=True)
+class Route:
+    handler: Callable[..., object]
+    payload: TypeAdapter[Any]
+    takes_db: bool
+    is_external: bool
 
 
-_running: ContextVar[_Call | None] = ContextVar("inorder_call", default=None)
-
-
-def current_traceparent() -> str | None:
-    headers: dict[str, str] = {}
-    _W3C.inject(headers)
-    call = _running.get()
-    return headers.get("traceparent") or (call.traceparent if call else None)
-
-
-def note_append() -> None:
-    if call := _running.get():
-        call.has_appended = True
-
-
-def _route_to(handler: Callable[..., object]) -> Route:
+def _route_to(handler: Callable[..., object], *, is_external: bool) -> Route:
     parameters = inspect.signature(handler).parameters.values()
     named = [each for each in parameters if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)]
     required = [each for each in named if each.default is each.empty or each.name == "db"]
@@ -53,27 +50,17 @@ def _route_to(handler: Callable[..., object]) -> Route:
         event = SimpleNamespace(__annotations__={"event": required[0].annotation})
         hint = get_type_hints(event, getattr(inspect.unwrap(handler), "__globals__", {}))["event"]
         if (get_origin(hint) or hint) in (Event, Any, inspect.Parameter.empty):
-            return handler, TypeAdapter(next(iter(get_args(hint)), Any)), len(required)
+            return Route(handler, TypeAdapter(next(iter(get_args(hint)), Any)), len(required) == 2, is_external)
     raise TypeError(f"{handler} must take (event) or (event, db), where event is an Event such as Event[Model]")
 
 
-async def _with_its_tasks(handler: Awaitable[object]) -> object:
-    """Finishes the tasks that the handler starts, and raises any error of theirs that it has not looked at."""
-    tasks: list[asyncio.Task[Any]] = []
-
-    def create_task(loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any) -> asyncio.Task[Any]:
-        tasks.append(asyncio.Task(coroutine, loop=loop, **options))
-        return tasks[-1]
-
-    asyncio.get_running_loop().set_task_factory(create_task)
-    result = await handler
-    while running := asyncio.all_tasks() - {asyncio.current_task()}:
-        if pending := (await asyncio.wait(running, timeout=5))[1]:
-            raise RuntimeError(f"The handler returned, but left {pending} running; await or cancel its tasks")
-    for task in tasks:
-        if task._log_traceback:  # asyncio has no public way to tell that an exception was never retrieved.
-            task.result()
-    return result
+def _versions(schema: int | Sequence[int] | None) -> list[int | None]:
+    if schema is None:
+        return [None]
+    versions = list(schema) if isinstance(schema, Sequence) else [schema]
+    if not versions or not all(isinstance(version, int) and version >= 1 for version in versions):
+        raise ValueError(f"schema is {schema!r}, but must be a version from 1 up, or a list of them")
+    return [*versions]
 
 
 class Handlers:
@@ -83,51 +70,100 @@ class Handlers:
         if not re.fullmatch("[A-Za-z0-9][A-Za-z0-9_-]{0,63}", subscription):
             raise ValueError("The subscription's name must have 1 to 64 letters, digits, _ or -")
         self.subscription = subscription
-        self._routes: dict[str, Route] = {}
+        self._routes: dict[str, dict[int | None, Route]] = {}  # by kind, and then by version
         self._is_external = self._is_running = False
+        self._warnings: set[str] = set()
 
-    def on(self, *kinds: str, external: bool = False) -> Callable[[Handler], Handler]:
+    def on(
+        self, *kinds: str, external: bool = False, schema: int | Sequence[int] | None = None
+    ) -> Callable[[Handler], Handler]:
         """Registers `handler(event)` or `handler(event, db)` for kinds, prefixes like `order.*`, or `*`.
 
         With the annotation `event: Event[Model]`, the payload is validated as that Pydantic model or dataclass.
-        Pass `external=True` if the handler calls something outside its transaction.
+        Pass `external=True` if the handler calls something outside its transaction. `schema` limits it to versions of
+        the payload.
         """
         if not kinds or not all(re.fullmatch(r"\*|[\w.@-]+(\.\*)?", str(kind), re.ASCII) for kind in kinds):
             raise ValueError(f"The kinds are {kinds}, but must be like order.placed, order.* or *")
+        keys = list(product(kinds, _versions(schema)))
 
         def register(handler: Handler) -> Handler:
-            if self._is_running or self._routes.keys() & kinds:
-                raise ValueError(f"{kinds} can have only one handler, which is added before the start")
-            self._routes |= dict.fromkeys(kinds, _route_to(handler))
+            if self._is_running or any(version in self._routes.get(kind, ()) for kind, version in keys):
+                raise ValueError(f"{kinds} can have only one handler per version, which is added before the start")
+            self._check(handler)
+            route = _route_to(handler, is_external=external)
+            for kind, version in keys:
+                self._routes.setdefault(kind, {})[version] = route
             self._is_external |= external
             return handler
 
         return register
 
-    def _handle(self, event: Event[Any], db: Any) -> bool:
-        """Returns whether the handler has appended an event."""
-        handler, payload, parameters = self._route(event.kind)
-        parent = _W3C.extract({"traceparent": event.traceparent or ""})
+    def _check(self, handler: Callable[..., object]) -> None:
+        """Refuses a handler that this class cannot run."""
+
+    async def _handle(self, event: Event[Any], db: Any, driver: Driver | None) -> bool:
+        """Returns whether the handler has appended an event. A SQLite file has no driver."""
+        route = self._route(event)
+        connection = (await driver.native()).db if driver else db
+        call = Call(event.traceparent, connection, self._on_other_write, route.is_external)
+        observe_frameworks()
+        parent = W3C.extract({"traceparent": event.traceparent or ""})
         attributes = {"inorder.flow_id": event.flow_id, "inorder.event_id": event.event_id}
-        tracer = trace.get_tracer("inorder")
-        token = _running.set(call := _Call(event.traceparent))
-        try:
-            with tracer.start_as_current_span(
-                f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
-            ):
-                result = handler(*(replace(event, payload=parsed_payload(payload, event.json)), db)[:parameters])
-                if inspect.iscoroutine(result):
-                    result = asyncio.run(_with_its_tasks(result))
-                if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):
-                    raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
-        finally:
-            _running.reset(token)
+        span = trace.get_tracer("inorder").start_as_current_span(
+            f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
+        )
+        with running(call), span:
+            typed = replace(event, payload=parsed_payload(route.payload, event.json))
+            result = route.handler(typed, db) if route.takes_db else route.handler(typed)
+            if driver and driver.is_async:
+                if not inspect.isawaitable(result):
+                    raise TypeError(f"The handler of {event.kind} must be an async def, because db is asynchronous")
+                result = await on_shared_loop(result, db)
+            elif inspect.iscoroutine(result):
+                result = self._run_coroutine(on_own_loop(result, call))
+            if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):
+                raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
         return call.has_appended
 
-    def _route(self, kind: str) -> Route:
+    def _run_coroutine(self, coroutine: Coroutine[Any, Any, object]) -> object:
+        return asyncio.run(coroutine)
+
+    def _route(self, event: Event[Any]) -> Route:
+        kind = event.kind
         # An erasure must not count as handled by a function that was written for other events.
         parts = [] if ".@" in kind else kind.split(".")
-        for pattern in (kind, *(".".join([*parts[:end], "*"]) for end in reversed(range(len(parts))))):
-            if pattern in self._routes:
-                return self._routes[pattern]
-        raise LookupError(f"Subscription {self.subscription} has no handler for {kind}, only for {list(self._routes)}")
+        patterns = (kind, *(".".join([*parts[:end], "*"]) for end in reversed(range(len(parts)))))
+        routes = next((self._routes[pattern] for pattern in patterns if pattern in self._routes), None)
+        if routes is None:
+            raise LookupError(f"Subscription {self.subscription} has no handler for {kind}, only for {[*self._routes]}")
+        if event.schema in routes:
+            return routes[event.schema]
+        if None not in routes:
+            raise LookupError(
+                f"Subscription {self.subscription} has no handler for version {event.schema} of {kind}, only for"
+                f" {[*routes]}; add one with schema={event.schema}"
+            )
+        if event.schema > 1:
+            self._warn_once(_NEW_VERSION.format(kind, event.schema))
+        return routes[None]
+
+    def _database(self) -> str | None:
+        """Returns the name of the events' database."""
+        return None
+
+    def _on_other_write(self, call: Call, library: str, database: str) -> None:
+        if not call.is_external or database == self._database():
+            self._warn_once(_OTHER_WRITE.format(library, self._remedy(call, library)))
+
+    def _remedy(self, call: Call, library: str) -> str:
+        if library == "Django":
+            return "Use the Worker or Webhooks of inorder.django"
+        if library == "SQLAlchemy" and call.own_loop:
+            return "Use AsyncWorker or receive_async, pass your async_sessionmaker as connect, and write through db"
+        return "Write through the handler's db; to get a session there, pass your sessionmaker as connect"
+
+    def _warn_once(self, message: str) -> None:
+        if message not in self._warnings and len(self._warnings) < _WARNINGS_LIMIT:
+            self._warnings.add(message)
+            log.warning("%s: %s", self.subscription, message)

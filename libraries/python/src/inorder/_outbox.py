@@ -5,67 +5,104 @@ from typing import Any
 
 from typing_extensions import Unpack
 
+from ._adapters import driver_for
+from ._awaiting import finish
+from ._calls import current_call, current_traceparent
+from ._driver import Driver
+from ._errors import InorderError
 from ._events import Flow, Id, Options, RecordedEvent, checked_id, payload_json
-from ._handlers import current_traceparent, note_append
-from ._sql import query, query_async, quoted, reading, require_transaction
+from ._sql import forbid_commit, query, query_in_savepoint, quoted, sqlstate
 
 _APPEND = """SELECT {}.append(:flow_id, :kind, CAST(:payload AS text), :event_id,
     CAST(:expected_seq AS bigint), CAST(:schema AS integer), :traceparent)"""
 _READ_FLOW = "SELECT to_json(flow)::text FROM {}.read_flow(:flow_id, :value) AS flow"
 _READ_EVENTS = "SELECT to_json(event)::text FROM {}.read_events(:flow_id, CAST(:value AS bigint)) AS event"
+_AUTOCOMMIT = (
+    "With autocommit, the event would commit without your changes; begin a transaction first, such as"
+    " db.transaction(), or transaction.atomic() in Django"
+)
 
 
 def append(
-    db: Any, flow_id: Id, kind: str, payload: object = None, *, outbox: str = "outbox", **options: Unpack[Options]
+    db: Any,
+    flow_id: Id,
+    kind: str,
+    payload: object = None,
+    *,
+    outbox: str = "outbox",
+    savepoint: bool = False,
+    **options: Unpack[Options],
 ) -> int:
-    """Appends an event if the transaction commits, and returns its seq. After `Refused`, roll the transaction back."""
-    require_transaction(db)
-    [seq] = query(db, _APPEND.format(quoted(outbox)), **arguments(flow_id, kind, payload, **options))
-    note_append()
-    return int(seq)
+    """Appends an event if the transaction commits, and returns its seq.
+
+    After `Refused`, the transaction's commit fails. With `savepoint=True`, it can carry on without the event.
+    """
+    driver = driver_for(db, is_async=False)
+    return finish(_append(driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint))
 
 
 async def append_async(
-    db: Any, flow_id: Id, kind: str, payload: object = None, *, outbox: str = "outbox", **options: Unpack[Options]
+    db: Any,
+    flow_id: Id,
+    kind: str,
+    payload: object = None,
+    *,
+    outbox: str = "outbox",
+    savepoint: bool = False,
+    **options: Unpack[Options],
 ) -> int:
     """Does what `append` does, on an asynchronous connection or session."""
-    if hasattr(db, "run_sync"):
-        await db.run_sync(require_transaction)
-    else:
-        require_transaction(db)
-    [seq] = await query_async(db, _APPEND.format(quoted(outbox)), **arguments(flow_id, kind, payload, **options))
+    driver = driver_for(db, is_async=True)
+    return await _append(driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint)
+
+
+async def _append(
+    driver: Driver, event: tuple[Id, str, object], options: Options, *, outbox: str, savepoint: bool
+) -> int:
+    if await driver.is_autocommit():
+        raise RuntimeError(_AUTOCOMMIT)
+    try:
+        values = arguments(*event, **options)
+        [seq] = await query_in_savepoint(driver, _APPEND.format(quoted(outbox)), **values)
+    except Exception as error:
+        if not savepoint and (isinstance(error, InorderError) or sqlstate(error)):
+            await forbid_commit(driver)
+        raise
+    if call := current_call():
+        call.has_appended = True
+        call.note_write((await driver.native()).db, "append", "")
     return int(seq)
 
 
 def read_flow(db: Any, flow_id: Id, flow_type: str, *, outbox: str = "outbox") -> Flow:
     """Returns a flow's seq, state and legal next events. A flow without events is at seq 0."""
-    return Flow(**_read(db, _READ_FLOW.format(quoted(outbox)), flow_id, flow_type)[0])
+    [row] = finish(_read(driver_for(db, is_async=False), _READ_FLOW.format(quoted(outbox)), flow_id, flow_type))
+    return Flow(**row)
 
 
 async def read_flow_async(db: Any, flow_id: Id, flow_type: str, *, outbox: str = "outbox") -> Flow:
     """Does what `read_flow` does, on an asynchronous connection or session."""
-    return Flow(**(await _read_async(db, _READ_FLOW.format(quoted(outbox)), flow_id, flow_type))[0])
+    [row] = await _read(driver_for(db, is_async=True), _READ_FLOW.format(quoted(outbox)), flow_id, flow_type)
+    return Flow(**row)
 
 
 def read_events(db: Any, flow_id: Id, after_seq: int = 0, *, outbox: str = "outbox") -> list[RecordedEvent]:
     """Returns all of a flow's stored events after a seq, in order."""
-    return [RecordedEvent(**row) for row in _read(db, _READ_EVENTS.format(quoted(outbox)), flow_id, after_seq)]
+    rows = finish(_read(driver_for(db, is_async=False), _READ_EVENTS.format(quoted(outbox)), flow_id, after_seq))
+    return [RecordedEvent(**row) for row in rows]
 
 
 async def read_events_async(db: Any, flow_id: Id, after_seq: int = 0, *, outbox: str = "outbox") -> list[RecordedEvent]:
     """Does what `read_events` does, on an asynchronous connection or session."""
-    rows = await _read_async(db, _READ_EVENTS.format(quoted(outbox)), flow_id, after_seq)
+    rows = await _read(driver_for(db, is_async=True), _READ_EVENTS.format(quoted(outbox)), flow_id, after_seq)
     return [RecordedEvent(**row) for row in rows]
 
 
-def _read(db: Any, sql: str, flow_id: Id, value: object) -> list[Any]:
-    with reading(db):
-        return list(map(json.loads, query(db, sql, flow_id=checked_id("flow_id", flow_id), value=value)))
-
-
-async def _read_async(db: Any, sql: str, flow_id: Id, value: object) -> list[Any]:
-    async with reading(db):
-        return list(map(json.loads, await query_async(db, sql, flow_id=checked_id("flow_id", flow_id), value=value)))
+async def _read(driver: Driver, sql: str, flow_id: Id, value: object) -> list[Any]:
+    # A refusal that aborted the caller's transaction would turn its commit into a silent rollback.
+    run = query if await driver.is_autocommit() else query_in_savepoint
+    async with driver.reading():
+        return list(map(json.loads, await run(driver, sql, flow_id=checked_id("flow_id", flow_id), value=value)))
 
 
 def arguments(

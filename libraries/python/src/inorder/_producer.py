@@ -11,6 +11,7 @@ from typing_extensions import Unpack
 
 from ._errors import REFUSALS, InorderError, InvalidRequest, InvalidTransition, OutcomeUnknown, Refused, Unavailable
 from ._events import Flow, Id, Options, RecordedEvent, checked_id
+from ._http_client import ForkSafeClient
 from ._outbox import arguments
 
 # The producer checks these after looking for the event, so they prove that no earlier attempt stored it, unless
@@ -27,7 +28,7 @@ class Producer:
     ) -> None:
         if not url.lower().startswith(("http://", "https://")) or not timeout > 0:
             raise ValueError("The URL must be like http://127.0.0.1:8081, and the timeout above 0")
-        self._url, self._timeout, self._client = url.rstrip("/"), timeout, client or httpx.Client()
+        self._url, self._timeout, self._client = url.rstrip("/"), timeout, ForkSafeClient(client)
         self._headers = {"authorization": f"Bearer {token.strip()}"} if token else {}
 
     def advance(self, flow_id: Id, kind: str, payload: object = None, **options: Unpack[Options]) -> int:
@@ -91,9 +92,7 @@ class Producer:
             pause = random.uniform(backoff / 2, backoff)
             timeout = min(10, max(0.05, deadline - time.monotonic()))
             try:
-                response = self._client.request(
-                    method, self._url + path, content=content, headers=headers, timeout=timeout, follow_redirects=False
-                )
+                response = self._client.request(method, self._url + path, headers, content=content, timeout=timeout)
                 status, body, pause = response.status_code, _json(response), max(pause, _retry_after(response))
                 may_be_stored |= status < 300 or body.get("code") == "damaged_event"
                 may_be_stored |= status >= 500 and body.get("code") not in _NOT_WRITTEN

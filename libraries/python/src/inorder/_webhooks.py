@@ -2,32 +2,34 @@ import json
 import os
 import re
 import sqlite3
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from decimal import Decimal
 from typing import Any
 
+from ._adapters import driver_for
+from ._awaiting import entered, finish
+from ._connections import Connections, connections_to
+from ._driver import Driver
 from ._errors import InvalidWebhook
 from ._events import Event, payload_json
 from ._handlers import EVENT, Handlers
-from ._sql import ENDED, Connections, query, transaction
+from ._sql import ENDED, guarded, query
 
 _CREATE = """CREATE TABLE IF NOT EXISTS inorder_webhook (subscription text, id text,
     handled_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (subscription, id))"""
 _FIND = "SELECT 1 FROM inorder_webhook WHERE subscription = :subscription AND id = :id"
 _STORE = "INSERT INTO inorder_webhook (subscription, id) VALUES (:subscription, :id)"
+_LOCK = "SELECT pg_try_advisory_xact_lock(hashtextextended(:flow, 0))"
+_LOCK_TABLE = "SELECT pg_advisory_xact_lock(hashtextextended('inorder_webhook', 0))::text"
 _DENIED = {True: sqlite3.SQLITE_DENY, False: sqlite3.SQLITE_OK}
 _BUSY = "An earlier request for this flow is still being handled"
 
 
-class Webhooks(Handlers):
-    """Verifies a subscription's webhooks, and passes each event to its handler unless it is a repeat.
+class Receiver(Handlers):
+    """Verifies a subscription's webhooks, and records their events in PostgreSQL."""
 
-    `database` is a PostgreSQL URL or the path of a SQLite file. Each handled event is recorded there, in the
-    transaction that the handler gets as `db`.
-    """
-
-    def __init__(self, database: str | os.PathLike[str], subscription: str, *, secrets: str | Sequence[str]) -> None:
+    def __init__(self, subscription: str, secrets: str | Sequence[str]) -> None:
         from standardwebhooks import Webhook
 
         super().__init__(subscription)
@@ -35,41 +37,27 @@ class Webhooks(Handlers):
         if not secrets or not all(len(secret) > len("whsec_") and secret.startswith("whsec_") for secret in secrets):
             raise ValueError("Pass at least one secret; each must be like whsec_...")
         self._verifiers = [Webhook(secret.strip()) for secret in secrets]
-        self._path = os.fspath(database)
-        if self._path in ("", ":memory:") or self._path.startswith("sqlite:"):
-            raise ValueError("Pass the path of a SQLite file, or a PostgreSQL URL")
-        self._postgres = Connections(self._path) if re.search(r"://|^\w+ *=", self._path) else None
-        self._running: dict[str, object] = {}
-        if self._postgres:
-            with self._postgres.open() as db:
-                if query(db, "SELECT to_regclass('inorder_webhook')") == [None]:
-                    query(db, _CREATE)
-        else:
-            with closing(sqlite3.connect(self._path, timeout=30)) as file:
-                file.execute(_CREATE)
+        self._running: dict[tuple[int, str], object] = {}
 
-    def receive(self, body: bytes, headers: Any) -> bool:
-        """Handles a request, given its unchanged body. Respond with 2xx if this returns; False means a repeat.
-
-        Raises `InvalidWebhook`, or whatever the handler raises.
-        """
+    @contextmanager
+    def _request(self, body: bytes, headers: Any) -> Iterator[tuple[Event[Any], dict[str, str]]]:
+        """Yields the event, and the key of its record."""
         headers = {name.lower(): value for name, value in headers.items()}
         self._verify(body, headers)
         message = json.loads(body, parse_float=Decimal)
         event = EVENT.validate_python(message | message["event"] | {"json": payload_json(message["event"]["payload"])})
-        flow = f"{self.subscription}\n{event.source or ''}\n{event.flow_id}"
-        # The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new here.
-        key = {"subscription": self.subscription, "id": headers["webhook-id"]}
-        # A request that has timed out may still be running when its retry arrives.
+        # A request that has timed out may still be running when its retry arrives. A fork does not inherit it.
+        flow = os.getpid(), self._flow(event)
         if self._running.setdefault(flow, event) is not event:
             raise RuntimeError(_BUSY)
         try:
-            with self._in_postgres(self._postgres, flow, key) if self._postgres else self._in_sqlite(event, key) as db:
-                if db is not None:
-                    self._handle(event, db)
-                return db is not None
+            # The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new.
+            yield event, {"subscription": self.subscription, "id": headers["webhook-id"]}
         finally:
             del self._running[flow]
+
+    def _flow(self, event: Event[Any]) -> str:
+        return f"{self.subscription}\n{event.source or ''}\n{event.flow_id}"
 
     def _verify(self, body: bytes, headers: dict[str, str]) -> None:
         if not isinstance(body, bytes):
@@ -80,23 +68,89 @@ class Webhooks(Handlers):
                 return
         raise InvalidWebhook("No signature matches, or the timestamp is over 5 minutes off; check the secret")
 
-    @contextmanager
-    def _in_postgres(self, connect: Connections, flow: str, key: dict[str, str]) -> Iterator[Any]:
-        """Yields the handler's connection, or None for a repeat."""
-        with connect() as db, transaction(db):
-            if query(db, "SELECT pg_try_advisory_xact_lock(hashtextextended(:flow, 0))", flow=flow) != [True]:
+    async def _in_postgres(self, driver: Driver, event: Event[Any], key: dict[str, str]) -> bool:
+        async with driver.transaction(), guarded(driver):
+            if await query(driver, _LOCK, flow=self._flow(event)) != [True]:
                 raise RuntimeError(_BUSY)
-            yield db if query(db, _STORE + " ON CONFLICT DO NOTHING RETURNING 1", **key) else None
+            if is_new := bool(await query(driver, _STORE + " ON CONFLICT DO NOTHING RETURNING 1", **key)):
+                await self._handle(event, driver.db, driver)
+        return is_new
+
+
+async def create_table(driver: Driver) -> None:
+    if await query(driver, "SELECT to_regclass('inorder_webhook')::text") == [None]:
+        async with driver.transaction():
+            await query(driver, _LOCK_TABLE)  # Processes that start together would otherwise collide.
+            await query(driver, _CREATE)
+
+
+class Webhooks(Receiver):
+    """Verifies a subscription's webhooks, and passes each event to its handler unless it is a repeat.
+
+    `database` is a PostgreSQL URL or the path of a SQLite file. Each handled event is recorded there, in the
+    transaction that the handler gets as `db`. On PostgreSQL, `connect` supplies that as it does for a worker.
+    """
+
+    def __init__(
+        self,
+        database: str | os.PathLike[str],
+        subscription: str,
+        *,
+        secrets: str | Sequence[str],
+        connect: Callable[[], Any] | None = None,
+    ) -> None:
+        super().__init__(subscription, secrets)
+        self._path, self._connect = os.fspath(database), connect
+        if self._path in ("", ":memory:") or self._path.startswith("sqlite:"):
+            raise ValueError("Pass the path of a SQLite file, or a PostgreSQL URL")
+        self._own = connections_to(self._path, is_async=False) if re.search(r"://|^\w+ *=", self._path) else None
+        if self._own:
+            finish(self._create_table(self._own))
+        elif connect:
+            raise ValueError("connect needs a PostgreSQL URL")
+        else:
+            with closing(sqlite3.connect(self._path, timeout=30)) as file:
+                file.execute(_CREATE)
+
+    async def _create_table(self, own: Connections) -> None:
+        async with own.single() as driver:
+            await create_table(driver)
+
+    def receive(self, body: bytes, headers: Any) -> bool:
+        """Handles a request, given its unchanged body. Respond with 2xx if this returns; False means a repeat.
+
+        Raises `InvalidWebhook`, or whatever the handler raises.
+        """
+        with self._request(body, headers) as (event, key):
+            if self._own:
+                return finish(self._receive(self._connect or self._own, event, key, is_async=False))
+            with self._in_sqlite(event, key) as db:
+                if db is not None:
+                    finish(self._handle(event, db, None))
+                return db is not None
+
+    async def receive_async(self, body: bytes, headers: Any) -> bool:
+        """Does what `receive` does on the caller's event loop, with the asynchronous `db` that `connect` supplies."""
+        if not self._connect:
+            raise TypeError("receive_async needs connect, such as an async_sessionmaker; or call receive on a thread")
+        with self._request(body, headers) as (event, key):
+            return await self._receive(self._connect, event, key, is_async=True)
+
+    async def _receive(self, connect: Any, event: Event[Any], key: dict[str, str], *, is_async: bool) -> bool:
+        async with entered(connect()) as db:
+            return await self._in_postgres(driver_for(db, is_async=is_async), event, key)
+
+    def _database(self) -> str:
+        return self._own.database() if self._own else self._path
 
     @contextmanager
     def _in_sqlite(self, event: Event[Any], key: dict[str, str]) -> Iterator[Any]:
-        """Does the same. Only a handler that takes the connection holds the file's one write lock while it runs."""
+        """Yields the connection, or None for a repeat. Only a handler that takes it holds the one write lock."""
         with closing(sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0)) as db:
             if db.execute(_FIND, key).fetchall():
                 yield None
                 return
-            *_, parameters = self._route(event.kind)
-            db.execute("BEGIN IMMEDIATE" if parameters == 2 else "BEGIN")
+            db.execute("BEGIN IMMEDIATE" if self._route(event).takes_db else "BEGIN")
             # SQLite itself rolls back after some errors, and later statements would then commit on their own.
             db.set_authorizer(lambda action, *_: _DENIED[action == sqlite3.SQLITE_TRANSACTION or not db.in_transaction])
             try:

@@ -1,0 +1,308 @@
+"""One driver for each database library. None of them is imported before the application passes its connection."""
+
+import asyncio
+import gc
+import re
+import select
+import sys
+from collections.abc import AsyncIterator, Callable, Iterator
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, contextmanager, nullcontext
+from types import SimpleNamespace
+from typing import Any, cast
+from weakref import WeakKeyDictionary
+
+from ._awaiting import done, entered
+from ._driver import RELEASE, SAVEPOINT, Driver, Native, Values
+
+_PARAMETER = re.compile(r"(?<!:):(\w+)")
+_IDLE, _ACTIVE = 0, 1  # libpq's transaction statuses
+
+
+def _pyformat(sql: str) -> str:
+    return _PARAMETER.sub(r"%(\1)s", sql)
+
+
+class _Libpq(Native):
+    async def is_autocommit(self) -> bool:
+        return bool(self.db.autocommit) and self.is_idle()
+
+    def is_idle(self) -> bool:
+        return not self.db.closed and self.db.info.transaction_status == _IDLE
+
+    def backend_pid(self) -> int:
+        return int(self.db.info.backend_pid)
+
+
+class Psycopg(_Libpq):
+    _waits = 0
+    _locks: WeakKeyDictionary[Any, asyncio.Lock] = WeakKeyDictionary()
+
+    def __init__(self, db: Any) -> None:
+        super().__init__(db)
+        self.is_async = hasattr(db, "__aenter__")
+
+    async def query(self, sql: str, values: Values) -> list[Any]:
+        cursor = await self._send(sql, values)
+        return list(await done(cursor.fetchall())) if cursor.description else []
+
+    async def query_in_savepoint(self, sql: str, values: Values) -> list[Any]:
+        import psycopg
+
+        if not psycopg.Pipeline.is_supported():
+            return await super().query_in_savepoint(sql, values)
+        errors = []
+        try:
+            async with entered(self.db.pipeline()):
+                try:
+                    await self._send(SAVEPOINT, {})
+                    cursor = await self._send(sql, values)
+                    await self._send(RELEASE, {})
+                except psycopg.Error as error:  # psycopg would log a warning if this left the block.
+                    errors.append(error)
+        except psycopg.Error as error:
+            errors.append(error)
+        if errors:
+            raise errors[0]
+        return list(await done(cursor.fetchall()))
+
+    async def _send(self, sql: str, values: Values) -> Any:
+        from psycopg.rows import scalar_row
+
+        return await done(self.db.cursor(row_factory=scalar_row).execute(_pyformat(sql), values, prepare=False))
+
+    def transaction(self) -> AbstractAsyncContextManager[Any]:
+        return entered(self.db.transaction())
+
+    def reading(self) -> AbstractAsyncContextManager[Any]:
+        # After a read that began a transaction, the caller's next block would be a mere savepoint.
+        return self.transaction() if self.is_idle() and not self.db.autocommit else nullcontext()
+
+    def exclusive(self) -> AbstractAsyncContextManager[Any]:
+        return self._locks.setdefault(self.db, asyncio.Lock()) if self.is_async else nullcontext()
+
+    def is_waiting(self) -> bool:
+        return self._waits > 0 and self.db.info.transaction_status == _ACTIVE
+
+    @contextmanager
+    def observed(self) -> Iterator[None]:
+        # The status alone is also active while a handler works through the rows of `stream`.
+        wait = self.db.wait
+
+        def counted(*arguments: Any, **options: Any) -> Any:
+            with self._waiting():
+                return wait(*arguments, **options)
+
+        async def counted_async(*arguments: Any, **options: Any) -> Any:
+            with self._waiting():
+                return await wait(*arguments, **options)
+
+        self.db.wait = counted_async if self.is_async else counted
+        try:
+            yield
+        finally:
+            vars(self.db).pop("wait", None)
+
+    @contextmanager
+    def _waiting(self) -> Iterator[None]:
+        self._waits += 1
+        try:
+            yield
+        finally:
+            self._waits -= 1
+
+    def on_notice(self, receive: Callable[[str], object]) -> None:
+        self.db.add_notice_handler(lambda notice: receive(notice.message_primary))
+
+    async def notifications(self, seconds: float, receive: Callable[[str], object]) -> None:
+        if self.is_async:
+            async for notification in self.db.notifies(timeout=seconds):
+                receive(notification.payload)
+        else:
+            for notification in self.db.notifies(timeout=seconds):
+                receive(notification.payload)
+
+
+class Psycopg2(_Libpq):
+    async def query(self, sql: str, values: Values) -> list[Any]:
+        from psycopg2.extensions import cursor as tuples
+
+        with self.db.cursor(cursor_factory=tuples) as cursor:
+            cursor.execute(_pyformat(sql), values)
+            return [row[0] for row in cursor] if cursor.description else []
+
+    async def query_in_savepoint(self, sql: str, values: Values) -> list[Any]:
+        rows = await self.query(f"{SAVEPOINT}; {sql}", values)  # It returns only the last result.
+        await self.query(RELEASE, {})
+        return rows
+
+    @asynccontextmanager
+    async def transaction(self) -> AsyncIterator[None]:
+        # `with db` cannot be nested, and `connect` may have entered it.
+        try:
+            yield
+        except BaseException:
+            if not self.db.closed:
+                self.db.rollback()
+            raise
+        self.db.commit()
+
+    def is_waiting(self) -> bool:
+        return bool(self.db.info.transaction_status == _ACTIVE)
+
+    def on_notice(self, receive: Callable[[str], object]) -> None:
+        self.db.notices = SimpleNamespace(append=lambda notice: receive(notice.partition(":")[2].strip()))
+
+    async def notifications(self, seconds: float, receive: Callable[[str], object]) -> None:
+        if not self.db.notifies and select.select([self.db], [], [], seconds)[0]:
+            self.db.poll()
+        while self.db.notifies:
+            receive(self.db.notifies.pop().payload)
+
+
+class Asyncpg(Native):
+    is_async = True
+    _is_listening = False
+
+    async def query(self, sql: str, values: Values) -> list[Any]:
+        if not (values or sql.startswith("SELECT")):
+            await self.db.execute(sql)  # This prepares nothing.
+            return []
+        names = list(dict.fromkeys(_PARAMETER.findall(sql)))
+        numbered = _PARAMETER.sub(lambda match: f"${names.index(match[1]) + 1}", sql)
+        return [row[0] for row in await self.db.fetch(numbered, *(values[name] for name in names))]
+
+    def transaction(self) -> AbstractAsyncContextManager[Any]:
+        return entered(self.db.transaction())
+
+    async def native(self) -> Native:
+        return Asyncpg(getattr(self.db, "_con", None) or self.db)  # A pool lends a proxy.
+
+    async def is_autocommit(self) -> bool:
+        return not self.db.is_in_transaction()
+
+    def is_idle(self) -> bool:
+        return not (self.db.is_closed() or self.db.is_in_transaction())
+
+    def backend_pid(self) -> int:
+        return int(self.db.get_server_pid())
+
+    def is_waiting(self) -> bool:
+        # The protocol's future for the response is an attribute that only C code can name.
+        return any(asyncio.isfuture(each) and not each.done() for each in gc.get_referents(self.db._protocol))
+
+    def on_notice(self, receive: Callable[[str], object]) -> None:
+        self.db.add_log_listener(lambda _, notice: receive(notice.message))
+
+    async def listen(self, receive: Callable[[str], object]) -> None:
+        if self._is_listening:
+            await super().listen(receive)
+        else:
+            await self.db.add_listener("inorder_inbox", lambda *notification: receive(notification[-1]))
+            self._is_listening = True
+
+    async def notifications(self, seconds: float, receive: Callable[[str], object]) -> None:
+        await asyncio.sleep(seconds)
+        if self.db.is_closed():
+            raise ConnectionError("The listening connection is closed")
+
+    def cut(self) -> None:
+        self.db._transport.abort()  # `terminate` would leave the call waiting for a cancellation.
+
+
+class SqlAlchemy(Driver):
+    def __init__(self, db: Any) -> None:
+        super().__init__(db() if hasattr(db, "session_factory") else db)  # A scoped session is a registry.
+        self.is_async = hasattr(self.db, "run_sync")
+
+    async def _connection(self) -> Any:
+        return await done(self.db.connection()) if hasattr(self.db, "flush") else self.db
+
+    async def query(self, sql: str, values: Values) -> list[Any]:
+        from sqlalchemy import text
+
+        result = await done((await self._connection()).execute(text(sql), values))
+        return list(result.scalars()) if result.returns_rows else []
+
+    def transaction(self) -> AbstractAsyncContextManager[Any]:
+        if self.db.in_transaction():
+            raise TypeError("connect must not begin a transaction; pass a sessionmaker or engine.connect")
+        return entered(self.db.begin())
+
+    async def _pooled(self) -> Any:
+        connection = await self._connection()
+        return await connection.get_raw_connection() if self.is_async else connection.connection
+
+    async def native(self) -> Native:
+        return native_for((await self._pooled()).driver_connection)
+
+    async def is_autocommit(self) -> bool:
+        # Its adapter for asyncpg begins the transaction only with the first statement.
+        return bool((await self._pooled()).dbapi_connection.autocommit)
+
+
+class Django(Driver):
+    def __init__(self, db: Any) -> None:
+        from django.db import connections
+
+        super().__init__(connections[db.alias] if hasattr(type(db), "__getattr__") else db)  # It may be a proxy.
+        if db.vendor != "postgresql":
+            raise TypeError(f"Inorder needs PostgreSQL, but the database {db.alias!r} is {db.vendor}; use a Producer")
+
+    async def query(self, sql: str, values: Values) -> list[Any]:
+        with self.db.wrap_database_errors:
+            return await (await self.native()).query(sql, values)
+
+    async def query_in_savepoint(self, sql: str, values: Values) -> list[Any]:
+        with self.db.wrap_database_errors:
+            return await (await self.native()).query_in_savepoint(sql, values)
+
+    def transaction(self) -> AbstractAsyncContextManager[Any]:
+        from django.db import transaction
+
+        if not self.db.settings_dict["AUTOCOMMIT"]:
+            raise RuntimeError(f"atomic() never commits, because AUTOCOMMIT is off for {self.db.alias!r}; turn it on")
+        return entered(transaction.atomic(self.db.alias))
+
+    async def native(self) -> Native:
+        self.db.ensure_connection()
+        self.db.validate_no_broken_transaction()
+        return native_for(self.db.connection)
+
+
+_ADAPTERS: list[tuple[str, str, type[Driver]]] = [
+    ("psycopg", "BaseConnection", Psycopg),
+    ("psycopg2.extensions", "connection", Psycopg2),
+    ("asyncpg", "Connection", Asyncpg),
+    ("sqlalchemy.engine", "Connection", SqlAlchemy),
+    ("sqlalchemy.orm", "Session scoped_session", SqlAlchemy),
+    ("sqlalchemy.ext.asyncio", "AsyncConnection AsyncSession async_scoped_session", SqlAlchemy),
+    ("django.db.backends.base.base", "BaseDatabaseWrapper", Django),
+    ("django.utils.connection", "ConnectionProxy", Django),
+]
+
+
+def _adapt(db: Any) -> Driver:
+    for module, names, adapter in _ADAPTERS:
+        if any(isinstance(db, getattr(sys.modules.get(module), name, ())) for name in names.split()):
+            return adapter(db)
+    if hasattr(db, "pgconn"):  # Instrumentation and pools wrap connections.
+        return Psycopg(db)
+    raise TypeError(
+        "Expected the connection or session of your transaction, from psycopg, psycopg2, asyncpg, SQLAlchemy or"
+        f" Django, but not a pool, engine or cursor; got {type(db)}"
+    )
+
+
+def native_for(connection: Any) -> Native:
+    return cast(Native, _adapt(connection))
+
+
+def driver_for(db: Any, *, is_async: bool) -> Driver:
+    driver = _adapt(db)
+    if driver.is_async and not is_async:
+        raise TypeError(f"{type(db)} is asynchronous, so it needs a function ending in _async, or AsyncWorker")
+    if is_async and isinstance(driver, Django):
+        raise TypeError("Django's transactions block; call a function with atomic() and append in sync_to_async")
+    if is_async and not driver.is_async:
+        raise TypeError(f"{type(db)} blocks, so it needs a function without _async, or Worker")
+    return driver

@@ -1,0 +1,63 @@
+"""What the code that a handler calls can learn about it: its trace, and the connection of its transaction."""
+
+import asyncio
+import logging
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
+from typing import Any
+
+from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
+
+log = logging.getLogger("inorder")
+W3C = TraceContextTextMapPropagator()
+
+
+@dataclass
+class Call:
+    """One call of a handler."""
+
+    traceparent: str | None
+    connection: Any
+    on_other_write: Callable[["Call", str, str], None]  # It gets the library, and the database's name.
+    is_external: bool
+    own_loop: asyncio.AbstractEventLoop | None = None  # A loop that ends with the call
+    mistake: Exception | None = None  # This fails the event even if the handler catches it.
+    has_appended: bool = False
+    is_over: bool = False
+
+    def note_write(self, connection: Any, library: str, database: str) -> None:
+        if connection is not self.connection:
+            self.on_other_write(self, library, database)
+
+    def refuse(self, message: str) -> None:
+        self.mistake = RuntimeError(message)
+        raise self.mistake
+
+
+_running: ContextVar[Call | None] = ContextVar("inorder_call", default=None)
+
+
+@contextmanager
+def running(call: Call) -> Iterator[None]:
+    token = _running.set(call)
+    try:
+        yield
+    finally:
+        call.is_over = True  # A task that it has started keeps the context.
+        _running.reset(token)
+    if call.mistake:
+        raise call.mistake
+
+
+def current_call() -> Call | None:
+    call = _running.get()
+    return None if call is None or call.is_over else call
+
+
+def current_traceparent() -> str | None:
+    headers: dict[str, str] = {}
+    W3C.inject(headers)
+    call = current_call()
+    return headers.get("traceparent") or (call.traceparent if call else None)

@@ -1,0 +1,113 @@
+"""The connections that the package opens itself."""
+
+import importlib.util
+import os
+import re
+from abc import ABC, abstractmethod
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+from ._adapters import native_for
+from ._awaiting import done
+from ._driver import Native
+
+# Without these, a server that vanishes would hold a worker for hours.
+TIMEOUTS = {"connect_timeout": 10, "keepalives_idle": 30, "keepalives_interval": 10, "tcp_user_timeout": 60_000}
+
+
+class Connections(ABC):
+    """Opens connections to one database, and reuses those that still work."""
+
+    def __init__(self) -> None:
+        self._idle_by_process: dict[int, list[Any]] = {}
+
+    @abstractmethod
+    def database(self) -> str:
+        """Returns the database's name."""
+
+    @abstractmethod
+    async def _open(self, *, autocommit: bool) -> Any: ...
+
+    @property
+    def _idle(self) -> list[Any]:
+        # After a fork, using or closing the parent's connections would disturb its sessions.
+        return self._idle_by_process.setdefault(os.getpid(), [])
+
+    @asynccontextmanager
+    async def single(self) -> AsyncIterator[Native]:
+        """Yields a new connection in autocommit mode."""
+        db = await self._open(autocommit=True)
+        try:
+            yield native_for(db)
+        finally:
+            await _close(db)
+
+    @asynccontextmanager
+    async def __call__(self) -> AsyncIterator[Any]:
+        try:
+            db = self._idle.pop()
+        except IndexError:
+            db = None
+        db = db or await self._open(autocommit=False)
+        try:
+            yield db
+        finally:
+            self._idle.append(db)
+            if not native_for(db).is_idle():
+                await self.close()  # What broke this one has probably broken the others.
+
+    async def close(self) -> None:
+        with suppress(IndexError):
+            while True:
+                await _close(self._idle.pop())
+
+
+async def _close(db: Any) -> None:
+    await done(getattr(db, "terminate", db.close)())  # asyncpg's `close` waits for the server.
+
+
+def connections_to(url: str, *, is_async: bool) -> Connections:
+    """Uses psycopg, unless the URL names asyncpg or only that is installed."""
+    if not isinstance(url, str):
+        raise TypeError(f"Pass the database's URL, not {type(url)}")
+    plain = re.sub(r"^(postgres\w*)\+\w+:", r"\1:", url)
+    if is_async and (re.match(r"postgres\w*\+asyncpg:", url) or not importlib.util.find_spec("psycopg")):
+        return _AsyncpgConnections(plain)
+    return _PsycopgConnections(plain, "AsyncConnection" if is_async else "Connection")
+
+
+class _PsycopgConnections(Connections):
+    def __init__(self, url: str, kind: str) -> None:
+        import psycopg
+
+        super().__init__()
+        self._kind = getattr(psycopg, kind)
+        self._settings: dict[str, Any] = TIMEOUTS | psycopg.conninfo.conninfo_to_dict(url)
+
+    def database(self) -> str:
+        return str(self._settings.get("dbname") or os.environ.get("PGDATABASE") or self._settings.get("user"))
+
+    async def _open(self, *, autocommit: bool) -> Any:
+        import psycopg
+
+        # Instrumentation replaces `psycopg.connect`. A pooler may not keep prepared statements.
+        connect: Any = psycopg.connect if self._kind is psycopg.Connection else self._kind.connect
+        return await done(connect(autocommit=autocommit, prepare_threshold=None, **self._settings))
+
+
+class _AsyncpgConnections(Connections):
+    def __init__(self, url: str) -> None:
+        super().__init__()
+        # asyncpg would send the parameters of SQLAlchemy's dialect to the server.
+        url = re.sub(r"(?<=[?&])ssl=", "sslmode=", url)
+        self._url = re.sub(r"(?<=[?&])(prepared_)?statement_cache_size=\w*&?", "", url).rstrip("?&")
+
+    def database(self) -> str:
+        return unquote(urlsplit(self._url).path[1:])
+
+    async def _open(self, *, autocommit: bool) -> Any:
+        import asyncpg
+
+        return await asyncpg.connect(self._url, timeout=TIMEOUTS["connect_timeout"], statement_cache_size=0)

@@ -1,0 +1,6 @@
+from django.apps import AppConfig
+
+
+class InorderConfig(AppConfig):
+    name = "inorder.django"
+    label = "inorder"
