@@ -38,6 +38,9 @@ export const REFUSALS: Record<string, typeof Refused> = {
   400: InvalidRequest, 409: Conflict, 412: Stale, 413: InvalidRequest, 422: InvalidTransition, 503: Unavailable,
 };
 
+export const RULE = 'Only Inorder may end this transaction. Return to commit, or throw to roll back';
+export const ENDED = `The transaction has ended. ${RULE}, and await every query`;
+
 const START = 'Start a current Inorder node once on this database, or name the schema that it uses';
 const REMEDIES: Record<string, string> = {
   '3F000': START, 42883: START, 42501: 'Give the role the grants in docs/develop/packages.md',
@@ -45,13 +48,21 @@ const REMEDIES: Record<string, string> = {
 
 /** Gives an error of one of Inorder's SQL functions its type or its remedy. */
 export function translated(cause: unknown): unknown {
-  const [code, { message }] = [codeOf(cause), Object(cause) as Error];
-  if (code.startsWith('IN')) return new (REFUSALS[code.slice(2)] ?? Refused)(message, { cause });
+  const { code = '', message } = unwrapped(cause);
+  if (/^IN\d{3}$/.test(code)) return new (REFUSALS[code.slice(2)] ?? Refused)(message, { cause });
   return REMEDIES[code] ? new InorderError(`${message}. ${REMEDIES[code]}`, { cause }) : cause;
 }
 
 export function codeOf(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : '';
+  return String(unwrapped(error).code ?? '');
+}
+
+/** Returns the driver's error, which ORMs wrap in up to two of their own. */
+function unwrapped(error: unknown, depth = 3): { code?: string; message?: string } {
+  const { code, message, originalCode, originalMessage, meta, cause, driverError, original } = Object(error);
+  const inner = depth > 0 && (meta?.driverAdapterError ?? meta ?? driverError ?? original ?? cause);
+  const found = inner ? unwrapped(inner, depth - 1) : {};
+  return found.code ? found : { code: originalCode ?? code, message: originalMessage ?? message };
 }
 
 /** Returns an error on one line, with its cause. */

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { InvalidRequest } from './errors.js';
+import { encode, parse } from './json.js';
 
 /** Where a flow stands. */
 export interface Flow {
@@ -22,7 +23,7 @@ export interface RecordedEvent<Payload = Record<string, unknown>> {
 export interface Event<Payload = Record<string, unknown>> extends RecordedEvent<Payload> {
   flowId: string;
   source: string | null;
-  /** The payload's exact text. `payload` rounds its numbers as `JSON.parse` does. */
+  /** The payload's exact text. `payload` rounds fractions as `JSON.parse` does. */
   json: string;
   committedAt: Date | null;
   traceparent: string | null;
@@ -40,6 +41,11 @@ export interface AppendOptions {
   schema?: number;
   /** Default: the active OpenTelemetry span, or else the trace of the event that is being handled. */
   traceparent?: string | null;
+}
+
+export interface ReadOptions {
+  /** Gives integers beyond `Number.MAX_SAFE_INTEGER` as `bigint`. Without it, they are rounded, with a warning. */
+  bigint?: boolean;
 }
 
 /** An event with the names that SQL and HTTP use. */
@@ -87,23 +93,6 @@ export function checkedEvent(flowId: string, payload: object | string, options: 
   }
   return {
     flowId: checkedId('flowId', flowId), eventId: eventId == null ? undefined : checkedId('eventId', eventId),
-    json: typeof payload === 'string' ? payload : JSON.stringify(payload, faithful), expectedSeq, schema, traceparent,
+    json: typeof payload === 'string' ? payload : encode(payload), expectedSeq, schema, traceparent,
   };
-}
-
-/** Refuses the values that JSON would turn into {} or null, such as a promise that was not awaited. */
-function faithful(key: string, value: unknown): unknown {
-  const isLost = [Promise, Map, Set].some(type => value instanceof type) || typeof value === 'bigint'
-    || (typeof value === 'number' && !Number.isFinite(value));
-  if (isLost) throw new InvalidRequest(`the payload has ${String(value)} at "${key}", which JSON cannot hold`);
-  return value;
-}
-
-/** Returns undefined if the text is not JSON. */
-export function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

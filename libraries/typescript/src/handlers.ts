@@ -1,24 +1,32 @@
 import { types } from 'node:util';
-import type { Event } from './events.js';
+import { asHandler } from './drivers.js';
+import type { Event, ReadOptions } from './events.js';
+import { decode } from './json.js';
 import { traced } from './tracing.js';
 
 /** The event is handled when the promise resolves, and retried with backoff if it rejects. */
 export type Handler<Payload, Db> = (event: Event<Payload>, db: Db) => Promise<unknown>;
 
-export interface HandlerOptions<Payload> {
+export interface HandlerOptions<Payload> extends ReadOptions {
   /** States that the handler calls something outside its transaction. */
   external?: boolean;
   /** Validates the payload and gives it its type, like the `parse` of a Zod schema. */
   parse?: (payload: unknown) => Payload | Promise<Payload>;
+  /** The versions of the payload's schema that the handler gets. Default: those that no other handler of its kind names. */
+  schema?: number | number[];
 }
+
+const ANY_VERSION = 0;
 
 /** The handlers of one subscription. */
 export class Handlers<Db> {
-  protected readonly routes = new Map<string, Handler<Record<string, unknown>, Db>>();
+  /** The handlers by kind, and then by version. */
+  protected readonly routes = new Map<string, Map<number, Handler<Record<string, unknown>, Db>>>();
   protected isExternal = false;
   protected isRunning = false;
+  readonly #warned = new Set<string>();
 
-  constructor(readonly subscription: string) {
+  constructor(readonly subscription: string, private readonly warn: (message: string) => void = console.error) {
     if (!/^[A-Za-z0-9][\w-]{0,63}$/.test(subscription)) {
       throw new TypeError('The subscription\'s name must have 1 to 64 letters, digits, _ or -');
     }
@@ -26,16 +34,22 @@ export class Handlers<Db> {
 
   /** Registers a handler for kinds, prefixes like `order.*`, or `*`. The most specific one gets an event. */
   on<Payload = Record<string, unknown>>(
-    kinds: string | string[], handler: Handler<Payload, Db>, { external, parse }: HandlerOptions<Payload> = {},
+    kinds: string | string[], handler: Handler<Payload, Db>, options: HandlerOptions<Payload> = {},
   ): this {
+    const { external, parse, schema } = options;
     if (parse && typeof parse !== 'function') throw new TypeError('parse must be a function, such as schema.parse');
+    const versions = [schema ?? ANY_VERSION].flat();
+    if (schema != null && (versions.length === 0 || !versions.every(version => Number.isInteger(version) && version > 0))) {
+      throw new TypeError('schema must be a version from 1, or a list of them. To validate the payload, pass parse');
+    }
     for (const kind of [kinds].flat()) {
       if (!/^(\*|[\w.@-]+(\.\*)?)$/.test(kind)) throw new TypeError(`${kind} must be like order.placed, order.* or *`);
-      if (typeof handler !== 'function' || this.isRunning || this.routes.has(kind)) {
-        throw new TypeError(`${kind} needs one handler, which is the second argument and is added before the start`);
+      const route = this.routes.get(kind) ?? new Map();
+      if (typeof handler !== 'function' || this.isRunning || versions.some(version => route.has(version))) {
+        throw new TypeError(`${kind} needs one handler per version, which is the second argument and is added before the start`);
       }
-      this.routes.set(kind, async (event, db) =>
-        handler({ ...event, payload: parse ? await parse(event.payload) : event.payload as Payload }, db));
+      for (const version of versions) route.set(version, this.#prepared(handler, options));
+      this.routes.set(kind, route);
     }
     this.isExternal ||= Boolean(external);
     return this;
@@ -45,15 +59,46 @@ export class Handlers<Db> {
     // An erasure must not count as handled by a function that was written for other events.
     const parts = event.kind.includes('.@') ? [] : event.kind.split('.');
     const patterns = [event.kind, ...parts.map((_, end) => [...parts.slice(0, end), '*'].join('.')).reverse()];
-    const handler = patterns.map(pattern => this.routes.get(pattern)).find(Boolean);
+    const routes = patterns.flatMap(pattern => this.routes.get(pattern) ?? []);
+    const handler = routes.map(route => route.get(event.schema) ?? route.get(ANY_VERSION)).find(Boolean);
     if (!handler) {
-      const kinds = [...this.routes.keys()].join(', ');
-      throw new Error(`Subscription ${this.subscription} has no handler for ${event.kind}, only for ${kinds}`);
+      const missing = routes.length > 0
+        ? `version ${event.schema} of ${event.kind}; add one with { schema: ${event.schema} }`
+        : `${event.kind}, only for ${[...this.routes.keys()].join(', ')}`;
+      throw new Error(`Subscription ${this.subscription} has no handler for ${missing}`);
     }
-    await traced(this.subscription, event, async () => {
-      const result = await handler(event, db);
-      if (types.isGeneratorObject(result)) throw new TypeError(`The handler of ${event.kind} is a generator`);
-      if (Array.isArray(result)) await Promise.all(result);
-    });
+    await traced(this.subscription, event, () => handler(event, db));
   }
+
+  #prepared<Payload>(
+    handler: Handler<Payload, Db>, { external, parse, schema, bigint }: HandlerOptions<Payload>,
+  ): Handler<Record<string, unknown>, Db> {
+    return async (event, db) => {
+      const warn = (problem: string): void => this.#warnOnce(`the handler of ${event.kind} ${problem}`);
+      if (schema == null && event.schema > 1) {
+        warn(`names no version, and got version ${event.schema}. List those that it can read in its option schema`);
+      }
+      const payload = decode(event.json, bigint, warn);
+      const onWrite = (): void => warn('wrote on another connection, so that write is repeated with every attempt. '
+        + 'Write through the handler\'s second argument, or pass { external: true } if the write is idempotent');
+      await asHandler(external ? undefined : onWrite, async () => {
+        const result = await handler({ ...event, payload: parse ? await parse(payload) : payload as Payload }, db);
+        if (types.isGeneratorObject(result)) throw new TypeError(`The handler of ${event.kind} is a generator`);
+        if ((await Promise.all([result].flat())).some(isQueryBuilder)) {
+          throw new TypeError(`The handler of ${event.kind} returned a query that has not run. Call its execute()`);
+        }
+      });
+    };
+  }
+
+  #warnOnce(message: string): void {
+    if (!this.#warned.has(message)) this.warn(`${this.subscription}: ${message}`);
+    this.#warned.add(message);
+  }
+}
+
+/** Unlike those of other ORMs, the builders of Kysely and TypeORM do not run when they are awaited. */
+function isQueryBuilder(result: unknown): boolean {
+  const { execute, compile, getQuery } = Object(result);
+  return typeof execute === 'function' && typeof (compile ?? getQuery) === 'function';
 }

@@ -4,8 +4,9 @@ import {
   codeOf, describe, InorderError, InvalidRequest, InvalidTransition, OutcomeUnknown, REFUSALS, Refused, Unavailable,
 } from './errors.js';
 import {
-  checkedEvent, checkedId, parse, recorded, type AppendOptions, type Flow, type RecordedEvent, type WireEvent,
+  checkedEvent, checkedId, recorded, type AppendOptions, type Flow, type ReadOptions, type RecordedEvent, type WireEvent,
 } from './events.js';
+import { decode, parse } from './json.js';
 import { currentTraceparent } from './tracing.js';
 
 export interface ProducerOptions {
@@ -19,6 +20,7 @@ export interface ProducerOptions {
 interface Reply<Body> {
   status: number;
   body: Partial<Body> & { code?: string; detail?: string };
+  text: string;
   mayBeStored: boolean;
 }
 
@@ -71,7 +73,7 @@ export class Producer {
     if (reply.status === 404) await this.#get('/flows?limit=1');
     else if (reply.status !== 200) throw refusal(reply);
     const path = `/flow-types/${encodeURIComponent(checkedId('type', type))}`;
-    const { initial = 'open', states } = await this.#get<Rules>(path, InvalidRequest);
+    const { body: { initial = 'open', states } } = await this.#get<Rules>(path, InvalidRequest);
     const { seq = 0 } = reply.body;
     if (seq > 0 && reply.body.type !== type) throw new InvalidTransition(`flow ${flowId} does not have the type ${type}`);
     const state = seq > 0 ? String(reply.body.state) : initial;
@@ -80,12 +82,12 @@ export class Producer {
   }
 
   /** Returns all of a flow's stored events after a seq, in order. */
-  async readEvents(flowId: string, afterSeq = 0): Promise<RecordedEvent[]> {
+  async readEvents(flowId: string, afterSeq = 0, { bigint }: ReadOptions = {}): Promise<RecordedEvent[]> {
     const path = `/outbox?flow_id=${encodeURIComponent(checkedId('flowId', flowId))}&after_seq=`;
     const events: RecordedEvent[] = [];
     for (;;) {
-      const page = await this.#get<{ items: { event: WireEvent; damaged?: true }[]; next_cursor: string | null }>(
-        path + Number(events.at(-1)?.seq ?? afterSeq));
+      const { text } = await this.#get(path + Number(events.at(-1)?.seq ?? afterSeq));
+      const page = decode(text, bigint) as { items?: { event: WireEvent; damaged?: true }[]; next_cursor: string | null };
       for (const { event, damaged } of page.items ?? []) {
         if (damaged) throw new InorderError(`the stored body of seq ${event.seq} of flow ${flowId} is damaged`);
         events.push(recorded(event));
@@ -94,23 +96,24 @@ export class Producer {
     }
   }
 
-  async #get<Body>(path: string, ifMissing = Refused): Promise<Partial<Body>> {
+  async #get<Body>(path: string, ifMissing = Refused): Promise<Reply<Body>> {
     const reply = await this.#send<Body>(path);
     if (reply.status !== 200 || Object.keys(reply.body).length === 0) {
       throw refusal(reply, reply.status === 404 ? ifMissing : Refused);
     }
-    return reply.body;
+    return reply;
   }
 
   async #send<Body>(path: string, request: RequestInit = { headers: this.#headers }): Promise<Reply<Body>> {
     const deadline = performance.now() + this.#timeoutMs;
-    const reply: Reply<Body> = { status: 0, body: {}, mayBeStored: false };
+    const reply: Reply<Body> = { status: 0, body: {}, text: '', mayBeStored: false };
     for (let backoff = 50; ; backoff = Math.min(2 * backoff, 5000)) {
       let pause = backoff * (1 + Math.random()) / 2;
       try {
         const signal = AbortSignal.timeout(Math.round(Math.min(10_000, Math.max(50, deadline - performance.now()))));
         const response = await fetch(this.#url + path, { ...request, signal, redirect: 'manual' });
-        [reply.status, reply.body] = [response.status, Object(parse(await response.text()))];
+        reply.text = await response.text();
+        [reply.status, reply.body] = [response.status, Object(parse(reply.text))];
         reply.mayBeStored ||= reply.status < 300 || reply.body.code === 'damaged_event'
           || (reply.status >= 500 && !NOT_WRITTEN.includes(reply.body.code ?? ''));
         const after = response.headers.get('retry-after') ?? '0';

@@ -1,36 +1,68 @@
-import type { ClientBase, Pool, PoolClient } from 'pg';
-import { codeOf } from './errors.js';
+import type { Pool, PoolClient } from 'pg';
+import { Adapter, select, type Orm } from './adapters.js';
+import { codeOf, ENDED, RULE } from './errors.js';
+import { adapterOf } from './orms.js';
 import { handling } from './tracing.js';
 
-const RULE = 'Only Inorder may end this transaction. Return to commit, or throw to roll back';
-
-// A commit evaluates this cursor and fails, so only COMMIT below, which closes it first, can mark events as handled.
+// A commit evaluates this cursor and fails, so only a commit that closes it first can mark events as handled.
 // Closing it fails if the work has rolled back or swallowed an SQL error.
-const GUARD = `DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT concat('${RULE}')::integer`;
-const COMMIT = 'CLOSE inorder_guard; COMMIT';
+const GUARD = `DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)}`;
+const CLOSE = 'CLOSE inorder_guard';
+const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint';
 
-/** The connections whose transaction has appended an event. */
-export const appended = new WeakSet<ClientBase>();
+/** The transactions that have appended an event, each with the end of its last append. */
+export const appended = new WeakMap<object, Promise<void>>();
+
+/** Returns an SQL expression that fails with this message when it is evaluated. */
+export function failure(message: string): string {
+  return `concat('${message}')::integer`;
+}
+
+/** Returns an adapter whose transactions commit only when their work resolves, and otherwise throw. */
+export function guarded<Db>(root: Pool | Orm): Adapter<Db> {
+  const { orm } = root instanceof Adapter ? root as Adapter<Db> : new Adapter<Db>(adapterOf(root));
+  const adapter: Adapter<Db> = new Adapter({
+    query: (db, sql, values) => orm.query(db, sql, values),
+    reset: db => orm.reset?.(db),
+    async transaction(work) {
+      if ('totalCount' in root) return transaction(root, db => work(db as Db));
+      let isClosed = false;
+      await orm.transaction(async db => {
+        await select(adapter.join(db), GUARD);
+        await work(db);
+        await select(adapter.join(db), CLOSE).catch(explain);
+        isClosed = true;
+      });
+      // Knex resolves after trx.rollback().
+      if (!isClosed) throw new Error(ENDED);
+    },
+  });
+  return adapter;
+}
+
+function explain(cause: unknown): never {
+  throw ['25P02', '25P01', '34000'].includes(codeOf(cause)) ? new Error(CAUGHT, { cause }) : cause;
+}
 
 /** Commits what `work` does through `db`, or rolls it back and throws. If it has appended, this wakes the producer. */
 export async function transaction<T>(
   pool: Pool, work: (db: PoolClient) => Promise<T>, isolation?: 'read committed' | 'repeatable read' | 'serializable',
 ): Promise<T> {
-  if (!('totalCount' in pool)) throw new TypeError("transaction needs a pg.Pool; a handler's db is in one already");
+  if (!('totalCount' in pool)) {
+    throw new TypeError("transaction needs a pg.Pool. Pass a handler's db or the tx of an ORM's own transaction straight to append");
+  }
   if (isolation && !/^[a-z ]+$/i.test(isolation)) throw new TypeError('The isolation level must be like serializable');
   const client = await pool.connect();
   let isBroken = false;
   // Without a listener, a lost connection would end the process. The next query reports it.
   const broken = (): void => void (isBroken = true);
   client.on('error', broken);
-  const { db, end } = guarded(client);
+  const { db, end } = fenced(client);
   try {
     await client.query(`BEGIN ${isolation ? `ISOLATION LEVEL ${isolation}` : ''}; ${GUARD}`);
-    const result = await Promise.resolve(db).then(work).finally(end);
-    await client.query(COMMIT).catch((cause: unknown) => {
-      if (!['25P02', '34000'].includes(codeOf(cause))) throw cause;
-      throw new Error('An SQL error was caught or not awaited, or the transaction was ended; use a savepoint', { cause });
-    });
+    const result = await Promise.resolve(db).then(work).finally(() => appended.get(db)).finally(end);
+    if (appended.has(db)) warnInsideOrm();
+    await client.query(`${CLOSE}; COMMIT`).catch(explain);
     if (appended.has(db)) await client.query('NOTIFY inorder_outbox').catch(broken);
     return result;
   } catch (error) {
@@ -42,8 +74,19 @@ export async function transaction<T>(
   }
 }
 
+let hasWarned = false;
+
+/** Only the stack shows that the caller is in a transaction of an ORM, on another connection. */
+function warnInsideOrm(): void {
+  const frames = /at async \S*(Session\.transaction|_transactionWithCallback|EntityManager\.transaction) |[\\/]kysely[\\/]dist/;
+  if (hasWarned || handling.getStore() || !frames.test(new Error().stack ?? '')) return;
+  hasWarned = true;
+  process.emitWarning("Inorder's transaction(pool, ...) runs inside a transaction of an ORM, so its event commits "
+    + "even if the ORM's rows do not. Pass the ORM's tx to append instead");
+}
+
 /** Returns a view of the client that refuses queries which would run outside its transaction. */
-function guarded(client: PoolClient): { db: PoolClient; end: () => void } {
+function fenced(client: PoolClient): { db: PoolClient; end: () => void } {
   let hasEnded = false;
   const query = (...parameters: unknown[]): unknown => {
     if (hasEnded || client.getTransactionStatus() === 'I') {

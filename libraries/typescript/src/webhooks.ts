@@ -2,32 +2,40 @@ import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { join } from 'node:path';
-import type { Pool, PoolClient } from 'pg';
+import type { Pool } from 'pg';
 import { Webhook } from 'standardwebhooks';
+import { select, type Adapter, type Orm, type TransactionOf } from './adapters.js';
+import { watchDrivers } from './drivers.js';
 import { describe, InvalidWebhook } from './errors.js';
-import { hash, parse, received, type Event } from './events.js';
+import { hash, received, type Event } from './events.js';
 import { Handlers } from './handlers.js';
-import { transaction } from './transaction.js';
+import { parse } from './json.js';
+import { leased } from './lease.js';
+import { guarded } from './transaction.js';
 
-type DbOf<Store> = Store extends string ? undefined : PoolClient;
+type DbOf<Store> = Store extends string ? undefined : TransactionOf<Store>;
 
 const BODY_BYTES = 1 << 20;
 const BUSY = 'An earlier request for this flow is still being handled';
-const CREATE = `DO $$ BEGIN IF to_regclass('inorder_webhook') IS NULL THEN
+const CREATE = `DO 'BEGIN IF to_regclass(''inorder_webhook'') IS NULL THEN
   CREATE TABLE inorder_webhook (subscription text, id text,
-    handled_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (subscription, id)); END IF; END $$`;
-const STORE = 'INSERT INTO inorder_webhook (subscription, id) VALUES ($1, $2) ON CONFLICT DO NOTHING';
+    handled_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (subscription, id)); END IF; END'`;
+const STORE = 'INSERT INTO inorder_webhook (subscription, id) VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING id';
+const LOCK = 'SELECT 1 WHERE pg_try_advisory_xact_lock(hashtextextended($1, 0))';
 
 /** Verifies a subscription's webhooks, and passes each event to its handler unless it is a repeat. */
-export class Webhooks<Store extends Pool | string> extends Handlers<DbOf<Store>> {
+export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<Store>> {
   readonly #verifiers: Webhook[];
   readonly #running = new Set<string>();
+  readonly #store: Adapter<DbOf<Store>> | string;
   #table: Promise<unknown> | undefined;
 
-  /** `store` records each handled event: a pool, in the transaction that the handler gets as `db`, or a folder. */
-  constructor(private readonly store: Store, subscription: string, { secrets }: { secrets: string | string[] }) {
+  /** `store` records each handled event: a pool or an ORM, in the transaction that the handler gets as `db`, or a folder. */
+  constructor(store: Store, subscription: string, { secrets }: { secrets: string | string[] }) {
     super(subscription);
     if (typeof store === 'string' && store.includes('://')) throw new TypeError('Pass a pg.Pool or a folder, not a URL');
+    this.#store = typeof store === 'string' ? store : guarded(store);
+    if (typeof store !== 'string') watchDrivers();
     const all = [secrets].flat();
     if (all.length === 0 || !all.every(secret => /^whsec_\S/.test(secret))) {
       throw new TypeError('Pass at least one secret; each must be like whsec_...');
@@ -62,7 +70,7 @@ export class Webhooks<Store extends Pool | string> extends Handlers<DbOf<Store>>
     const flow = [this.subscription, event.source, event.flowId].join('\n');
     // The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new here.
     const id = String(named['webhook-id']);
-    const store: Pool | string = this.store;
+    const store = this.#store;
     // A request that has timed out may still be running when its retry arrives.
     if (this.#running.has(flow)) throw new Error(BUSY);
     this.#running.add(flow);
@@ -82,16 +90,15 @@ export class Webhooks<Store extends Pool | string> extends Handlers<DbOf<Store>>
       'No signature matches, or the timestamp is over 5 minutes off; check the secret, and pass the unchanged body');
   }
 
-  async #inDatabase(pool: Pool, id: string, event: Event, flow: string): Promise<boolean> {
-    await (this.#table ??= pool.query(CREATE)).catch((error: unknown) => {
+  async #inDatabase(store: Adapter<DbOf<Store>>, id: string, event: Event, flow: string): Promise<boolean> {
+    await (this.#table ??= leased(store, db => select(store.join(db), CREATE))).catch((error: unknown) => {
       this.#table = undefined;
       throw error;
     });
-    return transaction(pool, async db => {
-      const locked = await db.query('SELECT WHERE pg_try_advisory_xact_lock(hashtextextended($1, 0))', [flow]);
-      if (!locked.rowCount) throw new Error(BUSY);
-      if (!(await db.query(STORE, [this.subscription, id])).rowCount) return false;
-      await this.handle(event, db as DbOf<Store>);
+    return leased(store, async db => {
+      if ((await select(store.join(db), LOCK, [flow])).length === 0) throw new Error(BUSY);
+      if ((await select(store.join(db), STORE, [this.subscription, id])).length === 0) return false;
+      await this.handle(event, db);
       return true;
     });
   }

@@ -1,10 +1,14 @@
 import { setMaxListeners } from 'node:events';
+import type { Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import pg from 'pg';
+import { Client, Pool, type ClientConfig, type PoolClient } from 'pg';
+import { select, type Adapter, type Orm, type TransactionOf } from './adapters.js';
+import { watchDrivers } from './drivers.js';
 import { codeOf, describe, translated } from './errors.js';
 import { received, type Event } from './events.js';
 import { Handlers } from './handlers.js';
-import { quoted, transaction } from './transaction.js';
+import { leased } from './lease.js';
+import { appended, guarded, quoted } from './transaction.js';
 
 export interface WorkerOptions {
   /** Transactions at a time, each with a connection: 1 to 256. Default: 1. */
@@ -33,26 +37,34 @@ const LIMITS = { concurrency: 256, batchSize: 1000, pollIntervalMs: 3_600_000, s
 const TIMEOUTS = {
   connectionTimeoutMillis: 10_000, query_timeout: 60_000, keepAlive: true, keepAliveInitialDelayMillis: 30_000,
 };
+const HEARTBEAT_MS = 10_000;
 const NO_SUBSCRIPTION = '42704';
 
 /** Handles a subscription's events, in order within each flow. What a handler writes through `db` happens once. */
-export class Worker extends Handlers<pg.PoolClient> {
+export class Worker<Source extends Orm | Pool = Pool> extends Handlers<TransactionOf<Source>> {
   /** Why events cannot be taken at present. */
   outage: string | undefined;
   readonly #options: Required<WorkerOptions>;
-  readonly #config: pg.ClientConfig;
+  readonly #config: ClientConfig;
+  readonly #orm: Adapter<TransactionOf<Source>> | undefined;
   readonly #inbox: string;
   readonly #stopping = new AbortController();
+  /** Rolls the running transactions back. */
+  readonly #abandoning = new AbortController();
+  #stopped: Promise<void> | undefined;
   #woken = new AbortController();
   /** This many events are taken singly, to find the one that failed a batch. */
   #suspects = 0;
   #mustSubscribe = true;
   #subscribedAt = 0;
 
-  /** The worker opens its own connections, so that it does not compete for the application's. */
-  constructor(database: string | pg.ClientConfig, subscription: string, options: WorkerOptions = {}) {
-    super(subscription);
-    if (!database || 'connect' in Object(database)) throw new TypeError('Pass a PostgreSQL URL, or the settings of a pg.Client');
+  /** The worker opens its own connections. With `orm`, handlers run in that ORM's transactions, on its connections. */
+  constructor(database: string | ClientConfig, subscription: string, { orm, ...options }: WorkerOptions & { orm?: Source } = {}) {
+    super(subscription, message => this.#options.log(message));
+    if (!database || ['connect', 'transaction', '$transaction', 'begin'].some(method => method in Object(database))) {
+      throw new TypeError('Pass a PostgreSQL URL, or the settings of a pg.Client. An ORM goes in the option orm');
+    }
+    this.#orm = orm && guarded(orm);
     this.#config = { ...TIMEOUTS, ...(typeof database === 'string' ? { connectionString: database } : database) };
     const given = Object.entries(options).filter(([, value]) => value !== undefined);
     this.#options = { ...DEFAULTS, ...Object.fromEntries(given) };
@@ -63,35 +75,69 @@ export class Worker extends Handlers<pg.PoolClient> {
         throw new RangeError(`${name} is ${value}, but must be 1 to ${limit}`);
       }
     }
-    setMaxListeners(0, this.#stopping.signal);
+    setMaxListeners(0, this.#stopping.signal, this.#abandoning.signal);
   }
 
   /** Handles events until SIGTERM, SIGINT or `stop`, and resolves when the running transactions have ended. */
   async run(): Promise<void> {
+    this.start();
+    const stop = (): void => this.stop();
+    const ignoreSignals = (): unknown => process.off('SIGTERM', stop).off('SIGINT', stop);
+    process.once('SIGTERM', stop).once('SIGINT', stop);
+    this.#stopping.signal.addEventListener('abort', ignoreSignals);
+    await this.#stopped?.finally(ignoreSignals);
+  }
+
+  /** Handles events in the background until `close`, and leaves the signals to the application. */
+  start(): void {
     if (this.routes.size === 0 || this.isRunning) throw new Error('A worker needs a handler, and can start only once');
     this.isRunning = true;
-    const { concurrency, shutdownTimeoutMs } = this.#options;
-    const clients = new Set<pg.PoolClient>();
-    const pool = new pg.Pool({ ...this.#config, max: concurrency })
-      .on('error', () => undefined) // The pool replaces an idle connection that breaks.
-      .on('connect', client => clients.add(client))
-      .on('remove', client => clients.delete(client));
-    const stop = (): void => this.stop();
-    process.once('SIGTERM', stop).once('SIGINT', stop);
-    const loops = Promise.all(Array.from({ length: concurrency }, () => this.#work(pool))).then(() => pool.end());
-    await this.#listen();
-    process.off('SIGTERM', stop).off('SIGINT', stop);
-    const finished = new AbortController();
-    await Promise.race([loops.then(() => finished.abort()), pause(shutdownTimeoutMs, finished.signal)]);
-    if (finished.signal.aborted) return;
-    this.#log('the shutdown timeout has passed, so the running transactions roll back');
-    for (const client of clients) void (client as unknown as pg.Client).end();
+    this.#stopped = this.#serve();
   }
 
   /** Starts no further transaction, and returns at once. */
   stop(): void {
     this.#stopping.abort();
     this.#wake();
+  }
+
+  /** Stops, and resolves when the running transactions have ended, or after the shutdown timeout. */
+  async close(): Promise<void> {
+    this.stop();
+    await this.#stopped;
+  }
+
+  /**
+   * Handles the events that a statement takes in one transaction, and throws what a handler throws.
+   * @internal
+   */
+  async handleOnce(take: string, values: string[] = []): Promise<Event[]> {
+    const pool = this.#newPool();
+    const events: Event[] = [];
+    await this.#handleTaken(pool, take, values, events).finally(() => pool.end());
+    return events;
+  }
+
+  #newPool(): Pool {
+    watchDrivers();
+    // The pool replaces an idle connection that breaks.
+    return new Pool({ ...this.#config, max: this.#options.concurrency }).on('error', () => undefined);
+  }
+
+  async #serve(): Promise<void> {
+    const pool = this.#newPool();
+    const loops = Promise.all(Array.from({ length: this.#options.concurrency }, () => this.#work(pool))).then(() => pool.end());
+    await this.#listen();
+    const finished = new AbortController();
+    await Promise.race([loops.then(() => finished.abort()), pause(this.#options.shutdownTimeoutMs, finished.signal)]);
+    if (finished.signal.aborted) return;
+    this.#log('the shutdown timeout has passed, so the running transactions roll back');
+    this.#abandoning.abort(new Error('The worker has stopped'));
+  }
+
+  #transaction<Db, T>(adapter: Adapter<Db>, work: (db: Db) => Promise<T>): Promise<T> {
+    const { connectionTimeoutMillis: beginMs, query_timeout: queryMs } = this.#config;
+    return leased(adapter, work, { beginMs, queryMs, signal: this.#abandoning.signal });
   }
 
   #wake(): void {
@@ -104,7 +150,7 @@ export class Worker extends Handlers<pg.PoolClient> {
     this.#options.log(`${this.subscription}: ${message}`, ...error);
   }
 
-  async #work(pool: pg.Pool): Promise<void> {
+  async #work(pool: Pool): Promise<void> {
     for (let backoff = 0; !this.#stopping.signal.aborted;) {
       const woken = this.#woken.signal;
       try {
@@ -116,6 +162,7 @@ export class Worker extends Handlers<pg.PoolClient> {
         [this.outage, backoff] = [undefined, 0];
         if (isIdle) await pause(this.#options.pollIntervalMs, woken);
       } catch (error) {
+        if (this.#abandoning.signal.aborted) return;
         const outage = describe(translated(error));
         if (outage !== this.outage) this.#log(`cannot take events, and will retry: ${outage}`);
         // An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
@@ -126,9 +173,9 @@ export class Worker extends Handlers<pg.PoolClient> {
     }
   }
 
-  async #subscribe(pool: pg.Pool): Promise<void> {
+  async #subscribe(pool: Pool): Promise<void> {
     const warn = (notice: { message?: string }): void => this.#log(String(notice.message));
-    await transaction(pool, async db => {
+    await this.#transaction(guarded<PoolClient>(pool), async db => {
       const signature = `${this.#inbox}.subscribe(text, text[], text)`;
       if (!(await db.query("SELECT WHERE has_function_privilege($1, 'EXECUTE')", [signature])).rowCount) return;
       const values = [this.subscription, [...this.routes.keys()], this.#options.start];
@@ -139,17 +186,12 @@ export class Worker extends Handlers<pg.PoolClient> {
   }
 
   /** Returns whether there were events. */
-  async #handleBatch(pool: pg.Pool): Promise<boolean> {
-    const take = `SELECT to_json(event)::text AS row, payload::text AS json
-      FROM ${this.#inbox}.take_with_context($1, $2::integer) AS event`;
-    let events: Event[] = [];
+  async #handleBatch(pool: Pool): Promise<boolean> {
+    const take = `SELECT * FROM ${this.#inbox}.take_with_context($1, $2::text::integer)`;
+    const size = this.isExternal || this.#suspects > 0 ? 1 : this.#options.batchSize;
+    const events: Event[] = [];
     try {
-      await transaction(pool, async db => {
-        const size = this.isExternal || this.#suspects > 0 ? 1 : this.#options.batchSize;
-        const { rows } = await db.query<{ row: string; json: string }>(take, [this.subscription, size]);
-        events = rows.map(({ row, json }) => received(JSON.parse(row), json));
-        for (const event of events) await this.handle(event, db);
-      });
+      await this.#handleTaken(pool, take, [this.subscription, String(size)], events);
       this.#suspects = Math.max(0, this.#suspects - events.length);
     } catch (error) {
       const [event, ...others] = events;
@@ -164,9 +206,22 @@ export class Worker extends Handlers<pg.PoolClient> {
     return events.length > 0;
   }
 
-  async #fail(pool: pg.Pool, { flowId, seq, source }: Event, error: unknown): Promise<void> {
+  /** Adds what it takes to `events`, so that the caller knows them after a failure too. */
+  async #handleTaken(pool: Pool, take: string, values: string[], events: Event[]): Promise<void> {
+    const adapter = this.#orm ?? guarded<TransactionOf<Source>>(pool);
+    const sql = `WITH event AS (${take}) SELECT to_json(event)::text AS row, payload::text AS json FROM event`;
+    const hasAppended = await this.#transaction(adapter, async db => {
+      for (const [row = '', json = ''] of await select(adapter.join(db), sql, values)) events.push(received(JSON.parse(row), json));
+      for (const event of events) await this.handle(event, db);
+      return appended.has(Object(db));
+    });
+    // The node also polls, so a wake-up may be lost.
+    if (hasAppended && this.#orm) void pool.query('NOTIFY inorder_outbox').catch(() => undefined);
+  }
+
+  async #fail(pool: Pool, { flowId, seq, source }: Event, error: unknown): Promise<void> {
     this.#log(`seq ${seq} of flow ${JSON.stringify(flowId)} failed`, error);
-    await transaction(pool, async db => {
+    await this.#transaction(guarded<PoolClient>(pool), async db => {
       await db.query("SET LOCAL lock_timeout = '5s'"); // Another worker may have taken the event by now.
       const values = [this.subscription, flowId, seq, describe(error), source];
       await db.query(`SELECT ${this.#inbox}.fail($1, $2, $3, $4, $5)`, values);
@@ -177,7 +232,7 @@ export class Worker extends Handlers<pg.PoolClient> {
   async #listen(): Promise<void> {
     const stopping = this.#stopping.signal;
     while (!stopping.aborted) {
-      const client = new pg.Client(this.#config);
+      const client = new Client(this.#config);
       const ended = new AbortController();
       const end = (): void => ended.abort();
       stopping.addEventListener('abort', end, { signal: ended.signal });
@@ -187,11 +242,19 @@ export class Worker extends Handlers<pg.PoolClient> {
         client.once('error', () => (this.#mustSubscribe = true));
         // A pooler announces a process ID of its own, and would lend the listening session to other clients.
         const direct = await client.query('SELECT WHERE pg_backend_pid() = $1', [Reflect.get(client, 'processID')]);
-        if (direct.rowCount) await client.query('LISTEN inorder_inbox');
+        const listen = { text: 'LISTEN inorder_inbox', query_timeout: this.#config.connectionTimeoutMillis };
+        if (direct.rowCount) await client.query(listen);
         this.#wake();
+        // Only a query finds out that a proxy has lost the session.
+        while (direct.rowCount) {
+          await setTimeout(HEARTBEAT_MS, undefined, { signal: ended.signal });
+          await client.query(listen);
+        }
       }).catch(end);
       await new Promise(resolve => ended.signal.addEventListener('abort', resolve));
       void client.end();
+      // A proxy that has lost the session never confirms the end.
+      (client.connection.stream as Socket).unref?.();
       await pause(1000, stopping);
     }
   }

@@ -41,7 +41,7 @@ test('a refusal has its own type', async t => {
 });
 
 test('a payload that JSON would change is refused', async t => {
-  for (const payload of [Promise.resolve({}), { a: new Map() }, { a: [NaN] }, { a: 1n }, '{"a":"\ud800"}']) {
+  for (const payload of [Promise.resolve({}), { a: new Map() }, { a: [NaN] }, '{"a":"\ud800"}']) {
     await assert.rejects(transaction(pool, db => append(db, newName(t), 'job.a', payload)), InvalidRequest);
   }
 });
@@ -64,6 +64,7 @@ test('nothing commits if the work ends the transaction or swallows an error', as
     [db => db.query('ROLLBACK').then(() => db.query(`SELECT outbox.append('${flow}', 'job.a')`)), /has ended/],
     [db => db.query('ROLLBACK; BEGIN'), /was ended/],
     [db => append(db, flow, 'order.placed').catch(ignore), /was caught/],
+    [db => db.query('SELECT 1 / 0').catch(ignore), /was caught/],
   ]) {
     await assert.rejects(transaction(pool, db => append(db, flow, 'job.a').then(() => misuse(db))), message);
   }

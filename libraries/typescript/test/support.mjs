@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import { after } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import pg from 'pg';
+import { Webhook } from 'standardwebhooks';
 
 export const { DATABASE_URL, PRODUCER_URL, CONSUMER_URL } = process.env;
 export const pool = new pg.Pool({ connectionString: DATABASE_URL });
@@ -36,4 +37,14 @@ export async function serve(test, listener) {
   await once(server, 'listening');
   test.after(() => server.close().closeAllConnections());
   return `http://127.0.0.1:${server.address().port}`;
+}
+
+export const SECRET = `whsec_${'A'.repeat(32)}`;
+
+export function signed(seq, { origin = '', ...members } = {}, sent = new Date()) {
+  const event = { event_id: `e${seq}`, flow_id: 'A', kind: 'job.a', payload: {}, schema: 1, seq };
+  const body = JSON.stringify({ source: 'app', event, ...members });
+  const id = `msg_${seq}${origin}`;
+  const signature = new Webhook(SECRET).sign(id, sent, body);
+  return [body, new Headers({ 'webhook-id': id, 'webhook-timestamp': Math.floor(sent / 1000), 'webhook-signature': signature })];
 }

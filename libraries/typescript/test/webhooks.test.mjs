@@ -4,20 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { append, InvalidWebhook, transaction, Webhooks } from 'inorder';
-import { Webhook } from 'standardwebhooks';
-import { consumer, eventually, newName, pool, serve } from './support.mjs';
+import { consumer, eventually, newName, pool, SECRET, serve, signed } from './support.mjs';
 
-const SECRET = `whsec_${'A'.repeat(32)}`;
 const folder = await mkdtemp(join(tmpdir(), 'inorder-'));
 after(() => rm(folder, { recursive: true }));
-
-function signed(seq, { origin = '', ...members } = {}, sent = new Date()) {
-  const event = { event_id: `e${seq}`, flow_id: 'A', kind: 'job.a', payload: {}, schema: 1, seq };
-  const body = JSON.stringify({ source: 'app', event, ...members });
-  const id = `msg_${seq}${origin}`;
-  const signature = new Webhook(SECRET).sign(id, sent, body);
-  return [body, new Headers({ 'webhook-id': id, 'webhook-timestamp': Math.floor(sent / 1000), 'webhook-signature': signature })];
-}
 
 for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: pool })) {
   const receiver = (name, handler = async () => undefined) =>

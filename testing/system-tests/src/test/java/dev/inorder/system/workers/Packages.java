@@ -48,9 +48,31 @@ public final class Packages extends Needed {
     return List.of("node", folder().resolve("worker.mjs").toString());
   }
 
-  /**
-   * Programs in this folder find both packages. It also has the workers and the packages' tests.
-   */
+  /** The same worker on an ORM of {@code libraries/typescript/test/orms.mjs}. */
+  static List<String> typeScriptWorker(String orm) {
+    return List.of("env", "ORM=" + orm, "node", frameworks().resolve("worker.mjs").toString());
+  }
+
+  /** The TypeScript package with its tests, and with the ORMs and tools that those pin. */
+  static synchronized Path frameworks() {
+    var frameworks = folder().resolve("typescript");
+    if (!Files.exists(frameworks.resolve("worker.mjs"))) {
+      run(
+          folder(),
+          """
+          mkdir -p typescript && cd typescript
+          tar -C "$CHECKOUT/libraries/typescript/test" --exclude node_modules --exclude target -cf - . | tar -xf -
+          npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error
+          npm install --no-save --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
+          npm run build
+          cp ../worker.mjs .
+          """,
+          Map.of());
+    }
+    return frameworks;
+  }
+
+  /** Programs in this folder find both packages. It also has the workers and Python's tests. */
   static synchronized Path folder() {
     if (installed.isEmpty()) {
       try {
@@ -71,7 +93,7 @@ public final class Packages extends Needed {
         "$PYTHON" -m pip install --quiet --no-index --no-deps --target . "$CHECKOUT"/target/packages/python/*.whl
         echo '{"private": true}' > package.json
         npm install --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
-        cp -R "$CHECKOUT"/{testing/system-tests/src/test/workers/*,libraries/python/tests,libraries/typescript/test} .
+        cp -R "$CHECKOUT"/{testing/system-tests/src/test/workers/*,libraries/python/tests} .
         """,
         Map.of());
     return folder;

@@ -30,7 +30,7 @@ class PackagesIT {
           .doesNotContain("skipped");
       assertThat(
               Packages.run(
-                  Packages.folder(), "node --test --test-reporter=tap test/*.test.mjs", variables))
+                  Packages.frameworks(), "node --test --test-reporter=tap *.test.mjs", variables))
           .containsPattern("# pass [1-9]")
           .contains("# skipped 0");
     }

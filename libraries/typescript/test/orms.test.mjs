@@ -1,0 +1,273 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { after, before, describe, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { inspect } from 'node:util';
+import { append, Conflict, InvalidRequest, InvalidTransition, readEvents, readFlow, Stale, transaction, Webhooks, Worker } from 'inorder';
+import { open, ORMS } from './orms.mjs';
+import { DATABASE_URL, eventually, newName, pool, SECRET, signed } from './support.mjs';
+
+const ignore = () => undefined;
+const says = pattern => error => pattern.test(inspect(error, { depth: 5 }));
+
+function setUp(t) {
+  const flow = newName(t);
+  const logged = [];
+  return {
+    flow, logged, kind: `job.${flow}`,
+    row: body => ({ subscription: flow, source: 'app', flowId: flow, seq: 0, body }),
+    rows: async () => (await pool.query('SELECT body FROM handled WHERE flow_id = $1 ORDER BY body', [flow])).rows.map(row => row.body),
+    seqs: async () => (await readEvents(pool, flow)).map(event => event.seq),
+    add: (id = flow) => transaction(pool, db => append(db, id, `job.${flow}`)),
+    start(orm, handler, { database = DATABASE_URL, ...options } = {}) {
+      const log = (...parts) => logged.push(inspect(parts, { depth: 5, breakLength: Infinity }));
+      const worker = new Worker(database, flow, { orm, log, pollIntervalMs: 20, ...options }).on(`job.${flow}`, handler);
+      worker.start();
+      t.after(() => worker.close());
+      return worker;
+    },
+  };
+}
+
+/** Forwards to PostgreSQL. After `lose`, it has ended its sessions and keeps the clients' sockets open. */
+async function startProxy(t) {
+  const url = new URL(DATABASE_URL);
+  const [port, pairs] = [Number(url.port), []];
+  const server = createServer({ allowHalfOpen: true }, client => {
+    const upstream = connect(port, url.hostname).on('error', ignore);
+    client.on('error', ignore).pipe(upstream).pipe(client);
+    pairs.push([client, upstream]);
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  t.after(() => server.close() && pairs.flat().forEach(socket => socket.destroy()));
+  url.port = server.address().port;
+  return { url: String(url), lose: () => pairs.forEach(([client, upstream]) => client.unpipe().resume() && upstream.unpipe().destroy()) };
+}
+
+for (const name of Object.keys(ORMS)) {
+  describe(name, { concurrency: true }, () => {
+    let orm;
+    before(async () => (orm = await open(name, DATABASE_URL)));
+    after(() => orm.close());
+
+    test('a row and its event commit and roll back together', async t => {
+      const { flow, row, rows, seqs } = setUp(t);
+      const payload = { snake_case: "é'\0 ? $1 :p1", camelCase: 2n ** 63n };
+      const place = async tx => {
+        await orm.insert(tx, row('a'));
+        assert.equal(await append(orm.join(tx), flow, 'order.placed', payload, { eventId: flow, expectedSeq: 0 }), 1);
+        assert.equal((await readFlow(orm.join(tx), flow, 'order')).state, 'placed');
+      };
+      await assert.rejects(async () => orm.transaction(tx => place(tx).then(() => Promise.reject(new Error('undo')))), /undo/);
+      assert.deepEqual([await rows(), await seqs()], [[], []]);
+
+      await orm.transaction(place);
+
+      assert.deepEqual(await rows(), ['a']);
+      assert.deepEqual(await readEvents(orm.join(orm.root), flow, 0, { bigint: true }),
+        [{ seq: 1, eventId: flow, kind: 'order.placed', schema: 1, payload }]);
+    });
+
+    test('append refuses the root object', async t => {
+      const { flow, seqs } = setUp(t);
+      await assert.rejects(append(orm.join(orm.root), flow, 'job.a'), /must run in a transaction/);
+      assert.deepEqual(await seqs(), []);
+    });
+
+    test('errors have the same types', async t => {
+      const { flow } = setUp(t);
+      await orm.transaction(tx => append(orm.join(tx), flow, 'order.placed', {}, { eventId: flow }));
+      for (const [error, kind, options] of [
+        [InvalidRequest, 'typo.placed', {}], [Conflict, 'order.paid', { eventId: flow }], [Stale, 'order.paid', { expectedSeq: 0 }],
+        [InvalidTransition, 'order.placed', {}], [/Start a current Inorder node/, 'order.paid', { outbox: 'missing' }],
+      ]) {
+        await assert.rejects(async () => orm.transaction(tx => append(orm.join(tx), flow, kind, {}, options)), error);
+      }
+      await assert.rejects(readFlow(orm.join(orm.root), flow, 'job'), InvalidTransition);
+    });
+
+    test('a caught refusal fails the commit', async t => {
+      const { flow, row, rows } = setUp(t);
+      for (const [payload, options] of [[{}, { expectedSeq: 9 }], [{ a: NaN }, {}]]) {
+        await assert.rejects(async () => orm.transaction(async tx => {
+          await append(orm.join(tx), flow, 'job.a', payload, options).catch(ignore);
+          await orm.insert(tx, row('a'));
+        }), says(/pass savepoint: true/));
+      }
+      assert.deepEqual(await rows(), []);
+    });
+
+    test('a refusal in a savepoint undoes no concurrent write', async t => {
+      const { flow, row, rows, seqs } = setUp(t);
+      await orm.transaction(async tx => {
+        const add = options => append(orm.join(tx), flow, 'job.a', {}, options);
+        const writes = async () => {
+          for (const body of 'abcdef') await orm.insert(tx, row(body));
+        };
+        const all = await Promise.all([assert.rejects(add({ expectedSeq: 9, savepoint: true }), Stale), writes(), add(), add()]);
+        assert.deepEqual(all.slice(2), [1, 2]);
+      });
+      assert.deepEqual([await rows(), await seqs()], [[...'abcdef'], [1, 2]]);
+    });
+
+    test('a refusal rolls back only its nested transaction', async t => {
+      const { flow, row, rows, seqs } = setUp(t);
+      await orm.transaction(async tx => {
+        await assert.rejects(async () => orm.nested(tx, async inner => {
+          await orm.insert(inner, row('inner'));
+          await append(orm.join(inner), flow, 'job.a', {}, { expectedSeq: 9 });
+        }), Stale);
+        await orm.insert(tx, row('outer'));
+        await append(orm.join(tx), flow, 'job.a');
+      });
+      assert.deepEqual([await rows(), await seqs()], [['outer'], [1]]);
+    });
+
+    test('a handler may nest, read elsewhere, take over 5 seconds and return a lazy query', async t => {
+      const { row, rows, add, start, logged } = setUp(t);
+      await add();
+      start(orm.orm, async (event, tx) => {
+        await orm.nested(tx, async inner => orm.insert(inner, row('nested')));
+        await assert.rejects(async () => orm.nested(tx, async inner => {
+          await orm.insert(inner, row('undone'));
+          await orm.raw(inner, 'SELECT 1 / 0');
+        }));
+        await orm.raw(orm.root, 'SELECT 1');
+        if (name === 'prisma') await setTimeout(5500);
+        return orm.insert(tx, row('returned'));
+      });
+      await eventually(async () => (await rows()).length || logged.length);
+      assert.deepEqual([await rows(), logged], [['nested', 'returned'], []]);
+    });
+
+    for (const [misuse, act] of Object.entries({
+      'commits and carries on': tx => orm.raw(tx, 'COMMIT').then(ignore, ignore),
+      'rolls back and carries on': tx => orm.raw(tx, 'ROLLBACK'),
+    })) {
+      test(`a handler that ${misuse} fails`, async t => {
+        const { flow, row, rows, add, start, logged } = setUp(t);
+        await add();
+        const worker = start(orm.orm, async (event, tx) => {
+          await orm.insert(tx, row('before'));
+          await act(tx);
+          await orm.insert(tx, row('after'));
+        });
+        await eventually(() => logged.join().includes('failed'));
+        await worker.close();
+        assert.deepEqual(await rows(), []);
+        assert.equal((await pool.query('SELECT FROM inbox.peek($1)', [flow])).rowCount, 1);
+      });
+    }
+
+    test('a transaction refuses writes after its handler has returned', async t => {
+      const { row, rows, add, start } = setUp(t);
+      await add();
+      let leaked;
+      const worker = start(orm.orm, async (event, tx) => void (leaked = { tx }));
+      await eventually(() => leaked);
+      await worker.close();
+      await assert.rejects(async () => orm.insert(leaked.tx, row('late')));
+      assert.deepEqual(await rows(), []);
+    });
+
+    test('a write on another connection is reported once', async t => {
+      const { flow, row, rows, add, start, logged } = setUp(t);
+      await add();
+      await add();
+      start(orm.orm, async () => orm.insert(orm.root, row('stray')));
+      await eventually(async () => (await rows()).length === 2 && !(await pool.query('SELECT FROM inbox.peek($1)', [flow])).rowCount);
+      assert.equal(logged.length, 1);
+      assert.match(logged[0], /wrote on another connection.*second argument/);
+    });
+
+    test('a webhook writes once', async t => {
+      const { flow, row, rows } = setUp(t);
+      const webhooks = new Webhooks(orm.orm ?? orm.root, flow, { secrets: SECRET }).on('*', async (event, tx) => {
+        await orm.insert(tx, row(`attempt ${event.attempt}`));
+        assert.equal(event.attempt, 2);
+      });
+      await assert.rejects(webhooks.receive(...signed(1, { attempt: 1 })), assert.AssertionError);
+      for (const isNew of [true, false]) assert.equal(await webhooks.receive(...signed(1, { attempt: 2 })), isNew);
+      assert.deepEqual(await rows(), ['attempt 2']);
+    });
+
+    test('a handler that outlasts the shutdown timeout is rolled back', async t => {
+      const { row, rows, add, start } = setUp(t);
+      await add();
+      let isHanging = false;
+      const worker = start(orm.orm, async (event, tx) => {
+        await orm.insert(tx, row('hung'));
+        await new Promise(() => (isHanging = true));
+      }, { shutdownTimeoutMs: 100 });
+      await eventually(() => isHanging);
+      await worker.close();
+
+      start(orm.orm, async (event, tx) => orm.insert(tx, row('handled')));
+      await eventually(async () => (await rows()).length);
+      assert.deepEqual(await rows(), ['handled']);
+    });
+
+    test('a worker recovers when a proxy loses its sessions, while idle and in a handler', async t => {
+      const { row, rows, add, start, logged } = setUp(t);
+      const proxy = await startProxy(t);
+      const behind = await open(name, proxy.url);
+      const database = { connectionString: proxy.url, connectionTimeoutMillis: 2000, query_timeout: 3000 };
+      const losses = [2];
+      const worker = start(behind.orm, async ({ seq }, tx) => {
+        if (losses[0] === seq) proxy.lose(losses.pop());
+        await behind.insert(tx, row(String(seq)));
+      }, { database, shutdownTimeoutMs: 1000 });
+      for (const seq of [1, 2]) {
+        await add();
+        await eventually(async () => (await rows()).length === seq, 60_000);
+      }
+      assert.match(logged.join(), /the connection is lost/);
+
+      proxy.lose();
+      await eventually(() => worker.outage, 60_000);
+      await add();
+      await eventually(async () => (await rows()).length === 3 && !worker.outage, 60_000);
+      assert.deepEqual(await rows(), ['1', '2', '3']);
+      await worker.close();
+      behind.close().catch(ignore);
+    });
+  });
+}
+
+test('a query builder that a handler returns without running it fails the event', async t => {
+  for (const [name, build] of Object.entries({
+    kysely: trx => trx.deleteFrom('handled'), typeorm: manager => manager.createQueryBuilder().delete().from('handled'),
+  })) {
+    const { add, start, logged } = setUp(t);
+    const orm = await open(name, DATABASE_URL);
+    await add();
+    const worker = start(orm.orm, async (event, tx) => build(tx));
+    await eventually(() => logged.join().includes('Call its execute()'));
+    await worker.close().then(orm.close);
+  }
+});
+
+test("Knex's own commit and rollback fail the event", async t => {
+  const orm = await open('knex', DATABASE_URL);
+  for (const end of ['commit', 'rollback']) {
+    const { row, rows, add, start, logged } = setUp(t);
+    await add();
+    const worker = start(orm.orm, (event, trx) => orm.insert(trx, row('a')).then(() => trx[end]()));
+    await eventually(() => logged.join().includes('Only Inorder may end this transaction'));
+    await worker.close();
+    assert.deepEqual(await rows(), []);
+  }
+  await orm.close();
+});
+
+test("transaction warns inside an ORM's transaction", async t => {
+  const orm = await open('drizzle', DATABASE_URL);
+  const warned = once(process, 'warning');
+  await orm.transaction(async () => {
+    await transaction(pool, db => append(db, newName(t), 'job.a'));
+  });
+  assert.match(String(await warned), /Pass the ORM's tx to append/);
+  await assert.rejects(transaction(orm.root, ignore), /straight to append/);
+  await orm.close();
+});
