@@ -1,4 +1,5 @@
 import { joined, select, type Database, type Joined } from './adapters.js';
+import { checkPayload } from './definitions.js';
 import { codeOf, translated } from './errors.js';
 import {
   checkedEvent, checkedId, recorded, type AppendOptions, type Flow, type ReadOptions, type RecordedEvent, type WireEvent,
@@ -70,13 +71,14 @@ export async function append(
     await select(transaction, OPEN, [JSON.stringify(request)]).catch((cause: unknown) => {
       throw codeOf(cause) === INVALID_TEXT ? new Error(OUTSIDE, { cause }) : cause;
     });
-    return write(transaction, outbox).catch(error =>
+    return write(transaction, outbox, request).catch(error =>
       refuse(translated(error)).finally(() => select(transaction, 'CLOSE inorder_append').catch(ignore)));
   });
 }
 
 /** Every append passes through here, in a transaction. What this throws counts as a refusal. */
-async function write(transaction: Joined, outbox: string): Promise<number> {
+async function write(transaction: Joined, outbox: string, request: Request): Promise<number> {
+  await checkPayload(transaction, outbox, request);
   await select(transaction, appendStatement(outbox));
   const [[text = ''] = []] = await select(transaction, "SELECT current_setting('inorder.appended')");
   const result = JSON.parse(text);

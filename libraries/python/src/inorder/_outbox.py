@@ -8,6 +8,7 @@ from typing_extensions import Unpack
 from ._adapters import driver_for
 from ._awaiting import finish
 from ._calls import current_call, current_traceparent
+from ._definitions import check_payload
 from ._driver import Driver
 from ._errors import InorderError
 from ._events import Flow, Id, Options, RecordedEvent, checked_id, payload_json
@@ -63,6 +64,8 @@ async def _append(
         raise RuntimeError(_AUTOCOMMIT)
     try:
         values = arguments(*event, **options)
+        async with driver.exclusive():
+            await check_payload(driver, quoted(outbox), values)
         [seq] = await query_in_savepoint(driver, _APPEND.format(quoted(outbox)), **values)
     except Exception as error:
         if not savepoint and (isinstance(error, InorderError) or sqlstate(error)):

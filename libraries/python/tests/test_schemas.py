@@ -1,0 +1,100 @@
+"""An append checks its payload as the producer does."""
+
+import asyncio
+import os
+from pathlib import Path
+
+import asyncpg
+import httpx
+import psycopg
+import pytest
+
+import inorder
+
+CASES = Path(os.environ["CHECKOUT"], "testing/system-tests/src/test/workers/schema-cases.txt")
+
+
+def register(name, events):
+    body = f'{{"type":"{name}","events":{events}}}'
+    url = f"{os.environ['PRODUCER_URL']}/flow-types/{name}"
+    response = httpx.put(url, content=body, headers={"content-type": "application/json"})
+    assert response.is_success, response.text
+
+
+def verdict(append):
+    try:
+        append()
+    except inorder.InvalidRequest:
+        return "-"
+    return "+"
+
+
+def test_append_and_the_producer_agree_on_every_case(db, name):
+    cases = [line.split(" ") for line in CASES.read_text("utf-8").splitlines()[1:]]
+    events = (f'"e{i}":{{"1":{{"properties":{{"v":{schema}}}}}}}' for i, (schema, *_) in enumerate(cases))
+    register(name, "{" + ",".join(events) + "}")
+    producer = inorder.Producer(os.environ["PRODUCER_URL"])
+
+    for i, (schema, *values) in enumerate(cases):
+        for value in values:
+            event = (name, f"{name}.e{i}", f'{{"v":{value[1:]}}}')
+            with db.transaction():
+                in_sql = verdict(lambda event=event: inorder.append(db, *event, savepoint=True))
+            assert (in_sql, verdict(lambda event=event: producer.advance(*event))) == (value[0], value[0]), (schema, value)
+
+
+def test_invalid_payload_is_named_and_its_transaction_cannot_commit(url, db, name):
+    register(name, '{"paid":{"1":{"properties":{"total":{"minimum":0}}}}}')
+    with psycopg.connect(url) as own:
+        with pytest.raises(inorder.InvalidRequest, match=r"/payload/total: -1\.5 is less than"):
+            inorder.append(own, name, f"{name}.paid", {"total": -1.5})
+        with pytest.raises(psycopg.Error, match="cannot commit"):
+            own.commit()
+
+    assert inorder.read_events(db, name) == []
+
+
+def test_changed_definition_is_used(db, name, eventually):
+    def append(payload, **options):
+        with db.transaction(force_rollback=True):
+            return verdict(lambda: inorder.append(db, name, f"{name}.paid", payload, savepoint=True, **options))
+
+    register(name, '{"paid":{"1":{"required":["a"]}}}')
+    assert (append({"a": 1}), append({"b": 1})) == ("+", "-")
+
+    register(name, '{"paid":{"1":{"required":["b"]},"2":{"required":["c"]}}}')
+
+    assert (append({"b": 1}), append({}, schema=2), append({"c": 1}, schema=2)) == ("+", "-", "+")
+    register(name, '{"paid":{"1":{"required":["d"]}}}')
+    eventually(lambda: append({"b": 1}) == "-")
+
+
+def test_pattern_that_backtracks_is_given_up(db, name):
+    register(name, '{"paid":{"1":{"properties":{"v":{"pattern":"^(a|a)+$"}}}}}')
+    with pytest.raises(inorder.InvalidRequest), db.transaction():
+        inorder.append(db, name, f"{name}.paid", {"v": "a" * 100 + "b"})
+
+
+def test_concurrent_appends_are_checked_and_keep_their_order(url, db, name):
+    register(name, '{"paid":{"1":{"required":["n"]}}}')
+
+    async def run():
+        async with await psycopg.AsyncConnection.connect(url) as own:
+            await asyncio.gather(*(inorder.append_async(own, name, f"{name}.paid", {"n": n}) for n in range(5)))
+        other = await asyncpg.connect(url)
+        with pytest.raises(inorder.InvalidRequest, match="'n' is a required property"):
+            async with other.transaction():
+                await inorder.append_async(other, name, f"{name}.paid")
+        await other.close()
+
+    asyncio.run(run())
+    assert [event.payload["n"] for event in inorder.read_events(db, name)] == [*range(5)]
+
+
+def test_role_with_the_grants_of_release_0_4_appends_with_one_warning(url, name, warnings):
+    register(name, '{"paid":{"1":{"required":["n"]}}}')
+    with psycopg.connect(url.replace("user=app", "user=released")) as own:
+        assert [inorder.append(own, name, f"{name}.paid", {"n": n}) for n in range(2)] == [1, 2]
+
+    [warning] = warnings()
+    assert "append_validated" in warning

@@ -1,0 +1,62 @@
+// Checks an append's payload against the flow type that the database has stored.
+import { select, type Joined } from './adapters.js';
+import { InvalidRequest } from './errors.js';
+import { compile, type Check } from './schemas.js';
+import { quoted } from './transaction.js';
+
+const CACHE_MS = 1000;
+const CACHE_SIZE = 1000;
+
+const cache = new Map<string, { expiry: number; definition: string; check: Check }>();
+const warnings = new Set<string>();
+
+/** Throws `InvalidRequest` if the payload violates its schema. */
+export async function checkPayload(
+  transaction: Joined, outbox: string, { kind, schema, json }: { kind: string; schema?: number; json: string },
+): Promise<void> {
+  if (typeof kind !== 'string' || !/^[\w.-]{1,128}$/.test(kind)) return;
+  const version = schema ?? 1;
+  const key = `${kind} ${version} ${outbox}`;
+  const cached = cache.get(key);
+  // The cached definition may be outdated, so only one that was just read may refuse.
+  if (cached && performance.now() < cached.expiry && !cached.check(json)) return;
+  const definition = await readDefinition(transaction, outbox, kind);
+  if (!definition) return;
+  const check = definition === cached?.definition ? cached.check : checkOf(definition, outbox, kind, version);
+  if (cache.size >= CACHE_SIZE) cache.clear();
+  cache.set(key, { expiry: performance.now() + CACHE_MS, definition, check });
+  const fault = check(json);
+  if (fault) throw new InvalidRequest(`the payload violates version ${version} of the schema of ${kind}: ${fault}`);
+}
+
+/** Without a digest, append_validated writes nothing and returns the definition. The append itself reports other errors. */
+async function readDefinition(transaction: Joined, outbox: string, kind: string): Promise<string | undefined> {
+  await select(transaction, `DO '${`BEGIN
+    PERFORM set_config('inorder.definition', ${quoted(outbox)}.append_validated('any', '${kind}', '', NULL, NULL, 1, NULL, NULL), true);
+  EXCEPTION
+    WHEN insufficient_privilege THEN PERFORM set_config('inorder.definition', 'denied', true);
+    WHEN OTHERS THEN
+      IF SQLSTATE !~ '^(IN|42|3F)' THEN RAISE; END IF;
+      PERFORM set_config('inorder.definition', '', true);
+  END`.replaceAll("'", "''")}'`);
+  return (await select(transaction, "SELECT current_setting('inorder.definition')"))[0]?.[0];
+}
+
+function checkOf(definition: string, outbox: string, kind: string, version: number): Check {
+  if (definition === 'denied') {
+    return unchecked(`Run: GRANT EXECUTE ON FUNCTION ${quoted(outbox)}.append_validated TO the application's role`);
+  }
+  try {
+    return compile(definition, kind, version);
+  } catch (error) {
+    return unchecked(`Ajv cannot compile the schema of ${kind}: ${String(error)}`);
+  }
+}
+
+function unchecked(cause: string): Check {
+  if (!warnings.has(cause)) {
+    process.emitWarning(`Inorder does not check payloads against their JSON Schema, so an invalid one would block its flow. ${cause}`);
+  }
+  warnings.add(cause);
+  return () => undefined;
+}
