@@ -1,0 +1,1 @@
+"""Without this module, Django would send the app no signals about migrations."""
