@@ -135,8 +135,7 @@ jobs:
       - name: Prepare Python and Java 21
         run: |
           python3 -m venv "$RUNNER_TEMP/python"
-          "$RUNNER_TEMP/python/bin/pip" install './libraries/python[postgres,webhooks]' build hatchling \
-            opentelemetry-sdk pytest 'sqlalchemy[asyncio]'
+          "$RUNNER_TEMP/python/bin/pip" install -r libraries/python/tests/requirements.txt
           printf '%s\n' "INORDER_PYTHON=$RUNNER_TEMP/python/bin/python" "JDK_21=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
       - run: build/shard "$SHARD"
       - name: Keep the tests' output
@@ -173,9 +172,9 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
-      - run: pip install './libraries/python[postgres,webhooks]' build hatchling opentelemetry-sdk pytest 'sqlalchemy[asyncio]'
+      - run: pip install -r libraries/python/tests/requirements.txt
       - run: make packages
-      - run: mvn -B verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test=PackagesIT,WorkerContractIT
+      - run: mvn -B verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='PackagesIT,Python*IT,TypeScript*IT,TestKitsIT'
 
   lint:
     runs-on: ubuntu-24.04
@@ -187,7 +186,7 @@ jobs:
       - name: Install the linters that the runner lacks
         run: |
           python3 -m venv "$RUNNER_TEMP/linters"
-          "$RUNNER_TEMP/linters/bin/pip" install 'ruff==0.16.*' 'mypy==2.3.*' sqlalchemy './libraries/python[postgres,webhooks]'
+          "$RUNNER_TEMP/linters/bin/pip" install 'ruff==0.16.*' 'mypy==2.3.*' types-jsonschema -r libraries/python/tests/requirements.txt
           GOBIN=$RUNNER_TEMP/linters/bin go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
           echo "$RUNNER_TEMP/linters/bin" >>"$GITHUB_PATH"
       - run: make lint
