@@ -70,7 +70,8 @@ function watchPg({ Client, Pool }: typeof pg): void {
   before(Pool.prototype, 'query', (_, query) => reporterOf(textOf(query))?.());
   before(Pool.prototype, 'connect', pool => {
     // Without a listener, pg ends the process when the connection that a worker has left in the pool breaks.
-    if (context.getStore() && pool.listenerCount('error') === 0) pool.on('error', () => undefined);
+    const { lease, handler } = context.getStore() ?? {};
+    if (lease && !handler && pool.listenerCount('error') === 0) pool.on('error', () => undefined);
   });
   before(Client.prototype, 'query', (client, query, ...rest) => {
     const { lease, handler } = context.getStore() ?? {};

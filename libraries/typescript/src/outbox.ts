@@ -86,10 +86,12 @@ async function write(transaction: Joined, outbox: string, request: Request): Pro
   throw Object.assign(new Error(result.message), { code: result.code });
 }
 
-/** Runs the appends of one transaction in the order of their calls. */
+/** Runs the appends of one transaction in the order of their calls. The first starts at once, ahead of any COMMIT. */
 function inTurn<T>({ db }: Joined, step: () => Promise<T>): Promise<T> {
   const result = appended.get(db)?.then(step) ?? step();
-  appended.set(db, result.then(ignore, ignore));
+  const forget = (): void => void (appended.get(db) === end && appended.set(db, undefined));
+  const end: Promise<void> = result.then(forget, forget);
+  appended.set(db, end);
   return result;
 }
 

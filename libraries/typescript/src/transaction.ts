@@ -10,8 +10,8 @@ const GUARD = `DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)
 const CLOSE = 'CLOSE inorder_guard';
 const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint';
 
-/** The transactions that have appended an event, each with the end of its last append. */
-export const appended = new WeakMap<object, Promise<void>>();
+/** The transactions that have appended an event, each with the end of its last append if that is still running. */
+export const appended = new WeakMap<object, Promise<void> | undefined>();
 
 /** Returns an SQL expression that fails with this message when it is evaluated. */
 export function failure(message: string): string {

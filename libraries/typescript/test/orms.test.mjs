@@ -207,15 +207,20 @@ for (const name of Object.keys(ORMS)) {
       await eventually(async () => (await rows()).length);
       assert.deepEqual(await rows(), ['handled']);
     });
+  });
+}
 
-    test('a worker recovers when a proxy loses its sessions, while idle and in a handler', async t => {
+describe('a worker recovers when a proxy loses its sessions, in a handler and while idle', { concurrency: true }, () => {
+  for (const name of Object.keys(ORMS)) {
+    test(name, async t => {
       const { row, rows, add, start, logged } = setUp(t);
       const proxy = await startProxy(t);
       const behind = await open(name, proxy.url);
       const database = { connectionString: proxy.url, connectionTimeoutMillis: 2000, query_timeout: 3000 };
-      const losses = [2];
+      let hasLost = false;
       const worker = start(behind.orm, async ({ seq }, tx) => {
-        if (losses[0] === seq) proxy.lose(losses.pop());
+        if (seq === 2 && !hasLost) proxy.lose();
+        hasLost ||= seq === 2;
         await behind.insert(tx, row(String(seq)));
       }, { database, shutdownTimeoutMs: 1000 });
       for (const seq of [1, 2]) {
@@ -232,8 +237,8 @@ for (const name of Object.keys(ORMS)) {
       await worker.close();
       behind.close().catch(ignore);
     });
-  });
-}
+  }
+});
 
 test('a query builder that a handler returns without running it fails the event', async t => {
   for (const [name, build] of Object.entries({

@@ -46,6 +46,19 @@ test('a payload that JSON would change is refused', async t => {
   }
 });
 
+test('a row does not commit before an append that was not awaited', async t => {
+  const flow = newName(t);
+  await transaction(pool, async db => void append(db, flow, 'job.a'));
+  assert.equal((await readEvents(pool, flow)).length, 1);
+
+  const client = await pool.connect();
+  t.after(() => client.release());
+  await client.query('BEGIN');
+  const forgotten = assert.rejects(append(client, flow, 'job.a'));
+  await assert.rejects(client.query('COMMIT'), /An append has not finished/);
+  await forgotten;
+});
+
 test('a missing schema is reported with its remedy', async () => {
   await assert.rejects(readFlow(pool, 'A', 'order', { outbox: 'missing' }), /Start a current Inorder node/);
 });

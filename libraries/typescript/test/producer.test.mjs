@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import * as inorder from 'inorder';
@@ -82,4 +83,15 @@ test('a wrong address is not taken for a new flow', async t => {
   const url = await scripted(t, () => [404, '']);
   await assert.rejects(new inorder.Producer(url).readFlow('A', 'order'), /not from an Inorder producer/);
   await assert.rejects(new inorder.Producer(CONSUMER_URL).readFlow('A', 'order'), { name: 'Refused' });
+});
+
+test('big integers are exact over HTTP, and reading them as numbers warns', async t => {
+  const flow = newName(t);
+  const payload = { id: 2n ** 53n + 1n, ['__proto__']: { small: 1 } };
+  await producer.advance(flow, 'job.a', payload);
+  assert.deepEqual((await producer.readEvents(flow, 0, { bigint: true }))[0].payload, payload);
+
+  const warned = once(process, 'warning');
+  assert.equal((await producer.readEvents(flow))[0].payload.id, 2 ** 53);
+  assert.match(String(await warned), /bigint: true/);
 });

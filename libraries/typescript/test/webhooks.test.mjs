@@ -52,6 +52,17 @@ for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: po
   });
 }
 
+test('a handler can ask for big integers', async t => {
+  const name = newName(t);
+  const payloads = [];
+  const webhooks = new Webhooks(folder, name, { secrets: SECRET }).on('*', async event => payloads.push(event.payload), { bigint: true });
+  const url = await serve(t, webhooks.listener);
+  await consumer('PUT', `/subscriptions/${name}`, { kinds: [`job.${name}`], webhook: { url, secrets: [SECRET] } });
+  await transaction(pool, db => append(db, name, `job.${name}`, { id: 2n ** 53n + 1n }));
+
+  assert.deepEqual(await eventually(() => payloads[0]), { id: 2n ** 53n + 1n });
+});
+
 test('an unsigned, changed or old request is refused', async t => {
   const webhooks = new Webhooks(folder, 'a', { secrets: SECRET }).on('*', () => assert.fail('handled'));
   const [body, headers] = signed(1);

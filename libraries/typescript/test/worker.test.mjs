@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { trace } from '@opentelemetry/api';
 import { append, transaction, Worker } from 'inorder';
-import { consumer, DATABASE_URL, eventually, newName, pool } from './support.mjs';
+import pg from 'pg';
+import { consumer, DATABASE_URL, eventually, newName, pool, PRODUCER_URL } from './support.mjs';
 
 function setUp(t, options) {
   const name = newName(t);
@@ -101,6 +102,81 @@ test('a handler runs in a child of the appending span', async t => {
   assert.deepEqual(parents, [{ traceId: 'a'.repeat(32), spanId: 'b'.repeat(16), traceFlags: 1, isRemote: true }]);
 });
 
+test('a handler gets the versions that it names, and another version fails', async t => {
+  const { name, worker, runUntil, failed, logged } = setUp(t);
+  const type = `v${name}`;
+  const versions = { 1: { type: 'object' }, 2: { type: 'object' }, 3: { type: 'object' } };
+  const body = JSON.stringify({ type, initial: 'open', states: { open: { on: { a: 'open', b: 'open' } } }, events: { a: versions, b: versions } });
+  await fetch(`${PRODUCER_URL}/flow-types/${type}`, { method: 'PUT', headers: { 'content-type': 'application/json' }, body });
+  const seen = [];
+  const handler = label => async event => seen.push(`${label} ${event.schema}`);
+  worker.on(`${type}.a`, handler('old'), { schema: 1 }).on(`${type}.a`, handler('new'), { schema: [2] });
+  worker.on(`${type}.b`, handler('any')).on(`${type}.b`, handler('third'), { schema: 3 });
+  for (const [kind, schema] of ['b1', 'b2', 'b2', 'b3', 'a1', 'a2', 'a3']) {
+    await transaction(pool, db => append(db, name, `${type}.${kind}`, {}, { schema: Number(schema) }));
+  }
+
+  await runUntil(() => failed('no handler for version 3'));
+
+  assert.deepEqual(seen, ['any 1', 'any 2', 'any 2', 'third 3', 'old 1', 'new 2']);
+  assert.equal(logged.filter(message => message.includes('names no version, and got version 2')).length, 1);
+  assert.equal(logged.filter(message => message.includes('names no version')).length, 1);
+});
+
+test('a big integer is exact on request, and otherwise rounded with one warning', async t => {
+  const { name, worker, add, runUntil, logged } = setUp(t);
+  const payload = { id: 2n ** 53n + 1n, list: [-(2n ** 64n), Number.MAX_SAFE_INTEGER, 0.1234567890123456], text: '12345678901234567890' };
+  const seen = [];
+  worker.on(`job.${name}.exact`, async event => seen.push(event.payload), { bigint: true });
+  worker.on(`job.${name}.rounded`, async event => seen.push(event.payload.id));
+  for (const kind of ['exact', 'rounded', 'rounded']) await add(kind, payload);
+
+  await runUntil(() => seen.length === 3);
+
+  assert.deepEqual(seen, [payload, 2 ** 53, 2 ** 53]);
+  assert.equal(logged.length, 1);
+  assert.match(logged[0], /rounded\. Pass the option \{ bigint: true \}/);
+});
+
+test('start leaves the signals alone, and close waits for the running handler', async t => {
+  const { name, worker, add } = setUp(t);
+  const listeners = process.listenerCount('SIGTERM');
+  let release;
+  worker.on(`job.${name}.a`, () => new Promise(resolve => (release = resolve)));
+  await add('a');
+  worker.start();
+  await eventually(() => release);
+  assert.equal(process.listenerCount('SIGTERM'), listeners);
+
+  const closed = worker.close();
+  assert.equal(await Promise.race([closed, pool.query('SELECT').then(() => 'running')]), 'running');
+  release();
+  await closed;
+
+  assert.equal((await pool.query('SELECT FROM inbox.peek($1)', [name])).rowCount, 0);
+});
+
+test("another request's write, which waited for a connection that a handler read on, is not reported", async t => {
+  const { name, worker, add, runUntil, logged } = setUp(t);
+  const small = new pg.Pool({ connectionString: DATABASE_URL, max: 1 });
+  t.after(() => small.end());
+  let isHolding = false;
+  const write = eventually(() => isHolding).then(() => small.query('DELETE FROM handled WHERE false'));
+  let isDone = false;
+  worker.on(`job.${name}.a`, async () => {
+    const client = await small.connect();
+    isHolding = true;
+    await eventually(() => small.waitingCount);
+    client.release();
+    isDone = Boolean(await write);
+  });
+  await add('a');
+
+  await runUntil(() => isDone);
+
+  assert.deepEqual(logged, []);
+});
+
 test('mistakes in the set-up are refused at once', async () => {
   const handler = async () => undefined;
   for (const mistake of [
@@ -108,6 +184,8 @@ test('mistakes in the set-up are refused at once', async () => {
     () => new Worker(undefined, 'a'),
     () => new Worker(DATABASE_URL, 'two words'),
     () => new Worker(DATABASE_URL, 'a', { batchSize: 0 }),
+    () => new Worker(DATABASE_URL, 'a', { orm: {} }),
+    () => new Worker(DATABASE_URL, 'a').on('job.a', handler, { schema: 0 }),
     () => new Worker(DATABASE_URL, 'a').on('job*', handler),
     () => new Worker(DATABASE_URL, 'a').on('job.a', { external: true }, handler),
     () => new Worker(DATABASE_URL, 'a').on(['job.a', 'job.a'], handler),
