@@ -1,5 +1,6 @@
 /* eslint-disable @typescript-eslint/no-explicit-any -- No ORM is a dependency, so their objects have no types here. */
-import { ENDED } from './errors.js';
+import { types } from 'node:util';
+import { codeOf, ENDED } from './errors.js';
 
 type Work = (db: any) => Promise<void>;
 
@@ -12,6 +13,7 @@ interface KnownOrm {
 }
 
 const ENDING = /^\s*(commit|rollback|abort|end)\s*;?\s*$/i;
+const LOST = /^(57P0[12]|CONNECTION_CLOSED|ECONNRESET|EPIPE)$/;
 
 const prisma: KnownOrm = {
   methods: ['$queryRawUnsafe'],
@@ -24,10 +26,10 @@ const drizzle: KnownOrm = {
   methods: ['execute', '$with'],
   async transaction(root, work) {
     if (root.$client?.getTransactionStatus) throw new TypeError('Give Drizzle a pg.Pool, because a pg.Client has only one transaction');
-    return root.transaction((db: any) => fenced(db.session.client, client => {
-      db.session.client = client;
+    return fenced(callback => root.transaction(callback), (db, fence) => {
+      db.session.client = fence(db.session.client);
       return work(db);
-    }));
+    });
   },
   query: (db, sql, params) => db.execute({ getSQL: () => ({ toQuery: () => ({ sql, params }) }) }),
   reset: (root, db) => root.$client?.begin && postgres.reset?.(root.$client, db?.session.client),
@@ -49,7 +51,7 @@ const knex: KnownOrm = {
 
 const postgres: KnownOrm = {
   methods: ['unsafe'],
-  transaction: (root, work) => root.begin((sql: any) => fenced(sql, work)),
+  transaction: (root, work) => fenced(callback => root.begin(callback), (sql, fence) => work(fence(sql))),
   query: (db, sql, values) => db.unsafe(sql, values).execute(),
   // Closing is graceful, and the next query connects again.
   reset: (root, db) => Promise.all([db?.cancel?.(), root.close()]),
@@ -65,9 +67,9 @@ const pgOrTypeOrm: KnownOrm = {
 export function adapterOf(root: any) {
   const has = (method: string): boolean => typeof root?.[method] === 'function';
   const orm = [prisma, drizzle, kysely, knex, postgres, pgOrTypeOrm].find(({ methods }) => methods.every(has));
-  // The query method of Sequelize takes no list of values.
-  if (!orm || has('getQueryInterface')) {
-    throw new TypeError('Inorder runs in a transaction of pg, Prisma, Drizzle, Kysely, Knex, TypeORM or postgres.js. '
+  // The query methods of Sequelize and of Prisma 8 have other arguments.
+  if (!orm || has('getQueryInterface') || (orm === pgOrTypeOrm && root.orm)) {
+    throw new TypeError('Inorder runs in a transaction of pg, @prisma/client, Drizzle, Kysely, Knex, TypeORM or postgres.js. '
       + 'For another ORM, write an Adapter, as docs/develop/typescript-orms.md shows');
   }
   return {
@@ -80,20 +82,35 @@ export function adapterOf(root: any) {
   };
 }
 
-/** Drizzle and postgres.js 3 would run a late query on a connection that is back in the pool. */
-async function fenced(client: any, work: Work): Promise<void> {
+/**
+ * Runs a transaction whose client, once passed through `fence`, refuses queries after the end.
+ * Drizzle and postgres.js 3 would send them on a connection that is back in the pool.
+ */
+async function fenced(begin: (work: Work) => Promise<unknown>, work: (db: any, fence: (client: any) => any) => Promise<void>) {
   let hasEnded = false;
-  const call = (method: any, self: unknown, parameters: any[]): unknown => {
-    const isEnding = [client.release, client.cancel].includes(method) || /^(commit|rollback)$/.test(parameters[0]?.text);
-    if (hasEnded && !isEnding) throw new Error(ENDED);
-    // postgres.js does not show whether its connection is still in the transaction.
-    hasEnded ||= ENDING.test(parameters[0]?.raw?.[0] ?? (method === client.unsafe ? parameters[0] : ''));
-    return Reflect.apply(method, self, parameters);
+  let isLost = false;
+  const failed = (error: unknown): void => void (LOST.test(codeOf(error)) && (hasEnded = isLost = true));
+  const fence = (client: any): any => {
+    const call = (method: any, self: unknown, parameters: any[]): unknown => {
+      const isOwn = [client.release, client.cancel].includes(method) || /^(commit|rollback)$/.test(parameters[0]?.text);
+      if (hasEnded && !isOwn) throw new Error(ENDED);
+      // postgres.js does not show whether its connection is still in the transaction.
+      hasEnded ||= ENDING.test(parameters[0]?.raw?.[0] ?? (method === client.unsafe ? parameters[0] : ''));
+      const result = Reflect.apply(method, self, parameters);
+      // The query's own then would run it.
+      if (types.isPromise(result) && 'strings' in result) Promise.prototype.then.call(result, undefined, failed);
+      return result;
+    };
+    return new Proxy(client, {
+      apply: call,
+      get: (_, key) => (typeof client[key] === 'function' && key !== 'constructor'
+        ? new Proxy(client[key], { apply: (method, _, parameters) => call(method, client, parameters) })
+        : client[key]),
+    });
   };
-  await work(new Proxy(client, {
-    apply: call,
-    get: (_, key) => (typeof client[key] === 'function' && key !== 'constructor'
-      ? new Proxy(client[key], { apply: (method, _, parameters) => call(method, client, parameters) })
-      : client[key]),
-  })).finally(() => (hasEnded = true));
+  // postgres.js 3 ends the process if it writes to a closed socket, even to roll back. It fails the transaction by itself.
+  await begin(db => work(db, fence).finally(() => {
+    hasEnded = true;
+    return isLost && new Promise(() => undefined);
+  })).finally(() => (hasEnded = isLost = true));
 }

@@ -160,6 +160,18 @@ for (const name of Object.keys(ORMS)) {
       });
     }
 
+    test('a handler whose session is terminated is retried', async t => {
+      const { row, rows, add, start } = setUp(t);
+      await add();
+      let attempts = 0;
+      start(orm.orm, async (event, tx) => {
+        if (++attempts === 1) await orm.raw(tx, 'SELECT pg_terminate_backend(pg_backend_pid())').then(ignore, ignore);
+        await orm.insert(tx, row(`attempt ${attempts}`));
+      });
+      await eventually(async () => (await rows()).length);
+      assert.deepEqual(await rows(), ['attempt 2']);
+    });
+
     test('a transaction refuses writes after its handler has returned', async t => {
       const { row, rows, add, start } = setUp(t);
       await add();

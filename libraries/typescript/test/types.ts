@@ -29,11 +29,11 @@ const adapter = new Adapter<SequelizeTransaction>({
   query: (transaction, sql, bind) => sequelize.query(sql, { transaction, bind, type: QueryTypes.SELECT }),
 });
 
-void prisma.$transaction(async own => new Worker(url, 'a', { orm: prisma }).on('a', (_, tx) => (same<typeof own>()(tx), append(tx, 'A', 'a'))));
-void extended.$transaction(async own => new Worker(url, 'a', { orm: extended }).on('a', (_, tx) => (same<typeof own>()(tx), append(tx, 'A', 'a'))));
-void onPg.transaction(async own => new Worker(url, 'a', { orm: onPg }).on('a', (_, tx) => (same<typeof own>()(tx), append(tx, 'A', 'a'))));
+void prisma.$transaction(async own => new Worker(url, 'a', { orm: prisma }).on('a', (_, tx) => (same<typeof own>()(tx), append(own, 'A', 'a'))));
+void extended.$transaction(async own => new Worker(url, 'a', { orm: extended }).on('a', (_, tx) => (same<typeof own>()(tx), append(own, 'A', 'a'))));
+void onPg.transaction(async own => new Worker(url, 'a', { orm: onPg }).on('a', (_, tx) => (same<typeof own>()(tx), append(own, 'A', 'a'))));
 void onPostgresJs.transaction(async own =>
-  new Worker(url, 'a', { orm: onPostgresJs }).on('a', (_, tx) => (same<typeof own>()(tx), append(tx, 'A', 'a'))));
+  new Worker(url, 'a', { orm: onPostgresJs }).on('a', (_, tx) => (same<typeof own>()(tx), append(own, 'A', 'a'))));
 new Worker(url, 'a', { orm: kysely }).on('a', (_, tx) => (same<Transaction<Tables>>()(tx), append(tx, 'A', 'a')));
 new Worker(url, 'a', { orm: knex }).on('a', (_, tx) => (same<Knex.Transaction>()(tx), append(tx, 'A', 'a')));
 new Worker(url, 'a', { orm: dataSource }).on('a', (_, tx) => (same<EntityManager>()(tx), append(tx, 'A', 'a')));
