@@ -84,9 +84,7 @@ export class Handlers<Db> {
       await asHandler(external ? undefined : onWrite, async () => {
         const result = await handler({ ...event, payload: parse ? await parse(payload) : payload as Payload }, db);
         if (types.isGeneratorObject(result)) throw new TypeError(`The handler of ${event.kind} is a generator`);
-        if ((await Promise.all([result].flat())).some(isQueryBuilder)) {
-          throw new TypeError(`The handler of ${event.kind} returned a query that has not run. Call its execute()`);
-        }
+        if (Array.isArray(result)) await Promise.all(result);
       });
     };
   }
@@ -95,10 +93,4 @@ export class Handlers<Db> {
     if (!this.#warned.has(message)) this.warn(`${this.subscription}: ${message}`);
     this.#warned.add(message);
   }
-}
-
-/** Unlike those of other ORMs, the builders of Kysely and TypeORM do not run when they are awaited. */
-function isQueryBuilder(result: unknown): boolean {
-  const { execute, compile, getQuery } = Object(result);
-  return typeof execute === 'function' && typeof (compile ?? getQuery) === 'function';
 }

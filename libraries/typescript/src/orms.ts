@@ -1,6 +1,7 @@
 /* eslint-disable @typescript-eslint/no-explicit-any -- No ORM is a dependency, so their objects have no types here. */
 import { types } from 'node:util';
 import { codeOf, ENDED } from './errors.js';
+import { runningEveryWrite } from './lazy.js';
 
 type Work = (db: any) => Promise<void>;
 
@@ -73,7 +74,7 @@ export function adapterOf(root: any) {
       + 'For another ORM, write an Adapter, as docs/develop/typescript-orms.md shows');
   }
   return {
-    transaction: (work: Work) => orm.transaction(root, work),
+    transaction: (work: Work) => orm.transaction(root, db => runningEveryWrite(db, work)),
     reset: (db?: any) => orm.reset?.(root, db),
     async query(db: any, sql: string, values: string[]): Promise<object[]> {
       const result = await orm.query(db, sql, values);

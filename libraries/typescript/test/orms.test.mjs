@@ -252,16 +252,33 @@ describe('a worker recovers when a proxy loses its sessions, in a handler and wh
   }
 });
 
-test('a query builder that a handler returns without running it fails the event', async t => {
-  for (const [name, build] of Object.entries({
-    kysely: trx => trx.deleteFrom('handled'), typeorm: manager => manager.createQueryBuilder().delete().from('handled'),
-  })) {
-    const { add, start, logged } = setUp(t);
-    const orm = await open(name, DATABASE_URL);
-    await add();
-    const worker = start(orm.orm, async (event, tx) => build(tx));
-    await eventually(() => logged.join().includes('Call its execute()'));
-    await worker.close().then(orm.close);
+describe('a write that a handler builds', { concurrency: true }, () => {
+  const forget = (orm, tx, row) => void orm.insert(tx, row);
+  const inWith = async (orm, tx, row) => {
+    const added = tx.$with('added').as(orm.insert(tx, row).returning());
+    await tx.with(added).select().from(added);
+  };
+  for (const [name, forgotten, used] of [
+    ['prisma', forget, (orm, tx, data) => Promise.all([tx.handled.createMany({ data: [] }), tx.handled.create({ data })])],
+    ['drizzle', forget, inWith],
+    ['drizzle-postgres.js', forget, inWith],
+    ['kysely', (orm, trx, row) => trx.insertInto('handled').values(row), (orm, trx, row) =>
+      trx.with('added', () => trx.insertInto('handled').values(row).returningAll()).selectFrom('added').select(trx.fn.countAll()).execute()],
+    ['knex', forget, (orm, trx, row) => trx.with('added', orm.insert(trx, row).returning('seq')).select(trx.raw('1')).from('added')],
+    ['typeorm', (orm, manager, row) => manager.createQueryBuilder().insert().into('handled').values(row),
+      (orm, manager, row) => manager.createQueryBuilder().insert().into('handled').values(row).execute()],
+    ['postgres.js', forget, (orm, sql, row) => sql`WITH added AS (${orm.insert(sql, row)}) SELECT`],
+  ]) {
+    test(`fails the event unless it runs, alone or in another query: ${name}`, async t => {
+      const { row, rows, add, start, logged } = setUp(t);
+      const orm = await open(name, DATABASE_URL);
+      await add();
+      const worker = start(orm.orm, async ({ attempt }, tx) => (attempt === 1 ? forgotten : used)(orm, tx, row('a')));
+      await eventually(async () => (await rows()).length || logged.length > 1);
+      await worker.close().then(orm.close);
+      assert.deepEqual(await rows(), ['a'], logged.join());
+      assert.match(logged.join(), /built a write .* that never ran/);
+    });
   }
 });
 
