@@ -2,6 +2,7 @@ package dev.inorder.system.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the packages' own tests on the installed archives, and the example that uses a package. */
+/** Runs the packages' own tests on the installed archives, and the examples that use a package. */
 @Tag("proof")
 @ExtendWith(Packages.class)
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -50,6 +51,24 @@ class PackagesIT {
     assertThat(Packages.run(folder, script, Map.of()))
         .containsPattern("Worker .*/inorder/__init__");
     assertThat(folder.resolve("inorder/py.typed")).exists();
+  }
+
+  @Test
+  void drizzleExampleWritesOneInvoicePerOrder(@TempDir Path folder) {
+    var script =
+        """
+        "$CHECKOUT/build/typescript" examples/drizzle
+        cp -R "$CHECKOUT"/examples/drizzle/{flows,inorder.yaml} . && echo 'ports: 0' >> inorder.yaml
+        "$CHECKOUT/inorder" node "$PWD/inorder.yaml" > node.log 2>&1 &
+        trap "kill $!; wait" EXIT
+        until grep -qs 'is ready' node.log; do kill -0 $! || { cat node.log; exit 1; }; sleep 0.1; done
+        timeout 120 node "$CHECKOUT/examples/drizzle/target/main.js" 12 30
+        """;
+    var url = PostgresServer.newDatabase("template1").substring("jdbc:".length());
+
+    assertThat(Packages.run(folder, script, Map.of("DATABASE_URL", url)))
+        .endsWith(
+            "Placed order:1\nPlaced order:2\nInvoice for order:1: 12\nInvoice for order:2: 30\n");
   }
 
   @Test
