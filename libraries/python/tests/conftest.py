@@ -15,6 +15,8 @@ import httpx
 import psycopg
 import pytest
 
+import inorder
+
 
 class StandInWebhook:
     """Takes the place of the Standard Webhooks library, which conda-forge lacks, unless that is installed."""
@@ -68,6 +70,38 @@ def eventually():
         return result
 
     return wait
+
+
+@pytest.fixture
+def append(db, name):
+    """Commits an event of the kind job.NAME.KIND to the test's flow."""
+
+    def append(kind, payload="{}", **options):
+        with db.transaction():
+            inorder.append(db, name, f"job.{name}.{kind}", payload, **options)
+
+    return append
+
+
+@pytest.fixture
+def fails_with(consumer, name, eventually):
+    """Waits until the test's flow has failed with a message."""
+    return lambda message: eventually(lambda: message in consumer.get(f"/projection/{name}?source=app").text)
+
+
+@pytest.fixture
+def rows(db, name):
+    """Creates the test's table, and returns a function that reads its committed values."""
+    db.execute(f"CREATE TABLE {name} (value integer)")
+    return lambda: [value for [value] in db.execute(f"SELECT value FROM {name} ORDER BY value")]
+
+
+@pytest.fixture
+def warnings(caplog):
+    """Returns a function that lists the package's warnings so far."""
+    return lambda: [
+        each.getMessage() for each in caplog.records if (each.name, each.levelname) == ("inorder", "WARNING")
+    ]
 
 
 @pytest.fixture

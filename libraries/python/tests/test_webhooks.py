@@ -8,6 +8,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import psycopg
 import pytest
+from fastapi import FastAPI, Request
+from fastapi.testclient import TestClient
+from sqlalchemy import text
+from sqlalchemy.ext.asyncio import async_sessionmaker, create_async_engine
 
 import inorder
 
@@ -148,3 +152,23 @@ def test_unsigned_changed_or_old_request_is_refused(receiver):
     ]:
         with pytest.raises(inorder.InvalidWebhook):
             webhooks.receive(*request)
+
+
+def test_fastapi_receives_on_its_own_loop_and_pool(url, name, rows):
+    sessions = async_sessionmaker(create_async_engine(url.replace(":", "+asyncpg:", 1)))
+    webhooks, app = inorder.Webhooks(url, name, secrets=SECRET, connect=sessions), FastAPI()
+
+    @webhooks.on("job.*")
+    async def handle(event, session):
+        await session.execute(text(f"INSERT INTO {name} VALUES ({event.attempt})"))
+        if event.attempt == 1:
+            await session.commit()
+
+    @app.post("/hooks")
+    async def hooks(request: Request):
+        return await webhooks.receive_async(await request.body(), request.headers)
+
+    with TestClient(app, raise_server_exceptions=False) as client:
+        requests = [signed(1, attempt=attempt) for attempt in (1, 2, 3)]
+        responses = [client.post("/hooks", content=body, headers=headers).text for body, headers in requests]
+    assert (responses, rows()) == (["Internal Server Error", "true", "false"], [2])

@@ -1,18 +1,21 @@
 """WorkerContract has the scenarios that the workers of all languages share."""
 
 import asyncio
+import os
+import re
 import sys
 import threading
 from concurrent.futures import Future
 from dataclasses import dataclass
 from decimal import Decimal
 
+import httpx
 import pydantic
 import pytest
 import sqlalchemy
 from opentelemetry import trace
 from opentelemetry.sdk.trace import TracerProvider
-from sqlalchemy.orm import sessionmaker
+from sqlalchemy.orm import Session, scoped_session, sessionmaker
 
 import inorder
 from inorder import Event
@@ -30,21 +33,6 @@ class Named(pydantic.BaseModel):
 @pytest.fixture
 def worker(url, name):
     return inorder.Worker(url, name)
-
-
-@pytest.fixture
-def append(db, name):
-    def append(kind, payload="{}"):
-        with db.transaction():
-            inorder.append(db, name, f"job.{name}.{kind}", payload)
-
-    return append
-
-
-@pytest.fixture
-def fails_with(consumer, name, eventually):
-    """Waits until the test's flow has failed with a message."""
-    return lambda message: eventually(lambda: message in consumer.get(f"/projection/{name}?source=app").text)
 
 
 def test_worker_subscribes_and_the_most_specific_handler_gets_a_typed_payload(worker, append, name, eventually):
@@ -207,6 +195,10 @@ def test_mistakes_in_the_set_up_are_refused_at_once(url, worker):
         lambda: worker.on("job.a")(lambda event: None),
         lambda: worker.on("job.b")(lambda event, *, db: None),
         lambda: worker.on("job*"),
+        lambda: worker.on("job.b", schema=0),
+        lambda: worker.on("job.b", schema="1"),
+        lambda: inorder.AsyncWorker(url, "a").on("job.b")(lambda event: None),
+        lambda: inorder.Worker(url, "a", batchSize=1),
         lambda: inorder.Worker(url, "two words"),
         lambda: inorder.Worker(url, "a", batch_size=0),
         lambda: inorder.Worker(url, "a", inbox='in"box'),
@@ -214,3 +206,102 @@ def test_mistakes_in_the_set_up_are_refused_at_once(url, worker):
     ]:
         with pytest.raises((TypeError, ValueError, RuntimeError)):
             mistake()
+
+
+@pytest.fixture
+def append_version(db, name):
+    """Registers a flow type whose event `a` has three versions."""
+    definition = {"type": name, "events": {"a": {str(version): {"type": "object"} for version in (1, 2, 3)}}}
+    httpx.put(f"{os.environ['PRODUCER_URL']}/flow-types/{name}", json=definition).raise_for_status()
+
+    def append(*versions):
+        with db.transaction():
+            for version in versions:
+                inorder.append(db, name, f"{name}.a", schema=version)
+
+    return append
+
+
+def test_handler_gets_only_its_versions_and_another_version_fails(worker, append_version, name, fails_with, warnings):
+    seen = []
+    worker.on(f"{name}.a", schema=1)(lambda event: seen.append(("first", event.schema)))
+    worker.on(f"{name}.a", schema=[2])(lambda event: seen.append(("second", event.schema)))
+    worker.on(f"{name}.*")(lambda event: seen.append("a less specific kind"))
+    append_version(2, 1, 3)
+    with worker:
+        assert fails_with("no handler for version 3")
+    assert (seen, warnings()) == ([("second", 2), ("first", 1)], [])
+
+
+def test_handler_without_a_version_gets_all_with_one_warning_each(worker, append_version, name, eventually, warnings):
+    seen = []
+    worker.on(f"{name}.a")(lambda event: seen.append(event.schema))
+    append_version(1, 2, 2, 3)
+    with worker:
+        eventually(lambda: seen == [1, 2, 2, 3])
+    assert [re.search(r"gets version (\d).*schema=", each)[1] for each in warnings()] == ["2", "3"]
+
+
+def test_scoped_session_is_the_handlers_session(url, append, name, rows, eventually, warnings):
+    session = scoped_session(sessionmaker(sqlalchemy.create_engine(url.replace(":", "+psycopg2:", 1))))
+    worker = inorder.Worker(url, name, connect=session)
+
+    @worker.on(f"job.{name}.a")
+    def handle(event):
+        session.execute(sqlalchemy.text(f"INSERT INTO {name} VALUES ({event.attempt})"))
+        inorder.append(session, f"{name}-reply", "job.a")
+        if event.attempt == 1:
+            session.commit()
+
+    append("a")
+    with worker:
+        assert eventually(rows) == [2]
+    assert warnings() == []
+
+
+@pytest.mark.parametrize("external", [False, True])
+def test_write_in_another_session_gets_one_warning(url, append, name, rows, eventually, warnings, external):
+    sessions = sessionmaker(sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1)))
+    worker = inorder.Worker(url, name, connect=sessions)
+
+    @worker.on(f"job.{name}.a", external=external)
+    def handle(event):
+        with sessions.begin() as other:
+            other.execute(sqlalchemy.text(f"WITH one AS (SELECT {event.seq}) INSERT INTO {name} TABLE one"))
+
+    append("a")
+    append("a")
+    with worker:
+        eventually(lambda: rows() == [1, 2])
+    [warning] = warnings()
+    assert "SQLAlchemy on another connection" in warning and "handler's db" in warning
+
+
+def test_append_on_another_connection_gets_a_warning(worker, append, name, eventually, warnings):
+    worker.on(f"job.{name}.a")(lambda event: append("b"))
+    append("a")
+    with worker:
+        assert "append on another connection" in eventually(warnings)[0]
+
+
+def test_correct_code_gets_no_warning(url, append, name, rows, eventually, warnings):
+    engine = sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1))
+    worker = inorder.Worker(url, name, connect=engine.connect)
+    insert = sqlalchemy.text(f"INSERT INTO {name} VALUES (1)")
+
+    @worker.on(f"job.{name}.a", external=True)
+    def handle(event, db):
+        with Session(db) as joined:
+            joined.execute(insert)
+        with engine.connect() as reader:
+            reader.execute(sqlalchemy.text(f"WITH own AS (SELECT '(UPDATE a)') SELECT * FROM {name} FOR UPDATE"))
+        with sqlalchemy.create_engine("sqlite://").begin() as cache:
+            cache.exec_driver_sql("CREATE TABLE cache (a)")
+            cache.exec_driver_sql("INSERT INTO cache VALUES (1)")
+
+    append("a")
+    with worker:
+        eventually(rows)
+        with engine.begin() as request:
+            request.execute(insert)
+    assert (rows(), warnings()) == ([1, 1], [])

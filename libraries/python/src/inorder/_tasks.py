@@ -3,6 +3,7 @@
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any
 
 from ._calls import Call
@@ -72,10 +73,12 @@ def _raise_unnoticed(tasks: list[asyncio.Task[Any]]) -> None:
 
 def _has(coroutine: Any, db: Any) -> bool:
     """Looks at the variables of a suspended call stack, and at their attributes, such as a repository's session."""
+    if getattr(coroutine, "__qualname__", "") == "Connection._cancel":
+        return False  # With this task, asyncpg cancels a statement.
     while inspect.iscoroutine(coroutine) and coroutine.cr_frame:
         for value in coroutine.cr_frame.f_locals.values():
-            attributes = vars(value).values() if type(value).__dictoffset__ else ()
-            if value is db or any(each is db for each in attributes):
-                return True
+            with suppress(AttributeError):
+                if value is db or any(each is db for each in object.__getattribute__(value, "__dict__").values()):
+                    return True
         coroutine = coroutine.cr_await
     return False

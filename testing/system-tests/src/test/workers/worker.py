@@ -1,17 +1,169 @@
-"""What ContractWorker and LibraryWorker do, in Python. The arguments are the same."""
+"""What ContractWorker and LibraryWorker do, in Python. The arguments are the same, after an optional adapter."""
 
+import asyncio
 import contextlib
+import functools
+import inspect
 import os
 import random
+import re
+import signal
 import sys
 import threading
+from urllib.parse import parse_qs, urlsplit
 
 import inorder
-import psycopg
 
-url, subscriptions, seed, mode = sys.argv[1:]
+*chosen, url, subscriptions, seed, mode = sys.argv[1:]
+url = url.removeprefix("jdbc:")
 should_hold = threading.Event()
 random.seed(seed)
+INSERT = "INSERT INTO app.handled (subscription, source, flow_id, seq, body) VALUES (%s, %s, %s, %s, %s)"
+
+
+def numbered(sql):
+    numbers = iter(range(1, 10))
+    return re.sub("%s", lambda _: f"${next(numbers)}", sql)
+
+
+class Psycopg:
+    """Each adapter does what an application on its library would. A method may return an awaitable."""
+
+    append = staticmethod(inorder.append)
+
+    def worker(self, name, **settings):
+        return inorder.Worker(url, name, **settings)
+
+    def execute(self, db, sql, *values):
+        return db.cursor().execute(sql, values)
+
+    def insert(self, db, *values):
+        return self.execute(db, INSERT, *values)
+
+    def commit(self, db):
+        return db.commit()
+
+    def run(self, first, *others):
+        with contextlib.ExitStack() as running:
+            for other in others:
+                running.enter_context(other)
+            first.run()
+
+
+class Psycopg2(Psycopg):
+    def worker(self, name, **settings):
+        import psycopg2
+
+        return inorder.Worker(url, name, connect=lambda: contextlib.closing(psycopg2.connect(url)), **settings)
+
+
+class SqlAlchemy(Psycopg):
+    def worker(self, name, **settings):
+        from sqlalchemy import create_engine, orm
+
+        engine = create_engine(url.replace(":", "+psycopg:", 1))
+        return inorder.Worker(url, name, connect=orm.sessionmaker(engine), **settings)
+
+    def execute(self, db, sql, *values):
+        from sqlalchemy import text
+
+        return db.execute(text(numbered(sql).replace("$", ":p")), {f"p{i}": v for i, v in enumerate(values, 1)})
+
+
+class AsyncPsycopg(Psycopg):
+    append = staticmethod(inorder.append_async)
+
+    def worker(self, name, **settings):
+        return inorder.AsyncWorker(url, name, **settings)
+
+    def run(self, worker):
+        async def main():
+            asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, worker.stop)
+            await worker.run()
+
+        asyncio.run(main())
+
+
+class Asyncpg(AsyncPsycopg):
+    def worker(self, name, **settings):
+        return inorder.AsyncWorker(url.replace(":", "+asyncpg:", 1), name, **settings)
+
+    def execute(self, db, sql, *values):
+        return db.execute(numbered(sql), *values)
+
+    def commit(self, db):
+        return db.execute("COMMIT")
+
+
+class AsyncSqlAlchemy(AsyncPsycopg):
+    execute = SqlAlchemy.execute
+
+    def worker(self, name, **settings):
+        from sqlalchemy.ext.asyncio import async_sessionmaker, create_async_engine
+
+        engine = create_async_engine(own_url := url.replace(":", "+asyncpg:", 1))
+        return inorder.AsyncWorker(own_url, name, connect=async_sessionmaker(engine), **settings)
+
+
+class Django(Psycopg):
+    def __init__(self):
+        import django
+        from django.conf import settings
+        from django.db import models
+
+        parts = urlsplit(url)
+        database = {"NAME": parts.path[1:], "HOST": parts.hostname, "PORT": parts.port}
+        database |= {"ENGINE": "django.db.backends.postgresql", "USER": parse_qs(parts.query)["user"][0]}
+        settings.configure(INSTALLED_APPS=["inorder.django"], DATABASES={"default": database})
+        django.setup()
+
+        class Handled(models.Model):
+            position = models.BigAutoField(primary_key=True)
+            subscription, source, flow_id, body = (models.TextField() for _ in range(4))
+            seq = models.BigIntegerField()
+
+            class Meta:
+                app_label, db_table = "app", "handled"
+
+        self.rows = Handled.objects
+
+    def worker(self, name, **settings):
+        return inorder.django.Worker(name, **settings)
+
+    def insert(self, db, subscription, source, flow_id, seq, body):
+        self.rows.create(subscription=subscription, source=source, flow_id=flow_id, seq=seq, body=body)
+
+    def append(self, db, *event, **options):
+        inorder.django.append(*event, **options)
+
+    def run(self, *workers):
+        from django.core.management import call_command
+
+        call_command("inorder_worker")
+
+
+class DjangoPsycopg2(Django):
+    def __init__(self):
+        sys.modules["psycopg"] = None  # as if it were not installed
+        super().__init__()
+
+
+adapter = globals()[chosen[0] if chosen else "Psycopg"]()
+
+
+async def done(result):
+    return await result if inspect.iscoroutine(result) else result
+
+
+def blocking(handler):
+    """With a blocking adapter, the handlers below never suspend."""
+
+    @functools.wraps(handler)
+    def call(event, db):
+        with contextlib.suppress(StopIteration):
+            handler(event, db).send(None)
+
+    return call
 
 
 def say(line):
@@ -25,72 +177,66 @@ def read_requests():
 
 
 def create(name):
-    worker = inorder.Worker(
-        url.removeprefix("jdbc:"), name, concurrency=2, batch_size=100, poll_interval=3600 if mode == "woken" else 0.1
-    )
+    worker = adapter.worker(name, concurrency=2, batch_size=100, poll_interval=3600 if mode == "woken" else 0.1)
 
-    @worker.on("job.noted")
-    def insert(event, db):
+    def on(*kinds, **options):
+        def register(handler):
+            worker.on(*kinds, **options)(handler if isinstance(adapter, AsyncPsycopg) else blocking(handler))
+            return handler
+
+        return register
+
+    @on("job.noted")
+    async def insert(event, db):
         say("busy")
         if should_hold.is_set():
             say("holding")
             threading.Event().wait()
-        db.execute(
-            "INSERT INTO app.handled (subscription, source, flow_id, seq, body) VALUES (%s, %s, %s, %s, %s)",
-            [
-                name,
-                event.source,
-                event.flow_id,
-                event.seq,
-                f"{event.event_id} {event.kind} {event.schema} {event.json}",
-            ],
-        )
+        body = f"{event.event_id} {event.kind} {event.schema} {event.json}"
+        await done(adapter.insert(db, name, event.source, event.flow_id, event.seq, body))
 
-    @worker.on("*", "ledger.@erased")
-    def sometimes_throw(event, db):
-        insert(event, db)
+    @on("*", "ledger.@erased")
+    async def sometimes_throw(event, db):
+        await insert(event, db)
         if random.randrange(100) == 0:
             raise ValueError("a test")
 
-    @worker.on("job.poisoned")
-    def throw(event, db):
-        insert(event, db)
+    @on("job.poisoned")
+    async def throw(event, db):
+        await insert(event, db)
         raise ValueError("a test")
 
-    @worker.on("job.committing")
-    def commit(event, db):
-        insert(event, db)
-        db.commit()
+    @on("job.committing")
+    async def commit(event, db):
+        await insert(event, db)
+        await done(adapter.commit(db))
 
-    @worker.on("job.swallowing")
-    def swallow(event, db):
-        insert(event, db)
-        with contextlib.suppress(psycopg.Error):
-            db.execute("SELECT 1 / 0")
+    @on("job.swallowing")
+    async def swallow(event, db):
+        await insert(event, db)
+        with contextlib.suppress(Exception):
+            await done(adapter.execute(db, "SELECT 1 / 0"))
 
-    @worker.on("job.refused")
-    def catch_refusal(event, db):
-        insert(event, db)
+    @on("job.refused")
+    async def catch_refusal(event, db):
+        await insert(event, db)
         with contextlib.suppress(inorder.Stale):
-            inorder.append(db, f"reply:{event.flow_id}", "job.noted", expected_seq=9)
+            await done(adapter.append(db, f"reply:{event.flow_id}", "job.noted", expected_seq=9))
 
-    @worker.on("job.asked")
-    def reply(event, db):
-        inorder.append(db, f"reply:{event.flow_id}", "order.placed", event_id=event.idempotency_key("reply"))
+    @on("job.asked")
+    async def reply(event, db):
+        key = event.idempotency_key("reply")
+        await done(adapter.append(db, f"reply:{event.flow_id}", "order.placed", event_id=key))
 
-    @worker.on("job.called", external=mode == "external")
-    def call(event, db):
+    @on("job.called", external=mode == "external")
+    async def call(event, db):
         say(f"call {event.seq} {event.idempotency_key('call')}")
         if event.seq % 8 == 0 and event.attempt == 1:
             raise ValueError("a test")
-        insert(event, db)
+        await insert(event, db)
 
     return worker
 
 
 threading.Thread(target=read_requests, daemon=True).start()
-first, *others = map(create, subscriptions.split(","))
-with contextlib.ExitStack() as running:
-    for other in others:
-        running.enter_context(other)
-    first.run()
+adapter.run(*map(create, subscriptions.split(",")))

@@ -1,6 +1,7 @@
 package dev.inorder.system.workers;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,6 +12,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class PythonWorkerIT extends WorkerContract {
   @Override
   List<Adapter> adapters() {
-    return List.of(new Adapter("psycopg", Packages.pythonWorker(), 0));
+    return Stream.of(
+            "Psycopg",
+            "Psycopg2",
+            "SqlAlchemy",
+            "AsyncPsycopg",
+            "Asyncpg",
+            "AsyncSqlAlchemy",
+            "Django",
+            "DjangoPsycopg2")
+        .map(PythonWorkerIT::adapter)
+        .toList();
+  }
+
+  /** The name is that of a class in worker.py. */
+  private static Adapter adapter(String name) {
+    var command = Stream.concat(Packages.pythonWorker().stream(), Stream.of(name));
+    return new Adapter(name, command.toList(), 0);
   }
 }
