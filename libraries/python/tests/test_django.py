@@ -181,9 +181,16 @@ def test_failed_hook_is_logged_and_later_hooks_run(name, append, eventually, cap
     assert "on_commit hook of seq 1" in caplog.text
 
 
-def test_write_to_another_alias_gets_one_warning(name, append, objects, rows, eventually, warnings):
+@pytest.mark.parametrize(
+    "write",
+    [
+        lambda objects, value: objects.using("pooled").create(value=value),
+        lambda objects, value: asyncio.to_thread(objects.create, value=value),
+    ],
+)
+def test_write_on_another_alias_or_thread_gets_one_warning(name, append, objects, rows, eventually, warnings, write):
     worker = inorder.django.Worker(name)
-    worker.on(f"job.{name}.a")(lambda event: objects.using("pooled").create(value=event.seq))
+    worker.on(f"job.{name}.a")(lambda event: write(objects, event.seq))
     append("a")
     append("a")
     with worker:
@@ -192,14 +199,15 @@ def test_write_to_another_alias_gets_one_warning(name, append, objects, rows, ev
     assert "Django's alias 'default'" in warning
 
 
-def test_plain_worker_may_read_with_the_orm_but_writes_only_through_db(url, name, append, objects, rows, fails_with):
+@pytest.mark.parametrize("use", [lambda objects: objects.create(value=1), lambda _: transaction.on_commit(print)])
+def test_plain_worker_allows_orm_reads_but_refuses_writes_and_hooks(url, name, append, objects, rows, fails_with, use):
     worker = inorder.Worker(url, name)
     worker.on(f"job.{name}.a")(lambda event, db: db.execute(f"INSERT INTO {name} VALUES ({objects.count()})"))
 
     @worker.on(f"job.{name}.b")
     def write(event):
         with contextlib.suppress(RuntimeError):
-            objects.create(value=1)
+            use(objects)
 
     append("a")
     append("b")
@@ -263,7 +271,7 @@ def test_webhooks_record_commits_with_the_handlers_orm_writes(name, objects, row
 
     def send(attempt):
         body, headers = signed(1, attempt=attempt)
-        view = lambda request: HttpResponse(webhooks.receive(request.body, request.headers))  # noqa: E731
+        view = lambda request: HttpResponse(webhooks.receive(request.body, request.headers))
         return post(view, body, content_type="application/json", headers=headers).content
 
     with pytest.raises(AssertionError):

@@ -136,7 +136,7 @@ def test_worker_replaces_a_thread_whose_pool_checks_a_lost_connection(
     proxy, name, append, rows, eventually, monkeypatch
 ):
     monkeypatch.setattr("inorder._watchdog.CONNECT_TIMEOUT", 2)
-    script = lambda event: [f"INSERT INTO {name} VALUES ({event.seq})"]  # noqa: E731
+    script = lambda event: [f"INSERT INTO {name} VALUES ({event.seq})"]
     with running("Pinging psycopg", proxy.url, name, script, shutdown_timeout=0.1):
         append("a")
         eventually(rows)

@@ -2,16 +2,17 @@
 
 import asyncio
 import gc
+import inspect
 import re
 import select
 import sys
-from collections.abc import AsyncIterator, Callable, Iterator
-from contextlib import AbstractAsyncContextManager, asynccontextmanager, contextmanager, nullcontext
+from collections.abc import AsyncIterator, Callable
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 from types import SimpleNamespace
 from typing import Any, cast
 from weakref import WeakKeyDictionary
 
-from ._awaiting import done, entered
+from ._awaiting import done, entered, finish
 from ._driver import RELEASE, SAVEPOINT, Driver, Native, Values
 
 _PARAMETER = re.compile(r"(?<!:):(\w+)")
@@ -33,8 +34,25 @@ class _Libpq(Native):
         return int(self.db.info.backend_pid)
 
 
+class _CountedWait:
+    """Takes the place of the method in which a psycopg connection waits for the server."""
+
+    def __init__(self, wait: Callable[..., Any]) -> None:
+        self._wait, self._is_async, self.calls = wait, inspect.iscoroutinefunction(wait), 0
+
+    def __call__(self, *arguments: Any, **options: Any) -> Any:
+        call = self._count(arguments, options)
+        return call if self._is_async else finish(call)
+
+    async def _count(self, arguments: Any, options: Any) -> Any:
+        self.calls += 1
+        try:
+            return await done(self._wait(*arguments, **options))
+        finally:
+            self.calls -= 1
+
+
 class Psycopg(_Libpq):
-    _waits = 0
     _locks: WeakKeyDictionary[Any, asyncio.Lock] = WeakKeyDictionary()
 
     def __init__(self, db: Any) -> None:
@@ -81,34 +99,12 @@ class Psycopg(_Libpq):
         return self._locks.setdefault(self.db, asyncio.Lock()) if self.is_async else nullcontext()
 
     def is_waiting(self) -> bool:
-        return self._waits > 0 and self.db.info.transaction_status == _ACTIVE
-
-    @contextmanager
-    def observed(self) -> Iterator[None]:
         # The status alone is also active while a handler works through the rows of `stream`.
-        wait = self.db.wait
+        return bool(self.db.wait.calls and self.db.info.transaction_status == _ACTIVE)
 
-        def counted(*arguments: Any, **options: Any) -> Any:
-            with self._waiting():
-                return wait(*arguments, **options)
-
-        async def counted_async(*arguments: Any, **options: Any) -> Any:
-            with self._waiting():
-                return await wait(*arguments, **options)
-
-        self.db.wait = counted_async if self.is_async else counted
-        try:
-            yield
-        finally:
-            vars(self.db).pop("wait", None)
-
-    @contextmanager
-    def _waiting(self) -> Iterator[None]:
-        self._waits += 1
-        try:
-            yield
-        finally:
-            self._waits -= 1
+    def observe(self) -> None:
+        if not isinstance(self.db.wait, _CountedWait):
+            self.db.wait = _CountedWait(self.db.wait)
 
     def on_notice(self, receive: Callable[[str], object]) -> None:
         self.db.add_notice_handler(lambda notice: receive(notice.message_primary))
@@ -285,8 +281,8 @@ def _adapt(db: Any) -> Driver:
     for module, names, adapter in _ADAPTERS:
         if any(isinstance(db, getattr(sys.modules.get(module), name, ())) for name in names.split()):
             return adapter(db)
-    if hasattr(db, "pgconn"):  # Instrumentation and pools wrap connections.
-        return Psycopg(db)
+    if hasattr(db, "pgconn") or hasattr(db, "scalars"):  # Instrumentation and frameworks wrap them.
+        return Psycopg(db) if hasattr(db, "pgconn") else SqlAlchemy(db)
     raise TypeError(
         "Expected the connection or session of your transaction, from psycopg, psycopg2, asyncpg, SQLAlchemy or"
         f" Django, but not a pool, engine or cursor; got {type(db)}"

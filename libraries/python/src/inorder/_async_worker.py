@@ -99,7 +99,7 @@ class AsyncWorker(BaseWorker):
         if seconds:
             with suppress(asyncio.TimeoutError):
                 await asyncio.wait_for(flag.wait(), seconds)
-        return flag.is_set()
+        return bool(flag.is_set())
 
     @contextmanager
     def _timer(self, seconds: float, action: Callable[[], None]) -> Iterator[None]:

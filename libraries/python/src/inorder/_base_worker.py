@@ -18,7 +18,7 @@ from ._calls import Call, log
 from ._connections import Connections
 from ._driver import Driver, Native
 from ._events import Event
-from ._frameworks import observe_frameworks
+from ._frameworks import observe_sqlalchemy
 from ._handlers import EVENT, Handlers
 from ._sql import guarded, query, quoted, sqlstate
 from ._watchdog import MARK, PROBE_INTERVAL, Watchdog
@@ -34,7 +34,7 @@ _SUBSCRIBE = f"SELECT {{}}.subscribe(:name, :kinds, :start) FROM {MARK}"
 _NO_SUBSCRIPTION = "42704"
 _REPLACED_LIMIT = 32
 _DJANGO_WRITE = (
-    "Django's connection is not in the event's transaction, so a retry or a crash would repeat this write."
+    "Django's connection is not in the event's transaction, so a retry or a crash would repeat this write or hook."
     " Use inorder.django.Worker, or write through the handler's db"
 )
 
@@ -122,7 +122,7 @@ class BaseWorker(Handlers, ABC):
         if self._run.jobs:
             self._run = self._new_run()
         self._is_running, self._must_subscribe, self._subscribed_at, self.outage = True, True, 0.0, None
-        observe_frameworks()
+        observe_sqlalchemy()
         for job in [self._listen, self._watch] + [self._work] * self._settings["concurrency"]:
             self._run.jobs.append((job, self._spawn(job, self._run)))
 

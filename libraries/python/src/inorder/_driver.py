@@ -3,7 +3,7 @@
 import socket
 from abc import ABC, abstractmethod
 from collections.abc import Callable
-from contextlib import AbstractAsyncContextManager, AbstractContextManager, nullcontext, suppress
+from contextlib import AbstractAsyncContextManager, nullcontext, suppress
 from typing import Any
 
 SAVEPOINT = "SAVEPOINT inorder"
@@ -67,10 +67,10 @@ class Native(Driver):
 
     @abstractmethod
     def is_waiting(self) -> bool:
-        """Returns whether a call waits for the server. Any thread may ask, within `observed`."""
+        """Returns whether a call waits for the server. Any thread may ask, after `observe`."""
 
-    def observed(self) -> AbstractContextManager[None]:
-        return nullcontext()
+    def observe(self) -> None:
+        """Prepares `is_waiting`."""
 
     @abstractmethod
     def on_notice(self, receive: Callable[[str], object]) -> None:

@@ -16,7 +16,7 @@ from pydantic import TypeAdapter
 from ._calls import W3C, Call, log, running
 from ._driver import Driver
 from ._events import Event, parsed_payload
-from ._frameworks import observe_frameworks
+from ._frameworks import observing
 from ._tasks import on_own_loop, on_shared_loop
 
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
@@ -107,13 +107,12 @@ class Handlers:
         route = self._route(event)
         connection = (await driver.native()).db if driver else db
         call = Call(event.traceparent, connection, self._on_other_write, route.is_external)
-        observe_frameworks()
         parent = W3C.extract({"traceparent": event.traceparent or ""})
         attributes = {"inorder.flow_id": event.flow_id, "inorder.event_id": event.event_id}
         span = trace.get_tracer("inorder").start_as_current_span(
             f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
         )
-        with running(call), span:
+        with running(call), observing(call), span:
             typed = replace(event, payload=parsed_payload(route.payload, event.json))
             result = route.handler(typed, db) if route.takes_db else route.handler(typed)
             if driver and driver.is_async:

@@ -7,7 +7,7 @@ while a connection waits for a response, the watchdog asks the server on another
 import secrets
 import time
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -40,11 +40,10 @@ class Lease:
     is_replaced: bool = False
     since: float = field(default_factory=time.monotonic)
     sessions: list[str] | None = None  # What the last probe saw
-    observing: ExitStack = field(default_factory=ExitStack)
 
     def attach(self, native: Native) -> None:
         if not self.native:
-            self.observing.enter_context(native.observed())
+            native.observe()
             self.native, self.since = native, time.monotonic()
 
     def is_waiting(self) -> bool:
@@ -67,14 +66,13 @@ class Watchdog:
     @contextmanager
     def lease(self, native: Native | None = None, replace: Callable[[], bool] | None = None) -> Iterator[Lease]:
         lease = Lease(replace)
-        with lease.observing:
-            if native:
-                lease.attach(native)
-            self._leases.add(lease)
-            try:
-                yield lease
-            finally:
-                self._leases.remove(lease)
+        if native:
+            lease.attach(native)
+        self._leases.add(lease)
+        try:
+            yield lease
+        finally:
+            self._leases.remove(lease)
 
     def cut_all(self) -> None:
         for lease in self._leases.copy():
